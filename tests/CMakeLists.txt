@@ -61,6 +61,7 @@ endforeach()
 
 tekil_tests(unit base tekil_base)
 tekil_tests(unit http tekil_http tekil_sandbox)
+tekil_tests(unit jobs tekil_jobs)
 tekil_tests(unit payments tekil_payments)
 tekil_tests(unit providers tekil_providers)
 tekil_tests(unit recovery tekil_recovery)
