@@ -74,6 +74,8 @@ tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db metrics tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(system metrics tekil_test_lab tekil_sandbox)
 tekil_tests(system payments tekil_test_lab OpenSSL::SSL)
 tekil_tests(system refunds tekil_test_lab)
 tekil_tests(system people tekil_test_lab tekil_db)

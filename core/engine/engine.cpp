@@ -6,12 +6,14 @@
 #include "core/base/json.h"
 #include "core/db/migrator.h"
 #include "core/engine/open_files.h"
+#include "core/engine/process_series.h"
 #include "core/engine/reconciler.h"
 #include "core/engine/settlement_folders.h"
 #include "core/engine/settlement_jobs.h"
 #include "core/engine/upkeep.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
+#include "core/metrics/sampler.h"
 #include "core/payments/merchant_api.h"
 #include "core/payments/retention.h"
 #include "core/recovery/lost_commits.h"
@@ -71,7 +73,11 @@ struct Engine::Impl {
           refundDesk(loop, pipeline,
                      {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
           events(loop, options.dsn, instance, options.niceness), recovery(loop, pipeline, instance, options.lease),
-          lostCommits(pipeline, instance), upkeep(loop, options.dsn, instance, options.niceness, std::move(sealer))
+          lostCommits(pipeline, instance), upkeep(loop, options.dsn, instance, options.niceness, std::move(sealer)),
+          // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
+          sampler(pipeline.recorder(), {.dsn = options.dsn,
+                                        .niceness = options.niceness,
+                                        .monitorsDatabase = has("metrics") || has("reconcile")})
     {
         if (has("retention"))
             retention = std::make_unique<payments::Retention>(loop, options.dsn, options.niceness);
@@ -122,7 +128,7 @@ struct Engine::Impl {
     void ring();
     void tellDraining();
     void answerAdmin(const http::Request& request, const http::Responder& responder);
-    std::string metrics() const;
+    std::string scrape();
     bool drain(std::chrono::milliseconds within);
 
     const EngineOptions options;
@@ -142,6 +148,7 @@ struct Engine::Impl {
     recovery::Recovery recovery;
     recovery::LostCommits lostCommits; // of the chores' thread
     Upkeep upkeep;
+    metrics::Sampler sampler;
     std::unique_ptr<payments::Retention> retention;
     std::unique_ptr<actions::Executor> executor;
     std::unique_ptr<Reconciler> reconciler;
@@ -168,7 +175,7 @@ payments::PipelineOptions Engine::Impl::pipelineOptions() const
 std::vector<std::string> Engine::Impl::roles() const
 {
     std::vector<std::string> here; // of the roles that were asked for, those that this version has work for
-    for (const char* role : {"api", "recovery", "reconcile", "actions", "retention"})
+    for (const char* role : {"api", "recovery", "reconcile", "actions", "metrics", "retention"})
         if (has(role))
             here.emplace_back(role);
     return here;
@@ -220,7 +227,7 @@ void Engine::Impl::registerInstance()
         [this](db::Connection& connection) -> Result<void> {
             db::Params params;
             params.add(instance).add(options.program).add(TEKIL_VERSION).add(hostName()).add(getpid()).add(roles());
-            params.add(merchants ? std::optional(merchants->url()) : std::nullopt);
+            params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
             const auto done = connection.run(sql::engine::registerInstance, params);
             registered = done.ok();
             if (!done)
@@ -307,48 +314,11 @@ void Engine::Impl::ring()
     loop.after(kDoorbell, [this] { ring(); });
 }
 
-std::string Engine::Impl::metrics() const
+std::string Engine::Impl::scrape()
 {
-    const auto line = [](std::string_view name, std::string_view help, std::string_view type, std::int64_t value) {
-        const std::string n = "tekil_" + std::string(name);
-        return "# HELP " + n + " " + std::string(help) + "\n# TYPE " + n + " " + std::string(type) + "\n" + n + " "
-               + std::to_string(value) + "\n";
-    };
-    std::string text = line("requests_total", "Requests to the merchant API.", "counter", api.requests())
-                       + line("payments_ended_total", "Payments Completed or Failed by this engine.", "counter",
-                              pipeline.ended())
-                       + line("payments_in_flight", "Operations between their claim and their end.", "gauge",
-                              pipeline.inFlight())
-                       + line("overloaded", "Whether new payments are refused until the queues are shorter.", "gauge",
-                              pipeline.overloaded() ? 1 : 0)
-                       + line("queue_delay_milliseconds", "How long the oldest work waits for its step.", "gauge",
-                              static_cast<std::uint64_t>(
-                                  std::chrono::duration_cast<std::chrono::milliseconds>(pipeline.delay()).count()))
-                       + line("database_conflicts_total",
-                              "Batches tried again because somebody else held a row or the serialization failed.",
-                              "counter", pipeline.conflicts())
-                       + line("database_up", "Whether the database answers.", "gauge", databaseUp() ? 1 : 0)
-                       + line("commits_lost", "Whether it stands still since the database lost commits.", "gauge",
-                              pipeline.halted() ? 1 : 0);
-    const http::ServerCounts door = merchants ? merchants->counts() : http::ServerCounts{};
-    text += line("connections_open", "Connections of merchants now.", "gauge", door.open)
-            + line("connections_total", "Connections of merchants.", "counter", door.accepted)
-            + line("connections_cut_total", "Connections cut for being slow or idle.", "counter", door.timedOut)
-            + line("connections_evicted_total", "Strangers' connections closed to make room.", "counter", door.evicted)
-            + line("tls_handshakes_failed_total", "TLS handshakes that failed.", "counter", door.handshakesFailed);
-    if (reconciler)
-        text += line("reconcile_age_seconds", "How long the oldest consequence of a settlement file has waited.",
-                     "gauge", reconciler->ageSeconds());
-    text += "# HELP tekil_provider_breaker A provider's circuit breaker: 0 closed, 1 open, 2 half-open.\n# TYPE "
-            "tekil_provider_breaker gauge\n";
-    for (const payments::ProviderCondition& each : pipeline.providerConditions())
-        text += "tekil_provider_breaker{provider=\"" + each.name + "\"} "
-                + std::to_string(static_cast<int>(each.breaker)) + "\n";
-    text += "# HELP tekil_answers_total Answers of the merchant API by HTTP status.\n# TYPE tekil_answers_total "
-            "counter\n";
-    for (const auto& [status, count] : api.answers())
-        text += "tekil_answers_total{status=\"" + std::to_string(status) + "\"} " + std::to_string(count) + "\n";
-    return text;
+    metrics::Registry& registry = pipeline.recorder().registry();
+    updateProcessSeries(registry, pipeline, api, merchants ? merchants->counts() : http::ServerCounts{}, databaseUp());
+    return registry.text();
 }
 
 void Engine::Impl::answerAdmin(const http::Request& request, const http::Responder& responder)
@@ -365,9 +335,10 @@ void Engine::Impl::answerAdmin(const http::Request& request, const http::Respond
                                                                    .boolean("database", databaseUp())
                                                                    .boolean("draining", drained)
                                                                    .boolean("commitsLost", pipeline.halted())
+                                                                   .member("instance", instance.text())
                                                                    .take()));
     } else if (request.path == "/metrics") {
-        http::Response response{.status = 200, .headers = {}, .body = metrics()};
+        http::Response response{.status = 200, .headers = {}, .body = scrape()};
         response.headers.set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
         responder.answer(std::move(response));
     } else {
@@ -429,6 +400,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     while (taken && !told && std::chrono::steady_clock::now() < end + 1s)
         std::this_thread::sleep_for(5ms);
     loop.stop();
+    sampler.stop(told && databaseUp());
     upkeep.stop();
     refunds.stop();
     refundDesk.stop();
@@ -480,6 +452,7 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
         return listening.error();
     }
     impl->beat();
+    impl->sampler.start();
     impl->ring();
     impl->upkeep.start();
     if (impl->has("recovery")) {

@@ -66,7 +66,6 @@ Result<void> Reconciler::applyOnce(db::Connection& connection)
                 told += (told.empty() ? "" : ", ") + std::to_string(count) + " " + outcome;
         if (!told.empty())
             spdlog::info("from settlement files: {}", told);
-        m_age = applied->oldestSeconds;
         more = applied->more;
     }
     m_loop.after(more ? std::chrono::milliseconds(kPause) : kLook, [this] { look(); });

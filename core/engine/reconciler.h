@@ -26,16 +26,12 @@ public:
     void hold() { m_stopped = true; } // begins nothing more
     void stop();                      // the loop has ended before
 
-    // How long the oldest consequence of a settlement file has been waiting.
-    std::int64_t ageSeconds() const { return m_age; }
-
 private:
     void look();
     Result<void> applyOnce(db::Connection& connection);
 
     http::Loop& m_loop;
     const Options m_options;
-    std::atomic<std::int64_t> m_age = 0;
     std::atomic<bool> m_stopped = false;
     payments::Lane<payments::Chore> m_lane; // last: it uses all of the above
 };

@@ -159,18 +159,20 @@ http::Response methodNotAllowed(std::string_view allowed)
 
 } // namespace
 
-void MerchantApi::reply(const http::Responder& responder, http::Response response)
+void MerchantApi::reply(const Exchange& exchange, http::Response response)
 {
     const auto status = static_cast<std::size_t>(response.status);
     if (status < m_answers.size())
         ++m_answers[status];
-    responder.answer(std::move(response));
+    if (exchange.paymentReceivedAt)
+        m_pipeline.recorder().responded(exchange.merchantId, bootTime() - *exchange.paymentReceivedAt);
+    exchange.responder.answer(std::move(response));
 }
 
-void MerchantApi::refuse(const http::Responder& responder, const Error& error)
+void MerchantApi::refuse(const Exchange& exchange, const Error& error)
 {
     spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
-    reply(responder, http::problemOf(error));
+    reply(exchange, http::problemOf(error));
 }
 
 std::map<int, std::uint64_t> MerchantApi::answers() const
@@ -185,102 +187,107 @@ std::map<int, std::uint64_t> MerchantApi::answers() const
 void MerchantApi::handle(http::Request request, http::Responder responder)
 {
     ++m_requests;
+    Exchange exchange{std::move(responder)};
+    if (request.method == "POST" && request.path == kCollection)
+        exchange.paymentReceivedAt = bootTime();
     const bool isGet = request.method == "GET" || request.method == "HEAD";
     if (request.path == kDescription) {
-        reply(responder,
+        reply(exchange,
               isGet ? http::jsonResponse(200, std::string(resources::openapi)) : methodNotAllowed("GET, HEAD"));
         return;
     }
     Target target = targetOf(request.path);
     if (target.kind == Target::Kind::None) {
-        refuse(responder, Error{ErrorCode::NotFound, "the API has /payments, /payments/{operationId} and its /refunds; "
-                                                     "/openapi.json describes it"});
+        refuse(exchange, Error{ErrorCode::NotFound, "the API has /payments, /payments/{operationId} and its /refunds; "
+                                                    "/openapi.json describes it"});
         return;
     }
     const std::string_view allowed = allowedFor(target.kind);
     if (!(isGet && allowed.starts_with("GET")) && !(request.method == "POST" && allowed.ends_with("POST"))) {
-        reply(responder, methodNotAllowed(allowed));
+        reply(exchange, methodNotAllowed(allowed));
         return;
     }
     if (m_draining) {
-        refuse(responder, Error{ErrorCode::Draining, "this engine is being shut down; send again"});
+        refuse(exchange, Error{ErrorCode::Draining, "this engine is being shut down; send again"});
         return;
     }
     const auto key = readApiKey(request.headers);
     if (!key) {
         auto response = http::problemOf(key.error());
         response.headers.set("WWW-Authenticate", "Bearer");
-        reply(responder, std::move(response));
+        reply(exchange, std::move(response));
         return;
     }
     const std::string apiKey(*key);
     m_directory.find(apiKey, [this, isGet, target = std::move(target), request = std::move(request),
-                              responder](const Admitted& admitted) {
+                              exchange](const Admitted& admitted) mutable {
+        if (admitted.merchant)
+            exchange.merchantId = admitted.merchant->id;
         if (admitted.merchant || admitted.wait.count() > 0)
-            responder.trust(); // its key is right
+            exchange.responder.trust(); // its key is right
         if (admitted.wait.count() > 0)
-            reply(responder, http::problem(ProblemType::RateLimited, admitted.merchant.error().detail,
-                                           retryAfter(static_cast<int>(
-                                               std::chrono::ceil<std::chrono::seconds>(admitted.wait).count()))));
+            reply(exchange, http::problem(ProblemType::RateLimited, admitted.merchant.error().detail,
+                                          retryAfter(static_cast<int>(
+                                              std::chrono::ceil<std::chrono::seconds>(admitted.wait).count()))));
         else if (!admitted.merchant)
-            refuse(responder, admitted.merchant.error());
+            refuse(exchange, admitted.merchant.error());
         else if (target.kind == Target::Kind::Refunds)
-            postRefund(request, responder, *admitted.merchant, target.payment);
+            postRefund(request, exchange, *admitted.merchant, target.payment);
         else if (target.kind == Target::Kind::Refund)
-            getRefund(responder, *admitted.merchant, target.payment, target.refund);
+            getRefund(exchange, *admitted.merchant, target.payment, target.refund);
         else if (isGet)
-            get(request, responder, *admitted.merchant);
+            get(request, exchange, *admitted.merchant);
         else
-            post(request, responder, *admitted.merchant);
+            post(request, exchange, *admitted.merchant);
     });
 }
 
-void MerchantApi::post(const http::Request& request, const http::Responder& responder, const Merchant& merchant)
+void MerchantApi::post(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
     if (const auto json = checkJsonBody(request.headers); !json) {
-        refuse(responder, json.error());
+        refuse(exchange, json.error());
         return;
     }
     auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
     if (!key) {
-        refuse(responder, key.error());
+        refuse(exchange, key.error());
         return;
     }
     auto payment = readPaymentRequest(request.body);
     if (!payment) {
-        refuse(responder, payment.error());
+        refuse(exchange, payment.error());
         return;
     }
     m_pipeline.submit({.merchantId = merchant.id,
                        .key = *std::move(key),
                        .request = *std::move(payment),
                        .wait = readWait(request.headers.values("Prefer")),
-                       .onAnswer = [this, responder](const Answer& answer) {
+                       .onAnswer = [this, exchange](const Answer& answer) {
                            fault::at(fault::ReplyBefore);
-                           reply(responder, responseOf(answer));
+                           reply(exchange, responseOf(answer));
                        }});
 }
 
-void MerchantApi::postRefund(const http::Request& request, const http::Responder& responder, const Merchant& merchant,
+void MerchantApi::postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                              std::string_view payment)
 {
     if (const auto json = checkJsonBody(request.headers); !json) {
-        refuse(responder, json.error());
+        refuse(exchange, json.error());
         return;
     }
     auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
     if (!key) {
-        refuse(responder, key.error());
+        refuse(exchange, key.error());
         return;
     }
     auto refund = readRefundRequest(request.body);
     if (!refund) {
-        refuse(responder, refund.error());
+        refuse(exchange, refund.error());
         return;
     }
     const auto id = Uuid::fromText(payment);
     if (!id) {
-        refuse(responder, Error{ErrorCode::NotFound, "this merchant has no such payment"});
+        refuse(exchange, Error{ErrorCode::NotFound, "this merchant has no such payment"});
         return;
     }
     m_refunds.submit({.merchantId = merchant.id,
@@ -288,63 +295,63 @@ void MerchantApi::postRefund(const http::Request& request, const http::Responder
                       .paymentId = *id,
                       .request = *std::move(refund),
                       .wait = readWait(request.headers.values("Prefer")),
-                      .onAnswer = [this, responder](const Answer& answer) { reply(responder, responseOf(answer)); }});
+                      .onAnswer = [this, exchange](const Answer& answer) { reply(exchange, responseOf(answer)); }});
 }
 
-void MerchantApi::getRefund(const http::Responder& responder, const Merchant& merchant, std::string_view payment,
+void MerchantApi::getRefund(const Exchange& exchange, const Merchant& merchant, std::string_view payment,
                             std::string_view refund)
 {
     const Error nothing{ErrorCode::NotFound, "this merchant has no such refund of this payment"};
     const auto paymentId = Uuid::fromText(payment);
     const auto refundId = Uuid::fromText(refund);
     if (!paymentId || !refundId) {
-        refuse(responder, nothing);
+        refuse(exchange, nothing);
         return;
     }
     m_refunds.lookUp({.merchantId = merchant.id,
                       .paymentId = *paymentId,
                       .refundId = *refundId,
-                      .onBody = [this, responder, nothing](const Result<std::optional<std::string>>& body) {
+                      .onBody = [this, exchange, nothing](const Result<std::optional<std::string>>& body) {
                           if (!body)
-                              refuse(responder, body.error());
+                              refuse(exchange, body.error());
                           else if (!*body)
-                              refuse(responder, nothing);
+                              refuse(exchange, nothing);
                           else
-                              reply(responder, http::jsonResponse(200, **body));
+                              reply(exchange, http::jsonResponse(200, **body));
                       }});
 }
 
-void MerchantApi::get(const http::Request& request, const http::Responder& responder, const Merchant& merchant)
+void MerchantApi::get(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
     PaymentQuery query{.merchantId = merchant.id, .operationId = std::nullopt, .key = std::nullopt, .onView = {}};
     const Error nothing{ErrorCode::NotFound, "this merchant has no such payment"};
     if (request.path != kCollection) {
         const auto id = Uuid::fromText(std::string_view(request.path).substr(kCollection.size() + 1));
         if (!id) {
-            refuse(responder, nothing);
+            refuse(exchange, nothing);
             return;
         }
         query.operationId = *id;
     } else {
         const auto keys = request.queryValues("idempotencyKey");
         if (keys.size() != 1 || request.query.size() != 1) {
-            refuse(responder, Error{ErrorCode::RequestInvalid, "ask with one query member: idempotencyKey=<key>"});
+            refuse(exchange, Error{ErrorCode::RequestInvalid, "ask with one query member: idempotencyKey=<key>"});
             return;
         }
         auto key = readIdempotencyKey({keys.front()});
         if (!key) {
-            refuse(responder, key.error());
+            refuse(exchange, key.error());
             return;
         }
         query.key = *std::move(key);
     }
-    query.onView = [this, responder, nothing](const Result<std::optional<PaymentView>>& view) {
+    query.onView = [this, exchange, nothing](const Result<std::optional<PaymentView>>& view) {
         if (!view)
-            refuse(responder, view.error());
+            refuse(exchange, view.error());
         else if (!*view)
-            refuse(responder, nothing);
+            refuse(exchange, nothing);
         else
-            reply(responder, http::jsonResponse(200, (*view)->body));
+            reply(exchange, http::jsonResponse(200, (*view)->body));
     };
     m_pipeline.lookUp(std::move(query));
 }

@@ -27,13 +27,20 @@ public:
     std::map<int, std::uint64_t> answers() const; // so far, by HTTP status
 
 private:
-    void reply(const http::Responder& responder, http::Response response);
-    void refuse(const http::Responder& responder, const Error& error);
-    void post(const http::Request& request, const http::Responder& responder, const Merchant& merchant);
-    void get(const http::Request& request, const http::Responder& responder, const Merchant& merchant);
-    void postRefund(const http::Request& request, const http::Responder& responder, const Merchant& merchant,
+    // A request that awaits its response.
+    struct Exchange {
+        http::Responder responder;
+        std::optional<std::chrono::nanoseconds> paymentReceivedAt = {}; // only POST /payments is timed
+        std::int64_t merchantId = 0;
+    };
+
+    void reply(const Exchange& exchange, http::Response response);
+    void refuse(const Exchange& exchange, const Error& error);
+    void post(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    void get(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    void postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                     std::string_view payment);
-    void getRefund(const http::Responder& responder, const Merchant& merchant, std::string_view payment,
+    void getRefund(const Exchange& exchange, const Merchant& merchant, std::string_view payment,
                    std::string_view refund);
 
     Pipeline& m_pipeline;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/http/loop.h"
+#include "core/metrics/recorder.h"
 #include "core/payments/admission.h"
 #include "core/payments/commit_watch.h"
 #include "core/payments/key_events.h"
@@ -111,6 +112,7 @@ public:
     // Goes on with an operation that was taken over. From any thread.
     void resume(Resumed resumed, ResumeAt step);
 
+    metrics::Recorder& recorder() { return m_recorder; }
     std::size_t inFlight() const;
     // How long a payment waits in the lanes, one after the other, and whether that is more than this engine can do.
     std::chrono::nanoseconds delay() const;
@@ -235,6 +237,7 @@ private:
     std::map<std::int64_t, Known> m_providers;
     std::map<std::int64_t, std::size_t> m_ofProvider; // of those in flight
 
+    metrics::Recorder m_recorder;
     CommitWatch m_watch;
     KeyEvents m_events;
     Admission m_admission;

@@ -93,10 +93,12 @@ Result<void> Pipeline::replay(db::Connection& connection, const Batch& batch)
         return rows.error();
     for (int row = 0; row < rows->count(); ++row) {
         const OperationPtr& operation = batch[static_cast<std::size_t>(row)];
-        if (rows->optionalUuid(row, 1))
+        if (rows->optionalUuid(row, 1)) {
+            m_recorder.claimed(operation->submission().merchantId, true);
             answerByRecord(operation, *rows, row);
-        else
+        } else {
             refuseAsOverloaded(operation);
+        }
     }
     return {};
 }
@@ -120,6 +122,7 @@ Result<void> Pipeline::claim(db::Connection& connection, Batch& batch)
             losers.push_back(operation);
             continue;
         }
+        m_recorder.claimed(operation->submission().merchantId, false);
         enter(operation, won->second);
         m_watch.remember(operation);
         toAccept(operation);
@@ -168,12 +171,14 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
 {
     const auto first = rows.optionalUuid(row, 1);
     if (first && *first == operation->id) { // our own claim, whose answer was lost
+        m_recorder.claimed(operation->submission().merchantId, false);
         enter(operation, rows.int64(row, 14));
         m_watch.remember(operation);
         toAccept(operation);
         return;
     }
     if (first) {
+        m_recorder.conflicted(operation->submission().merchantId);
         answerByRecord(operation, rows, row);
     } else if (!rows.boolean(row, 9)) {
         operation->answer(refused(ErrorCode::Forbidden, "this merchant may not pay"));
@@ -193,6 +198,7 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
     } else {
         operation->answer(refused(ErrorCode::Overloaded, "the key is being worked on; send again"));
     }
+    m_recorder.claimed(operation->submission().merchantId, first.has_value());
     leave(operation);
 }
 
@@ -268,6 +274,8 @@ Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
     for (int row = 0; row < rows->count(); ++row) {
         const OperationPtr operation = waiting.take(rows->uuid(row, 0));
         const std::string_view outcome = rows->text(row, 1);
+        if (outcome == "accepted" || outcome == "declined")
+            m_recorder.accepted(operation->submission().merchantId, operation->providerId);
         if (outcome == "accepted") {
             m_changed = true;
             operation->accepted = true;
@@ -286,6 +294,7 @@ Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
                                .body = std::string(rows->text(row, 4)),
                                .operationId = operation->id});
         } else if (outcome == "duplicate") {
+            m_recorder.conflicted(operation->submission().merchantId);
             operation->answer({.kind = Answer::Kind::Duplicate, .operationId = rows->uuid(row, 2)});
         } else if (outcome == "again") {
             dropClaim(operation, "too_busy",

@@ -204,8 +204,11 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
             continue;
         }
         std::move(*slot).charge(std::move(charge), [this, operation, known](providers::ChargeOutcome outcome) {
-            if (outcome.proof != Proof::NotSent)
-                known.gate->ended(outcome.unreached, bootTime() - outcome.sentAt);
+            if (outcome.proof != Proof::NotSent) {
+                const auto duration = bootTime() - outcome.sentAt;
+                known.gate->ended(outcome.unreached, duration);
+                m_recorder.providerResponded(operation->providerId, known.provider->row().name, duration);
+            }
             std::string proof(nameOf(outcome.proof));
             toFinish(operation, std::move(proof), std::move(outcome));
         });

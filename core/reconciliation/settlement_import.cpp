@@ -602,7 +602,6 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     if (!waiting)
         return waiting.error();
     report.more = waiting->boolean(0, 0);
-    report.oldestSeconds = waiting->int64(0, 1);
     return report;
 }
 

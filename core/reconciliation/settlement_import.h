@@ -92,7 +92,6 @@ struct ConsequenceReport {
     std::map<std::string, std::int64_t> outcomes; // "charged", "late_capture", …: as ImportReport::consequences
     std::int64_t looked = 0; // how many were looked at, those that must wait included
     bool more = false; // others are due now: call again
-    std::int64_t oldestSeconds = 0; // how long the oldest that is not done has been waiting, held ones aside
 };
 
 // One batch of at most 500, in one transaction. fileId: only those of one file. `instance` is who does it, for

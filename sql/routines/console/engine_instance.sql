@@ -10,6 +10,6 @@ select i.instance_id, i.program, i.version, i.host, i.pid, i.roles, i.http,
             when i.heartbeat_at < clock_timestamp() - interval '5 seconds' then 'silent'
             when i.draining_at is not null then 'draining'
             else 'running' end as state,
-       i.heartbeat_at
+       i.heartbeat_at, i.admin_url
   from tekil.engine_instance i;
 grant select on console.engine_instance to tekil_support, tekil_auditor, tekil_admin;

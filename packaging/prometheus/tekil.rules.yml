@@ -1,0 +1,126 @@
+# Prometheus rules for Tekil. Add this file to rule_files, and scrape the engines of one database as one job.
+groups:
+  # These follow the engine's own alarms, so an approved threshold change needs no edit here.
+  - name: tekil-alarms
+    rules:
+      # An engine that has lost the database keeps exporting its last values, so only the freshest engines count.
+      - record: job:alarm_firing:max
+        expr: |
+          max by (job, alarm) (
+            tekil_alarm_firing and on (job, instance) (
+              tekil_last_sample_timestamp_seconds
+                >= on (job) group_left max by (job) (tekil_last_sample_timestamp_seconds) - 60))
+      - alert: TekilLedgerProblem
+        expr: job:alarm_firing:max{alarm="books"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The ledger integrity check found a problem.
+          next_step: Run tekild verify and escalate the rows that it lists.
+      - alert: TekilUnknownPayments
+        expr: job:alarm_firing:max{alarm="unknown_count"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Too many payments are Unknown.
+          next_step: Contact the provider, then review the Unknown page.
+      - alert: TekilOldUnknownPayment
+        expr: job:alarm_firing:max{alarm="unknown_age"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: A payment has been Unknown for too long.
+          next_step: Get the outcome from the provider and request a resolution.
+      - alert: TekilLatency
+        expr: job:alarm_firing:max{alarm="latency"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The p99 payment latency is high.
+          next_step: Compare the providers' latency, then check lock waits.
+      - alert: TekilLockWait
+        expr: job:alarm_firing:max{alarm="db_lock_wait"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Engine connections are waiting for locks.
+          next_step: Find the blocking transaction on the Engines page.
+      - alert: TekilReconcileAge
+        expr: job:alarm_firing:max{alarm="reconcile_age"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An item has been unreconciled for too long.
+          next_step: Import or approve the provider's settlement file.
+      - alert: TekilOutboxBacklog
+        expr: job:alarm_firing:max{alarm="outbox_backlog"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Too many messages are unsent.
+          next_step: Check the outbox table's growth on the Engines page.
+      - alert: TekilCriticalCase
+        expr: job:alarm_firing:max{alarm="critical_case"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A critical reconciliation case is open.
+          next_step: Review the cases on the Reconciliation page.
+      - alert: TekilProviderUnavailable
+        expr: job:alarm_firing:max{alarm="provider"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A provider's circuit breaker is open.
+          next_step: Check the network and contact the provider.
+      - alert: TekilEngineHeartbeat
+        expr: job:alarm_firing:max{alarm="engine"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An engine has stopped sending heartbeats.
+          next_step: Check the engine's log and restart it.
+      - alert: TekilOpenCase
+        expr: job:alarm_firing:max{alarm="warning_case"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: A reconciliation case is open.
+          next_step: Review the cases on the Reconciliation page.
+      - alert: TekilPeakTps
+        expr: job:alarm_firing:max{alarm="peak_tps"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: The payment rate is high.
+          next_step: Check which merchant sends the traffic, and watch latency.
+      - alert: TekilDuplicateRatio
+        expr: job:alarm_firing:max{alarm="duplicate_ratio"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: Many payment requests are duplicates.
+          next_step: Ask the merchant to check its timeout and retry backoff.
+      - alert: TekilKeyConflicts
+        expr: job:alarm_firing:max{alarm="unique_conflict_rate"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: Many requests hit an existing key or invoice.
+          next_step: Ask the merchant why it reuses keys or invoice numbers.
+      - alert: TekilHotAccount
+        expr: job:alarm_firing:max{alarm="hot_account_rate"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: Most payments touch one account.
+          next_step: If lock waits rise, change the account's posting mode.
+
+  # Failures that an engine cannot record in the database.
+  - name: tekil-health
+    rules:
+      - alert: TekilNotSampling
+        expr: time() - max by (job) (max_over_time(tekil_last_sample_timestamp_seconds[1d])) > 120 or absent(tekil_last_sample_timestamp_seconds)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No engine is sampling metrics, so alarms are not evaluated.
+          next_step: Check that an engine with the metrics role runs, and read its log.
+      - alert: TekilDatabaseDown
+        expr: tekil_database_up == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: An engine cannot reach the database.
+          next_step: Check PostgreSQL and the network.
+      - alert: TekilCommitsLost
+        expr: tekil_commits_lost == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The database has lost confirmed commits.
+          next_step: Check the failover, then review the cases on the Reconciliation page.

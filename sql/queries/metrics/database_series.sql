@@ -1,0 +1,31 @@
+-- The database-wide Prometheus series: name, help text, label name, label value, and the value as numerator and denominator.
+with reading as materialized (select c.metric, c.value from tekil.current_metrics($1::timestamptz) c where c.value is not null)
+select m.series, m.definition, null, null, (r.value * 1000)::bigint, case m.unit when 'percent' then 100000 else 1000 end
+  from reading r join tekil.metric m on m.metric = r.metric
+ where m.metric in ('peak_tps', 'duplicate_ratio', 'hot_account_rate', 'unknown_count', 'reconcile_age', 'outbox_backlog')
+union all
+select 'tekil_unknown_refunds', 'Refunds in the Unknown state.', null, null, r.value::bigint, 1
+  from reading r where r.metric = 'unknown_refunds'
+union all
+select m.series, m.definition, null, null, s.lock_wait_ms, 1000
+  from tekil.metric m cross join tekil.metric_state s where m.metric = 'db_lock_wait'
+union all
+select m.series, m.definition, 'table', z.table_name, z.index_bytes, 1
+  from tekil.metric m cross join tekil.table_size z where m.metric = 'index_size'
+union all
+select 'tekil_books_problems', 'Problems found by the ledger integrity check.', null, null, count(*), 1 from tekil.books_problem
+union all
+select 'tekil_alarms_active', 'Active alarms by priority, acknowledged and shelved ones included.', 'priority', p::text,
+       (select count(*) from tekil.alarm a where a.priority = p and a.raised_at is not null and a.cleared_at is null), 1
+  from generate_series(1, 3) p
+union all
+select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
+       exists (select from tekil.alarm a where a.cleared_at is null and a.raised_at is not null
+                  and n.name = case a.kind when 'metric' then a.subject when 'unknown' then 'unknown_age'
+                                           when 'case' then a.subject || '_case' else a.kind end)::int, 1
+  from (select r.metric from tekil.alarm_rule r
+        union all select unnest(array['books', 'unknown_age', 'critical_case', 'warning_case', 'provider', 'engine'])) n (name)
+union all
+select 'tekil_last_sample_timestamp_seconds', 'When the database-wide gauges were last sampled.', null, null,
+       extract(epoch from t.ran_at)::bigint, 1
+  from tekil.metric_task t where t.task = 'gauges'

@@ -1,0 +1,2 @@
+-- Samples the database-wide gauges.
+select tekil.sample_gauges($1::timestamptz)

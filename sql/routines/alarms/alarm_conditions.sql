@@ -1,0 +1,38 @@
+-- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
+-- show while no engine runs. An acknowledgement holds until worsened_at passes it.
+create or replace function tekil.alarm_conditions(moment timestamptz)
+    returns table (kind text, subject text, priority int, items bigint, began_at timestamptz, worsened_at timestamptz,
+        threshold bigint)
+    language sql stable rows 10
+    set search_path = pg_catalog
+as $$
+    with live as (
+        select i.instance_id, i.draining_at from tekil.engine_instance i
+         where i.ended_at is null and i.heartbeat_at >= moment - interval '5 seconds')
+    select 'books', 'books', 1, count(*), min(p.found_at), max(p.found_at), null::bigint
+      from tekil.books_problem p having count(*) > 0
+    union all
+    select 'unknown', 'oldest', 1, count(*), min(u.created_at), max(u.created_at) + make_interval(hours => l.value::int), l.value
+      from tekil.action_limit l
+     cross join lateral (select r.created_at from tekil.idempotency_record r
+                          where r.status = 'Unknown' and r.kind = 'payment'
+                            and r.created_at < moment - make_interval(hours => l.value::int)
+                          order by r.created_at limit 1000) u
+     where l.limit_id = 'alarm_unknown_age' group by l.value
+    union all
+    select 'case', c.severity, case c.severity when 'critical' then 2 else 3 end, count(*), min(c.opened_at), max(c.opened_at), null
+      from tekil.reconciliation_case c where c.state = 'open' group by c.severity
+    union all
+    select 'provider', v.name, 2, count(*), min(s.since), min(s.since), null
+      from tekil.provider_state s join live using (instance_id) join tekil.provider v using (provider_id)
+     where s.breaker <> 'closed' group by v.name
+    union all
+    select 'engine', e.host, 2, count(*), min(e.heartbeat_at), max(e.heartbeat_at), null
+      from tekil.engine_instance e
+     where e.ended_at is null and e.heartbeat_at < moment - interval '5 seconds' and e.heartbeat_at > moment - interval '1 day'
+       and not exists (select from tekil.engine_instance o
+                        where o.host = e.host and o.program = e.program and o.started_at > e.heartbeat_at)
+       and exists (select from live o where o.draining_at is null)
+     group by e.host
+$$;
+revoke all on function tekil.alarm_conditions(timestamptz) from public;

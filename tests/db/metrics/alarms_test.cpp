@@ -1,0 +1,132 @@
+// Alarms as the engines evaluate them, with no console.
+#include "tests/db/metrics/two_engines.h"
+#include "tests/support/test_main.h"
+
+using namespace tekil;
+using namespace tekil::test;
+
+namespace {
+
+void setThreshold(TwoEngines& fleet, const std::string& metric, const std::string& value)
+{
+    fleet.books.sql("update tekil.action_limit set value = " + value + " where limit_id = 'alarm_" + metric + "'");
+}
+
+void holdBacklog(TwoEngines& fleet, int messages, int seconds)
+{
+    fleet.books.sql("delete from tekil.outbox_backlog_change; insert into tekil.outbox_backlog_change values ("
+                    + std::to_string(messages) + ")");
+    fleet.tick(seconds);
+}
+
+std::string active(const TwoEngines& fleet)
+{
+    return fleet.books.sql("select string_agg(concat_ws(' ', subject, cause), ', ') from console.active_alarms()");
+}
+
+} // namespace
+
+class AlarmsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anAlarmHasADelayAndHysteresis()
+    {
+        TwoEngines fleet;
+        setThreshold(fleet, "outbox_backlog", "100");
+        fleet.books.sql("update tekil.alarm_rule set raise_after = '3 s', clear_after = '4 s'");
+        holdBacklog(fleet, 900, 3);
+        holdBacklog(fleet, 100, 1); // restarts the delay
+        holdBacklog(fleet, 150, 3);
+        QCOMPARE(active(fleet), "");
+        holdBacklog(fleet, 101, 1);
+        QCOMPARE(active(fleet), "outbox_backlog");
+        QCOMPARE(fleet.exported("tekil_alarms_active{priority=\"2\"}"), "1");
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"outbox_backlog\"}"), "1");
+        holdBacklog(fleet, 80, 4);
+        holdBacklog(fleet, 81, 10); // below the threshold, but above the clearing level
+        holdBacklog(fleet, 80, 4);
+        QCOMPARE(active(fleet), "outbox_backlog");
+        fleet.tick();
+        QCOMPARE(active(fleet), "");
+        QCOMPARE(fleet.exported("tekil_alarms_active{priority=\"2\"}"), "0");
+        QCOMPARE(fleet.books.sql(
+                     "select string_agg(concat_ws(' ', peak::int, threshold, (cleared_us - raised_us) / 1000000), ',')"
+                     " from console.alarm_history"),
+                 "150 100 19");
+    }
+
+    void anAlarmWithoutAThresholdIsOff()
+    {
+        TwoEngines fleet;
+        fleet.books.sql("update tekil.alarm_rule set raise_after = '0'");
+        holdBacklog(fleet, 1'000'000, 2);
+        QCOMPARE(active(fleet), "");
+        setThreshold(fleet, "outbox_backlog", "100");
+        fleet.tick();
+        QCOMPARE(active(fleet), "outbox_backlog");
+        setThreshold(fleet, "outbox_backlog", "null");
+        fleet.tick();
+        QCOMPARE(active(fleet), "");
+    }
+
+    void aRatioNeedsEnoughRequestsAndNamesItsMerchant()
+    {
+        TwoEngines fleet;
+        for (int i = 0; i < 99; ++i)
+            fleet.a.claimed(fleet.books.merchant, true);
+        fleet.tick(7);
+        QCOMPARE(active(fleet), "");
+        fleet.b.claimed(fleet.books.merchant, true);
+        fleet.tick(7);
+        QCOMPARE(active(fleet), "duplicate_ratio merchant:shop");
+    }
+
+    void aFastProviderIsNotBlamedForLatency()
+    {
+        using namespace std::chrono_literals;
+        TwoEngines fleet;
+        fleet.books.sql("update tekil.alarm_rule set raise_after = '0', min_events = 1");
+        fleet.a.responded(fleet.books.merchant, 9s);
+        fleet.a.providerResponded(fleet.books.provider, "bank", 50ms);
+        fleet.tick();
+        QCOMPARE(active(fleet), "latency");
+        fleet.a.providerResponded(fleet.books.provider, "bank", 8s);
+        fleet.tick();
+        QCOMPARE(active(fleet), "latency provider:bank");
+    }
+
+    void alarmsThatNoEngineEvaluatesAreNotShownAsCurrent()
+    {
+        TwoEngines fleet;
+        setThreshold(fleet, "outbox_backlog", "1");
+        fleet.books.sql(
+            "update tekil.alarm_rule set raise_after = '0';"
+            "insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, started_at, "
+            "heartbeat_at)"
+            " values (gen_random_uuid(), 'tekild', '0', 'host', 1, '{api}', now() - interval '1 h', now() + '1 h')");
+        fleet.tick();
+        QCOMPARE(active(fleet), "outbox_backlog");
+        fleet.books.sql("update tekil.metric_task set ran_at = now() - interval '61 seconds'");
+        QCOMPARE(active(fleet), "evaluation");
+        QCOMPARE(fleet.books.sql("select count(alarm_priority) from console.metrics()"), "0");
+    }
+
+    void ledgerProblemsAreExportedAndKeptInTheHistory()
+    {
+        TwoEngines fleet;
+        QCOMPARE(fleet.exported("tekil_books_problems"), "0");
+        fleet.books.sql("insert into tekil.books_problem values ('account', '101', 'differs', now(), now())");
+        fleet.tick(10);
+        QCOMPARE(fleet.exported("tekil_books_problems"), "1");
+        QCOMPARE(fleet.exported("tekil_alarms_active{priority=\"1\"}"), "1");
+        fleet.books.sql("delete from tekil.books_problem");
+        fleet.tick(5);
+        QCOMPARE(fleet.books.sql(
+                     "select string_agg(kind || ' ' || (cleared_at is not null), ',') from console.alarm_history"),
+                 "books true");
+    }
+};
+
+TEKIL_TEST(AlarmsTest)
+
+#include "alarms_test.moc"
