@@ -280,8 +280,32 @@ QString rawFacts(const KeyEvent& event)
 {
     QStringList parts;
     for (auto fact = event.facts.begin(); fact != event.facts.end(); ++fact)
-        parts << fact.key() + u' ' + fact.value().toVariant().toString();
+        if (fact.key() != u"times"_s)
+            parts << fact.key() + u' ' + fact.value().toVariant().toString();
     return parts.join(u" · "_s);
+}
+
+struct EventRun {
+    KeyEvent event; // the first one, with "times" counting the whole run
+    std::int64_t lastUs = 0;
+};
+
+// Folds consecutive retries that got the same response.
+QVector<EventRun> foldRetries(const QVector<KeyEvent>& events)
+{
+    static const QStringList retries{u"duplicate"_s, u"replay"_s, u"mismatch"_s};
+    QVector<EventRun> runs;
+    for (const KeyEvent& event : events) {
+        if (runs.isEmpty() || !retries.contains(event.kind) || runs.last().event.kind != event.kind
+            || runs.last().event.operationId != event.operationId) {
+            runs.append({event, event.atUs});
+            continue;
+        }
+        QJsonObject& facts = runs.last().event.facts;
+        facts.insert(u"times"_s, facts.value(u"times"_s).toInt(1) + event.facts.value(u"times"_s).toInt(1));
+        runs.last().lastUs = event.atUs;
+    }
+    return runs;
 }
 
 // The event that brought a change of state about is told as that state.
@@ -517,12 +541,14 @@ QVector<TimelineGroup> timelineGroups()
 QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind)
 {
     QVector<TimelineEvent> events;
-    for (const KeyEvent& event : record.events) {
+    for (const auto& [event, lastUs] : foldRetries(record.events)) {
         TimelineEvent words = wordsFor(record, event);
         if (!event.operationId.isEmpty() && event.operationId != record.operationId)
             words.text = Words::tr("Earlier claim of this key: %1").arg(words.text);
         if (kind == TimelineKind::History) {
-            words.note = rawFacts(event);
+            words.details = lastUs > event.atUs
+                                ? Words::tr("Last retry at %1").arg(formatter().inList(lastUs, event.atUs))
+                                : rawFacts(event);
             words.idle = false;
         }
         const Attempt* attempt = attemptIn(record, event.facts);

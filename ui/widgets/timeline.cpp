@@ -1,4 +1,4 @@
-// Rows of 20 px, joined by a line; idle stretches are one pill that opens.
+// Rows of wrapped text, joined by a line; idle stretches are one pill that opens.
 #include "ui/widgets/timeline.h"
 
 #include "ui/widgets/format.h"
@@ -10,6 +10,7 @@
 #include <QFontMetricsF>
 #include <QPainter>
 #include <QResizeEvent>
+#include <QTextLayout>
 
 #include <algorithm>
 #include <utility>
@@ -29,14 +30,42 @@ int timeWidth()
     return QFontMetrics(faceFont(Face::Second)).horizontalAdvance(u"00:00:00.000"_s) + px(4);
 }
 
+// Breaks at spaces, and inside an id or key that is wider than a line.
+QStringList wrapped(const QString& text, int width)
+{
+    if (text.isEmpty())
+        return {};
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    QTextLayout layout(text.simplified(), faceFont(Face::Second));
+    layout.setTextOption(option);
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(std::max(width, px(40)));
+        lines << layout.text().mid(line.textStart(), line.textLength()).trimmed();
+    }
+    layout.endLayout();
+    return lines;
+}
+
 class EventRow : public QWidget {
 public:
     EventRow(const TimelineEvent& event, bool first, bool last) : m_event(event), m_first(first), m_last(last)
     {
-        setFixedHeight(px(20));
+        QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+        policy.setHeightForWidth(true);
+        setSizePolicy(policy);
         const QString time = formatter().timeOfDay(event.atUs);
         setAccessibleName(u"%1 %2 %3"_s.arg(time, event.text, event.note).trimmed());
-        setToolTip(formatter().full(event.atUs) + u' ' + event.text);
+        setAccessibleDescription(event.details);
+        setToolTip(formatter().full(event.atUs));
+    }
+    QSize sizeHint() const override { return {px(200), px(20)}; }
+    int heightForWidth(int width) const override
+    {
+        const Lines lines = linesFor(width);
+        return px(20) * std::max(1, static_cast<int>(lines.text.size() + lines.details.size()));
     }
 
 protected:
@@ -44,35 +73,53 @@ protected:
     {
         const Tokens& t = tokensFor(this);
         QPainter painter(this);
-        const int baseline = baselineOf(rect());
+        int baseline = baselineOf(QRect(0, 0, width(), px(20)));
         painter.setFont(faceFont(Face::Second));
         painter.setPen(t.ink3);
         painter.drawText(QPoint(0, baseline), formatter().timeOfDay(m_event.atUs));
 
         const int size = px(14);
-        const QRect sign(timeWidth() + px(6), (height() - size) / 2, size, size);
+        const QRect sign(timeWidth() + px(6), (px(20) - size) / 2, size, size);
         paintLine(painter, sign, t);
         paintSign(painter, sign, t);
 
-        const QFontMetricsF metrics(faceFont(Face::Second));
-        const qreal note = metrics.horizontalAdvance(m_event.note);
-        painter.drawText(QPointF(width() - note, baseline), m_event.note);
-        const int left = sign.right() + px(8);
-        const QString text = metrics.elidedText(m_event.text, Qt::ElideRight,
-                                                width() - left - note - (note > 0 ? px(8) : 0));
-        painter.setPen(m_event.state ? wordColorOf(*m_event.state, Strength::Subject, t) : t.ink);
-        painter.drawText(QPoint(left, baseline), text);
+        const Lines lines = linesFor(width());
+        painter.drawText(QPoint(width() - painter.fontMetrics().horizontalAdvance(lines.note), baseline), lines.note);
+        const auto draw = [&](const QStringList& texts, const QColor& color) {
+            painter.setPen(color);
+            for (const QString& text : texts) {
+                painter.drawText(QPoint(textLeft(), baseline), text);
+                baseline += px(20);
+            }
+        };
+        draw(lines.text, m_event.state ? wordColorOf(*m_event.state, Strength::Subject, t) : t.ink);
+        draw(lines.details, t.ink3);
     }
 
 private:
+    struct Lines {
+        QString note;
+        QStringList text, details;
+    };
+    static int textLeft() { return timeWidth() + px(27); }
+    // A note that would crowd the text moves below it.
+    Lines linesFor(int width) const
+    {
+        const QFontMetrics metrics(faceFont(Face::Second));
+        const int room = width - textLeft();
+        const int note = m_event.note.isEmpty() ? 0 : metrics.horizontalAdvance(m_event.note) + px(8);
+        if (note <= room / 3 || note + metrics.horizontalAdvance(m_event.text) < room)
+            return {m_event.note, wrapped(m_event.text, room - note), wrapped(m_event.details, room)};
+        return {{}, wrapped(m_event.text, room), wrapped(m_event.note, room) + wrapped(m_event.details, room)};
+    }
     void paintLine(QPainter& painter, const QRect& sign, const Tokens& t) const
     {
         const int x = sign.center().x();
         const int gap = m_event.state || m_event.icon != Icon::None ? px(8) : px(4);
         if (!m_first)
-            drawHairline(painter, QRectF(x, 0, 1, height() / 2.0 - gap), Qt::LeftEdge, t.control);
+            drawHairline(painter, QRectF(x, 0, 1, px(10) - gap), Qt::LeftEdge, t.control);
         if (!m_last)
-            drawHairline(painter, QRectF(x, height() / 2.0 + gap, 1, height() / 2.0 - gap), Qt::LeftEdge, t.control);
+            drawHairline(painter, QRectF(x, px(10) + gap, 1, height() - px(10) - gap), Qt::LeftEdge, t.control);
     }
     void paintSign(QPainter& painter, const QRect& sign, const Tokens& t) const
     {
@@ -84,7 +131,7 @@ private:
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(t.control, 1));
         painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(QPointF(sign.center().x() + 0.5, height() / 2.0), px(3), px(3));
+        painter.drawEllipse(QPointF(sign.center().x() + 0.5, px(10)), px(3), px(3));
         painter.restore();
     }
 

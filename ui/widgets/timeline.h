@@ -23,6 +23,7 @@ struct TimelineEvent {
     Icon icon = Icon::None;     // None: a small circle
     std::optional<Shape> state; // a state was reached: its shape stands on the line and colours the words
     bool idle = false;          // nothing new was learnt: neighbouring ones are folded
+    QString details = {};       // wrapped below the text
 };
 
 struct TimelineGroup {
