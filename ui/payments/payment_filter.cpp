@@ -24,7 +24,8 @@ const QStringList& fields()
 {
     static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,    u"merchant"_s,  u"account"_s,
                                  u"amount"_s,   u"created"_s,  u"id"_s,     u"currency"_s,  u"type"_s,
-                                 u"provider"_s, u"customer"_s, u"beside"_s, u"reference"_s, u"case"_s};
+                                 u"provider"_s, u"customer"_s, u"beside"_s, u"reference"_s, u"case"_s,
+                                 u"retried"_s,  u"unknown"_s};
     return all;
 }
 
@@ -173,8 +174,8 @@ private:
             return readState(value, valueAt);
         if (field == u"amount"_s)
             return readAmount(sign, value, valueAt);
-        if (field == u"created"_s)
-            return readCreated(value, valueAt);
+        if (field == u"created"_s || field == u"retried"_s || field == u"unknown"_s)
+            return readPeriod(field, value, valueAt);
         if (field == u"account"_s)
             return readAccount(value, valueAt);
         if (field == u"id"_s || field == u"beside"_s) {
@@ -252,14 +253,34 @@ private:
         return written.isValid() ? written : QDate::fromString(word, Qt::ISODate);
     }
 
-    void readCreated(const QString& value, int at)
+    // The start and end of a day, or of one second in ISO 8601. Without an offset it is in the reader's zone.
+    std::optional<std::pair<qint64, qint64>> spanOf(const QString& word) const
     {
-        const QStringList ends = value.toLower().split(u".."_s);
-        const QDate first = dayOf(ends.front()), last = dayOf(ends.back());
-        if (ends.size() > 2 || !first.isValid() || !last.isValid() || last < first)
+        if (!word.contains(u':')) {
+            const QDate day = dayOf(word.toLower());
+            if (!day.isValid())
+                return std::nullopt;
+            return std::pair<qint64, qint64>(startOf(day, m_clock.zone), startOf(day.addDays(1), m_clock.zone));
+        }
+        QDateTime time = QDateTime::fromString(word.toUpper(), Qt::ISODate);
+        if (time.timeSpec() == Qt::LocalTime)
+            time.setTimeZone(m_clock.zone);
+        if (!time.isValid())
+            return std::nullopt;
+        return std::pair<qint64, qint64>(time.toMSecsSinceEpoch() * kMsToUs,
+                                         time.addSecs(1).toMSecsSinceEpoch() * kMsToUs);
+    }
+
+    void readPeriod(const QString& field, const QString& value, int at)
+    {
+        const QStringList ends = value.split(u".."_s);
+        const auto first = spanOf(ends.front()), last = spanOf(ends.back());
+        if (ends.size() > 2 || !first || !last || last->second <= first->first)
             return fail(FilterProblem::Kind::NotADate, value, {}, at);
-        add(u"created_from"_s, {{u":created_from"_s, qint64(startOf(first, m_clock.zone))}});
-        add(u"created_before"_s, {{u":created_before"_s, qint64(startOf(last.addDays(1), m_clock.zone))}});
+        if (field != u"created"_s)
+            return add(field, {{u':' + field + u"_from"_s, first->first}, {u':' + field + u"_before"_s, last->second}});
+        add(u"created_from"_s, {{u":created_from"_s, first->first}});
+        add(u"created_before"_s, {{u":created_before"_s, last->second}});
     }
 
     void add(const QString& fragment, QVector<std::pair<QString, QVariant>> values)

@@ -63,6 +63,15 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
    and p.created_at >= timestamptz 'epoch' + interval '1 microsecond' * :created_from::bigint
 --@ where created_before
    and p.created_at < timestamptz 'epoch' + interval '1 microsecond' * :created_before::bigint
+--@ where retried
+   and exists (select from console.key_event k
+                where k.merchant_id = p.merchant_id and k.idempotency_key = p.idempotency_key
+                  and k.kind in ('duplicate', 'replay', 'mismatch')
+                  and k.at_us >= :retried_from::bigint and k.at_us < :retried_before::bigint offset 0)
+--@ where unknown
+   and (p.completed_us is null or p.completed_us >= :unknown_from::bigint)
+   and exists (select from console.payment_state_change c
+                where c.operation_id = p.operation_id and c.to_status = 'Unknown' and c.at_us < :unknown_before::bigint offset 0)
 --@ after older
    and (p.created_at, p.operation_id) < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::uuid)
 --@ after older_or_same
