@@ -344,6 +344,12 @@ BankCounts Bank::counts() const
     return m_impl->books.counts;
 }
 
+Result<std::string> Bank::settlementFile(std::int64_t fromUs, std::int64_t untilUs) const
+{
+    const std::lock_guard lock(m_impl->mutex);
+    return m_impl->books.settlementCsv({rfc3339(fromUs) + "/" + rfc3339(untilUs), fromUs, untilUs});
+}
+
 bool Bank::drain(std::chrono::milliseconds within)
 {
     return m_impl->server->drain(within);

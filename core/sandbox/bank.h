@@ -56,6 +56,7 @@ public:
     Result<void> setScript(std::string_view json); // replaces the rules and their counters; the ledger stays
     std::vector<BankBooking> ledger() const; // every capture, duplicates included
     BankCounts counts() const;
+    Result<std::string> settlementFile(std::int64_t fromUs, std::int64_t untilUs) const; // for a past period
     bool drain(std::chrono::milliseconds within);
 
 private:

@@ -2,6 +2,7 @@
 // duplicates through the merchant API, as strangers would send it.
 #pragma once
 
+#include "core/base/demo_scenario.h"
 #include "core/base/result.h"
 
 #include <chrono>
@@ -17,6 +18,7 @@ struct DemoOptions {
     std::filesystem::path
         directory; // the workspace: DIR/demo-logins, DIR/demo-merchants and the banks' books (each 0600) are kept here
     std::chrono::milliseconds gap{180}; // between two payments, on average
+    std::chrono::milliseconds settlementPeriod{40'000}; // between a bank's settlement files
 };
 
 class Demo {
@@ -26,6 +28,8 @@ public:
     ~Demo(); // stop()
 
     std::string bankUrl() const;
+    // Plays an incident for kDemoScenarioDuration, through real requests and bank faults. From any thread.
+    void play(DemoScenario scenario);
     // Ends the traffic first, then the bank; to be called before the engine drains.
     void stopTraffic();
     void stop();

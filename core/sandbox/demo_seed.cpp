@@ -20,10 +20,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr const char* kModernBank = "bank";
-constexpr const char* kOldBank = "oldbank";
-constexpr std::string_view kOldBanksMerchant = "kargo";
-
 struct Secret {
     std::string name;
     std::string role;
@@ -193,6 +189,9 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
     DemoWorld world{.merchants = {}, .payers = *std::move(payers)};
     for (const Secret& merchant : *merchants)
         world.merchants.push_back({merchant.name, merchant.secret});
+    for (const Secret& login : *logins)
+        if (login.role == "operations")
+            world.operationsLogin = "user=" + login.name + " password=" + login.secret;
     return world;
 }
 

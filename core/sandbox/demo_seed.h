@@ -12,6 +12,10 @@
 
 namespace tekil::sandbox {
 
+inline constexpr const char* kModernBank = "bank";
+inline constexpr const char* kOldBank = "oldbank";
+inline constexpr std::string_view kOldBanksMerchant = "kargo";
+
 struct DemoMerchant {
     std::string name;
     std::string apiKey;
@@ -32,6 +36,7 @@ struct DemoBanks {
 struct DemoWorld {
     std::vector<DemoMerchant> merchants;
     std::vector<DemoPayer> payers;
+    std::string operationsLogin = {}; // user and password, as conninfo keywords
 };
 
 // Makes what is missing. DIR/demo-logins and DIR/demo-merchants (both 0600, a line "name<TAB>role or

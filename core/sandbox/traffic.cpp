@@ -6,6 +6,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
+
 namespace tekil::sandbox {
 
 namespace {
@@ -20,7 +22,7 @@ Result<std::unique_ptr<Traffic>> Traffic::start(http::Loop& loop, const std::str
                                                 std::chrono::milliseconds gap)
 {
     // Shorter than a payment may take: what has not ended by then is retried with the same key.
-    auto client = http::Client::create(loop, {.baseUrl = engineUrl, .timeout = 12s, .maxConnections = 32});
+    auto client = http::Client::create(loop, {.baseUrl = engineUrl, .timeout = 12s, .maxConnections = 128});
     if (!client)
         return client.error();
     std::unique_ptr<Traffic> traffic(new Traffic(loop, *std::move(client), std::move(world), gap));
@@ -29,7 +31,8 @@ Result<std::unique_ptr<Traffic>> Traffic::start(http::Loop& loop, const std::str
 }
 
 Traffic::Traffic(http::Loop& loop, std::unique_ptr<http::Client> client, DemoWorld world, std::chrono::milliseconds gap)
-    : m_loop(loop), m_client(std::move(client)), m_world(std::move(world)), m_gap(gap)
+    : m_loop(loop), m_client(std::move(client)), m_world(std::move(world)), m_gap(gap),
+      m_nextInvoice(wallClockMs() % 100'000'000)
 {
 }
 
@@ -54,26 +57,39 @@ void Traffic::sendNext()
 {
     if (m_stopped)
         return;
-    const Payment payment = makePayment();
+    const Payment payment = makePayment(
+        m_world.merchants[static_cast<std::size_t>(below(std::ssize(m_world.merchants)))]);
     send(payment);
     const std::int64_t oddity = below(100);
-    if (oddity < 12) { // a double click, or a client that was not patient
+    if (oddity < 2) { // a double click, or a client that was not patient
         for (std::int64_t i = 0; i <= below(3); ++i)
             m_loop.after(std::chrono::milliseconds(below(900)), [this, payment] { send(payment); });
-    } else if (oddity < 14) { // the same key with other money
+    } else if (oddity < 3) { // the same key with other money
         Payment other = payment;
         other.body.insert(1, "\"description\":\"changed\",");
         m_loop.after(400ms, [this, other] { send(other); });
-    } else if (oddity < 16) { // the same invoice with a new key
+    } else if (oddity < 5) { // the same invoice with a new key
         Payment other = payment;
         other.key += "-again";
         m_loop.after(600ms, [this, other] { send(other); });
     }
 }
 
-Traffic::Payment Traffic::makePayment()
+void Traffic::surge(std::string_view merchant, int payments, int repeatsEach)
 {
-    const auto& merchant = m_world.merchants[static_cast<std::size_t>(below(std::ssize(m_world.merchants)))];
+    const auto found = std::ranges::find(m_world.merchants, merchant, &DemoMerchant::name);
+    if (found == m_world.merchants.end())
+        return;
+    for (int i = 0; i < payments; ++i) {
+        Payment payment = makePayment(*found);
+        payment.tries = kMaxTries; // no retries of its own, so that a scenario has one cause
+        for (int repeat = 0; repeat <= repeatsEach; ++repeat)
+            m_loop.after(1'000ms * i / payments + 40ms * repeat, [this, payment] { send(payment); });
+    }
+}
+
+Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
+{
     // Most payments are in the first payers' currency.
     const std::int64_t choice = below(10);
     const std::int64_t payers = std::ssize(m_world.payers);
@@ -82,7 +98,7 @@ Traffic::Payment Traffic::makePayment()
     std::int64_t minor = (1 + below(400)) * (1 + below(60)) * 10;
     if (from.currency.exponent() == 3)
         minor = minor / 10 * 10 + 5;
-    const std::string number = std::to_string(wallClockMs() % 100'000'000);
+    const std::string number = std::to_string(m_nextInvoice++);
     const std::string invoice = below(3) == 0 ? "FTR-2026-" + number : number;
     Payment payment;
     payment.apiKey = merchant.apiKey;

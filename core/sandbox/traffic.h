@@ -16,6 +16,8 @@ class Traffic {
 public:
     static Result<std::unique_ptr<Traffic>> start(http::Loop& loop, const std::string& engineUrl, DemoWorld world,
                                                   std::chrono::milliseconds gap);
+    // Extra payments of one merchant, spread over the next second. Each is then repeated with the same key.
+    void surge(std::string_view merchant, int payments, int repeatsEach);
     // No request is sent after this; those under way end by themselves.
     void stop() { m_stopped = true; }
 
@@ -30,7 +32,7 @@ private:
     Traffic(http::Loop& loop, std::unique_ptr<http::Client> client, DemoWorld world, std::chrono::milliseconds gap);
     void scheduleNext();
     void sendNext();
-    Payment makePayment();
+    Payment makePayment(const DemoMerchant& merchant);
     void send(Payment payment);
     void afterAnswer(Payment payment, const http::Outcome& outcome);
     std::int64_t below(std::int64_t limit); // 0 … limit - 1
@@ -40,6 +42,7 @@ private:
     const DemoWorld m_world;
     const std::chrono::milliseconds m_gap;
     std::atomic<bool> m_stopped = false;
+    std::atomic<std::int64_t> m_nextInvoice;
     std::mutex m_mutex;
     std::mt19937_64 m_random{std::random_device{}()};
 };

@@ -1,0 +1,67 @@
+// The demo against a real engine.
+#include "core/sandbox/demo.h"
+#include "tests/support/engine_lab.h"
+#include "tests/support/test_main.h"
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+std::unique_ptr<sandbox::Demo> startDemo(EngineLab& lab)
+{
+    return sandbox::Demo::start({.ownerDsn = lab.engine().dsn() + " user=tekil_owner",
+                                 .engineUrl = "http://127.0.0.1:" + std::to_string(lab.engine().port()),
+                                 .directory = lab.directory(),
+                                 .settlementPeriod = 3s})
+        .value();
+}
+
+} // namespace
+
+class DemoTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void itCreatesAReversalACaseAndSettledUnknownPayments()
+    {
+        EngineLab lab;
+        const auto demo = startDemo(lab);
+        QVERIFY(lab.becomes("select string_agg(kind || ' ' || state, ',') from tekil.action_request",
+                            "reverse_payment pending", 60s));
+        QVERIFY(
+            lab.becomes("select count(*) > 0 from tekil.payment_state_change c join tekil.payment using (operation_id)"
+                        " join tekil.provider v using (provider_id)"
+                        " where v.name = 'oldbank' and c.from_status = 'Unknown' and c.to_status = 'Completed'",
+                        "t", 60s));
+        QVERIFY(lab.becomes("select string_agg(kind, ',') from tekil.reconciliation_case where state = 'open'",
+                            "duplicate_charge", 60s));
+    }
+
+    void eachScenarioRaisesAnAlarmThatNamesItsCause_data()
+    {
+        QTest::addColumn<DemoScenario>("scenario");
+        QTest::addColumn<QByteArray>("alarm");
+        QTest::newRow("retry storm") << DemoScenario::RetryStorm << QByteArray("duplicate_ratio merchant:bilet");
+        QTest::newRow("outage") << DemoScenario::ProviderOutage << QByteArray("unknown_count provider:oldbank");
+        QTest::newRow("payday") << DemoScenario::PaydayBurst << QByteArray("hot_account_rate market");
+    }
+    void eachScenarioRaisesAnAlarmThatNamesItsCause()
+    {
+        QFETCH(DemoScenario, scenario);
+        QFETCH(QByteArray, alarm);
+        EngineLab lab;
+        const auto demo = startDemo(lab);
+        demo->play(scenario);
+        QVERIFY(lab.becomes(
+            "select count(*) from tekil.alarm a left join tekil.account c on a.cause = 'account:' || c.account_id"
+            " left join tekil.merchant m on m.merchant_id = c.collection_of"
+            " where a.raised_at is not null and a.subject || ' ' || coalesce(m.name, a.cause) = '"
+                + alarm.toStdString() + "'",
+            "1", 60s));
+    }
+};
+
+TEKIL_TEST(DemoTest)
+
+#include "demo_test.moc"
