@@ -12,7 +12,7 @@ tekil_program(tekil-bank bank tekil_sandbox)
 tekil_program(tekil-bench bench tekil_bench)
 tekil_program(tekild daemon tekil_core tekil_sandbox)
 if(TEKIL_UI)
-  tekil_program(tekil console tekil_core tekil_ui tekil_sandbox)
+  tekil_program(tekil console tekil_core tekil_ui tekil_sandbox Qt6::DBus)
   # With the console there is one more thing to measure.
   target_sources(tekil-bench PRIVATE bench/with_ui/console.cpp)
   target_compile_definitions(tekil-bench PRIVATE TEKIL_UI)

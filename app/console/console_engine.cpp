@@ -71,6 +71,13 @@ void ConsoleEngine::start()
     runOnThread(&ConsoleEngine::bringUp);
 }
 
+// Between Running and drain() no other thread changes m_demonstration.
+void ConsoleEngine::playDemo(DemoScenario scenario)
+{
+    if (!m_draining && status().phase == ui::EngineStatus::Phase::Running && m_demonstration)
+        m_demonstration->play(scenario);
+}
+
 void ConsoleEngine::retry()
 {
     if (status().phase != ui::EngineStatus::Phase::Failed || m_draining)

@@ -27,6 +27,7 @@ public:
     ui::EngineStatus status() const override;
     QString directory() const override;
     bool isDemo() const override { return m_demo; }
+    void playDemo(DemoScenario scenario) override;
     void retry() override;
     void drain() override;
 

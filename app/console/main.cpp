@@ -1,12 +1,16 @@
 // tekil: the console. Without --connect it brings a local workspace with it, and an engine in it.
 #include "app/console/console_engine.h"
+#include "app/console/desktop_notification.h"
 #include "app/console/display.h"
 #include "ui/pages/all_pages.h"
+#include "ui/shell/alarm_notifier.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
+#include "ui/shell/main_window.h"
 
 #include <CLI/CLI.hpp>
 #include <QApplication>
+#include <QScreen>
 #include <QSettings>
 #include <QSocketNotifier>
 #include <spdlog/sinks/stdout_sinks.h>
@@ -106,7 +110,11 @@ int runDesk(const Options& options, const sigset_t& signals)
     ui::Desk shown(desk, engine.get(), ui::allPages());
     endAtSignals(shown, signals);
     QObject::connect(&shown, &ui::Desk::finished, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
-    shown.openWindow();
+    QObject::connect(&ui::AlarmNotifier::instance(), &ui::AlarmNotifier::raised, &shown, &console::notifyDesktop);
+    ui::MainWindow* window = shown.openWindow();
+    window->resize(window->size().boundedTo(window->screen()->availableSize()));
+    if (options.demo && options.login.empty())
+        window->enterDemo();
     if (engine)
         engine->start();
     const int code = QApplication::exec();

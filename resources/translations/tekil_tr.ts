@@ -1153,6 +1153,10 @@
         <source>Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is open again.</source>
         <translation>%3 numaralı vakanın konusu olan, %2 sağlayıcısındaki %1 tutarındaki tahsilat %4 numaralı faturanın değildir; eşleştirmesi geri alınır ve vaka yeniden açılır.</translation>
     </message>
+    <message>
+        <source>Change the threshold of the alarm “%1”.</source>
+        <translation>“%1” alarmının eşiği değiştirilecek.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -1216,10 +1220,6 @@
         </translation>
     </message>
     <message>
-        <source>the provider&apos;s word and the books contradict each other</source>
-        <translation>sağlayıcının söylediği ile defterler çelişiyor</translation>
-    </message>
-    <message>
         <source>new payments wait or are refused</source>
         <translation>yeni ödemeler bekliyor ya da geri çevriliyor</translation>
     </message>
@@ -1230,6 +1230,38 @@
     <message>
         <source>shelved by %1 until %2: %3</source>
         <translation>%1 %2 saatine kadar erteledi: %3</translation>
+    </message>
+    <message>
+        <source>account %1</source>
+        <translation>hesap %1</translation>
+    </message>
+    <message>
+        <source>threshold %1</source>
+        <translation>eşik %1</translation>
+    </message>
+    <message>
+        <source>Run tekild verify and escalate the rows that it lists.</source>
+        <translation>tekild verify komutunu çalıştırıp listelenen kayıtları yetkiliye iletin.</translation>
+    </message>
+    <message>
+        <source>Review the cases on the Reconciliation page.</source>
+        <translation>Mutabakat sayfasındaki vakaları inceleyin.</translation>
+    </message>
+    <message>
+        <source>Check the network and contact the provider.</source>
+        <translation>Ağı kontrol edin ve sağlayıcıyla görüşün.</translation>
+    </message>
+    <message>
+        <source>Check the engine&apos;s log and restart it.</source>
+        <translation>Motorun günlüğünü inceleyip yeniden başlatın.</translation>
+    </message>
+    <message>
+        <source>Alarms are not being evaluated</source>
+        <translation>Alarmlar değerlendirilmiyor</translation>
+    </message>
+    <message>
+        <source>Start an engine with the metrics role.</source>
+        <translation>metrics rolünde bir motor başlatın.</translation>
     </message>
 </context>
 <context>
@@ -1658,6 +1690,40 @@
     </message>
 </context>
 <context>
+    <name>ChartLabels</name>
+    <message>
+        <source>No samples</source>
+        <translation>Ölçüm yok</translation>
+    </message>
+    <message>
+        <source>threshold %1</source>
+        <translation>eşik %1</translation>
+    </message>
+</context>
+<context>
+    <name>ChartLines</name>
+    <message>
+        <source>peak</source>
+        <translation>tepe</translation>
+    </message>
+    <message>
+        <source>average</source>
+        <translation>ortalama</translation>
+    </message>
+    <message>
+        <source>peak p99</source>
+        <translation>tepe p99</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>ödeme</translation>
+    </message>
+    <message>
+        <source>refunds</source>
+        <translation>iade</translation>
+    </message>
+</context>
+<context>
     <name>CustomerWords</name>
     <message>
         <source>Your payment of %1 is being processed. Please do not pay again.</source>
@@ -1762,6 +1828,37 @@
         <source>%1, away</source>
         <comment>a person</comment>
         <translation>%1, yok</translation>
+    </message>
+</context>
+<context>
+    <name>DrillDown</name>
+    <message>
+        <source>Show table sizes</source>
+        <translation>Tablo boyutlarını göster</translation>
+    </message>
+    <message>
+        <source>Show current lock waits</source>
+        <translation>Güncel kilit beklemelerini göster</translation>
+    </message>
+    <message>
+        <source>Show account %1</source>
+        <translation>%1 numaralı hesabı göster</translation>
+    </message>
+    <message>
+        <source>Show retried payments</source>
+        <translation>Yeniden denenen ödemeleri göster</translation>
+    </message>
+    <message>
+        <source>Show Unknown payments</source>
+        <translation>Belirsiz ödemeleri göster</translation>
+    </message>
+    <message>
+        <source>Show payments</source>
+        <translation>Ödemeleri göster</translation>
+    </message>
+    <message>
+        <source>Open Reconciliation</source>
+        <translation>Mutabakat sayfasını aç</translation>
     </message>
 </context>
 <context>
@@ -1947,6 +2044,161 @@
     <message>
         <source>missing</source>
         <translation>eksik</translation>
+    </message>
+</context>
+<context>
+    <name>EngineTables</name>
+    <message>
+        <source>Running</source>
+        <translation>Çalışıyor</translation>
+    </message>
+    <message>
+        <source>Draining</source>
+        <translation>Kapanıyor</translation>
+    </message>
+    <message>
+        <source>No heartbeat</source>
+        <translation>Sinyal yok</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Durdu</translation>
+    </message>
+    <message>
+        <source>Checking</source>
+        <translation>Kontrol ediliyor</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>Hazır</translation>
+    </message>
+    <message>
+        <source>No database</source>
+        <translation>Veritabanı yok</translation>
+    </message>
+    <message>
+        <source>Commits lost</source>
+        <translation>Veri kaybı</translation>
+    </message>
+    <message>
+        <source>Not ready</source>
+        <translation>Hazır değil</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Erişilemiyor</translation>
+    </message>
+    <message>
+        <source>Another process</source>
+        <translation>Başka bir süreç</translation>
+    </message>
+    <message>
+        <source>Port not exposed</source>
+        <translation>Port dışa kapalı</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Readiness</source>
+        <translation>Hizmet durumu</translation>
+    </message>
+    <message>
+        <source>Engine</source>
+        <translation>Motor</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>Son sinyal</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Sürüm</translation>
+    </message>
+    <message>
+        <source>Admin address</source>
+        <translation>Yönetim adresi</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Roller</translation>
+    </message>
+    <message>
+        <source>Breaker</source>
+        <translation>Devre</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>In flight</source>
+        <translation>İşlemde</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Yanıt süresi</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Kullanıcı</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Uygulama</translation>
+    </message>
+    <message>
+        <source>Lock wait</source>
+        <translation>Kilit bekleme</translation>
+    </message>
+    <message>
+        <source>Blocked by</source>
+        <translation>Engelleyen</translation>
+    </message>
+    <message>
+        <source>longest %1</source>
+        <translation>en uzunu %1</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tablo</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>Veri</translation>
+    </message>
+    <message>
+        <source>Growth</source>
+        <translation>Artış</translation>
+    </message>
+    <message>
+        <source>Indexes</source>
+        <translation>İndeksler</translation>
+    </message>
+    <message>
+        <source>%1 in total, %2 since %3</source>
+        <translation>toplam %1, %3 sonrası %2</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Normal</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Kesik</translation>
+    </message>
+    <message>
+        <source>Half-open</source>
+        <translation>Deneniyor</translation>
     </message>
 </context>
 <context>
@@ -2488,6 +2740,189 @@
     <message>
         <source>An engine takes it up</source>
         <translation>Bir motor üstleniyor</translation>
+    </message>
+</context>
+<context>
+    <name>MetricText</name>
+    <message>
+        <source>Peak TPS</source>
+        <translation>Tepe TPS</translation>
+    </message>
+    <message>
+        <source>Most payments accepted in one second.</source>
+        <translation>Bir saniyede kabul edilen en yüksek ödeme sayısı.</translation>
+    </message>
+    <message>
+        <source>Check which merchant sends the traffic, and watch latency.</source>
+        <translation>Trafiği gönderen işyerini bulun ve yanıt süresini izleyin.</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>Yanıt süresi</translation>
+    </message>
+    <message>
+        <source>Time from a payment request to its response. By provider: the charge call.</source>
+        <translation>Ödeme isteğinden yanıta kadar geçen süre. Sağlayıcı bazında: tahsilat çağrısının süresi.</translation>
+    </message>
+    <message>
+        <source>Compare the providers&apos; latency, then check lock waits.</source>
+        <translation>Sağlayıcı yanıt sürelerine ve kilit beklemelerine bakın.</translation>
+    </message>
+    <message>
+        <source>Duplicate ratio</source>
+        <translation>Mükerrer istek oranı</translation>
+    </message>
+    <message>
+        <source>Share of payment requests whose idempotency key already existed.</source>
+        <translation>Idempotency anahtarı daha önce kullanılmış ödeme isteklerinin oranı.</translation>
+    </message>
+    <message>
+        <source>Ask the merchant to check its timeout and retry backoff.</source>
+        <translation>İşyerine zaman aşımı ve yeniden deneme ayarlarını sorun.</translation>
+    </message>
+    <message>
+        <source>Key conflicts</source>
+        <translation>Anahtar çakışması</translation>
+    </message>
+    <message>
+        <source>Requests per second that hit an existing idempotency key or invoice.</source>
+        <translation>Mevcut bir idempotency anahtarı veya faturayla çakışan saniyelik istek sayısı.</translation>
+    </message>
+    <message>
+        <source>Ask the merchant why it reuses keys or invoice numbers.</source>
+        <translation>İşyerine anahtar veya fatura tekrarının nedenini sorun.</translation>
+    </message>
+    <message>
+        <source>Lock wait</source>
+        <translation>Kilit bekleme</translation>
+    </message>
+    <message>
+        <source>Time that engine connections wait for database locks, per second.</source>
+        <translation>Motor bağlantılarının saniye başına veritabanı kilidi bekleme süresi.</translation>
+    </message>
+    <message>
+        <source>Find the blocking transaction on the Engines page.</source>
+        <translation>Engelleyen işlemi Motorlar sayfasında bulun.</translation>
+    </message>
+    <message>
+        <source>Hot account share</source>
+        <translation>Yoğun hesap payı</translation>
+    </message>
+    <message>
+        <source>Share of the last minute&apos;s payments that touch the busiest account.</source>
+        <translation>En yoğun hesabın son bir dakikadaki ödemeler içindeki payı.</translation>
+    </message>
+    <message>
+        <source>If lock waits rise, change the account&apos;s posting mode.</source>
+        <translation>Kilit beklemesi artarsa hesabın kayıt modunu değiştirin.</translation>
+    </message>
+    <message>
+        <source>Unknown payments</source>
+        <translation>Belirsiz ödemeler</translation>
+    </message>
+    <message>
+        <source>Payments and refunds whose outcome is not known.</source>
+        <translation>Sonucu bilinmeyen ödeme ve iadeler.</translation>
+    </message>
+    <message>
+        <source>Contact the provider, then review the Unknown page.</source>
+        <translation>Sağlayıcıyla görüşüp Belirsiz sayfasını inceleyin.</translation>
+    </message>
+    <message>
+        <source>Reconcile age</source>
+        <translation>Mutabakat gecikmesi</translation>
+    </message>
+    <message>
+        <source>Age of the oldest Unknown payment or refund, or unapplied settlement result.</source>
+        <translation>En eski belirsiz ödemenin, iadenin veya işlenmemiş mutabakat sonucunun bekleme süresi.</translation>
+    </message>
+    <message>
+        <source>Import or approve the provider&apos;s settlement file.</source>
+        <translation>Sağlayıcının mutabakat dosyasını yükleyin veya onaylayın.</translation>
+    </message>
+    <message>
+        <source>Outbox backlog</source>
+        <translation>Bekleyen mesajlar</translation>
+    </message>
+    <message>
+        <source>Messages not yet handed to the broker.</source>
+        <translation>Mesaj kuyruğuna henüz iletilmemiş mesajlar.</translation>
+    </message>
+    <message>
+        <source>Check the outbox table&apos;s growth on the Engines page.</source>
+        <translation>Motorlar sayfasında outbox tablosunun büyümesine bakın.</translation>
+    </message>
+    <message>
+        <source>Index size</source>
+        <translation>İndeks boyutu</translation>
+    </message>
+    <message>
+        <source>Size of all indexes. The Engines page lists each table.</source>
+        <translation>Tüm indekslerin boyutu. Tablo dökümü Motorlar sayfasındadır.</translation>
+    </message>
+    <message>
+        <source>Oldest Unknown payment</source>
+        <translation>En eski belirsiz ödeme</translation>
+    </message>
+    <message>
+        <source>Age of the oldest payment whose outcome is not known.</source>
+        <translation>Sonucu bilinmeyen en eski ödemenin bekleme süresi.</translation>
+    </message>
+    <message>
+        <source>Get the outcome from the provider and request a resolution.</source>
+        <translation>Sonucu sağlayıcıdan öğrenip sonuçlandırma talebi açın.</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 sn</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 dk</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 sa</translation>
+    </message>
+    <message>
+        <source>per second</source>
+        <translation>adet/saniye</translation>
+    </message>
+    <message>
+        <source>milliseconds</source>
+        <translation>milisaniye</translation>
+    </message>
+    <message>
+        <source>milliseconds per second</source>
+        <translation>milisaniye/saniye</translation>
+    </message>
+    <message>
+        <source>percent</source>
+        <translation>yüzde</translation>
+    </message>
+    <message>
+        <source>count</source>
+        <translation>adet</translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation>saniye</translation>
+    </message>
+    <message>
+        <source>hours</source>
+        <translation>saat</translation>
+    </message>
+    <message>
+        <source>bytes</source>
+        <translation>bayt</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/sn</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Kapalı</translation>
     </message>
 </context>
 <context>
@@ -3343,6 +3778,10 @@
     <message>
         <source>the provider kept another commission than was agreed</source>
         <translation>sağlayıcı anlaşılandan farklı komisyon kesti</translation>
+    </message>
+    <message>
+        <source>Last retry at %1</source>
+        <translation>Son deneme: %1</translation>
     </message>
 </context>
 <context>
@@ -4374,6 +4813,33 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::DemoMenu</name>
+    <message>
+        <source>Demo</source>
+        <translation>Demo</translation>
+    </message>
+    <message>
+        <source>Retry storm</source>
+        <translation>Yeniden deneme fırtınası</translation>
+    </message>
+    <message>
+        <source>Provider outage</source>
+        <translation>Sağlayıcı kesintisi</translation>
+    </message>
+    <message>
+        <source>Payday burst</source>
+        <translation>Maaş günü yoğunluğu</translation>
+    </message>
+    <message>
+        <source>Each scenario lasts %1 seconds</source>
+        <translation>Her senaryo %1 saniye sürer</translation>
+    </message>
+    <message>
+        <source>This console is not running the demo&apos;s engine</source>
+        <translation>Demo motoru bu konsolda çalışmıyor</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::Desk</name>
     <message>
         <source>Stop the engine</source>
@@ -4658,6 +5124,13 @@
     <message>
         <source>Signed in as %1, %2</source>
         <translation>%1, %2 olarak oturum açık</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::PolledPage</name>
+    <message>
+        <source>as of %1</source>
+        <translation>%1 itibarıyla</translation>
     </message>
 </context>
 <context>
@@ -5787,6 +6260,92 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::charts::RangeBox</name>
+    <message>
+        <source>Last 5 minutes</source>
+        <translation>Son 5 dakika</translation>
+    </message>
+    <message>
+        <source>Last 15 minutes</source>
+        <translation>Son 15 dakika</translation>
+    </message>
+    <message>
+        <source>Last hour</source>
+        <translation>Son 1 saat</translation>
+    </message>
+    <message>
+        <source>Last 6 hours</source>
+        <translation>Son 6 saat</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Son 24 saat</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Son 7 gün</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Son 30 gün</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>Son 90 gün</translation>
+    </message>
+    <message>
+        <source>Last year</source>
+        <translation>Son 1 yıl</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zaman aralığı</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::engine::EnginesPage</name>
+    <message>
+        <source>Instances in the last 24 hours</source>
+        <translation>Son 24 saatte çalışan motorlar</translation>
+    </message>
+    <message>
+        <source>Circuit breakers</source>
+        <translation>Devre kesiciler</translation>
+    </message>
+    <message>
+        <source>Lock waits and long transactions</source>
+        <translation>Kilit beklemeleri ve uzun süren işlemler</translation>
+    </message>
+    <message>
+        <source>Tables and indexes</source>
+        <translation>Tablolar ve indeksler</translation>
+    </message>
+    <message>
+        <source>No engine is collecting metrics.</source>
+        <translation>Metrik toplayan motor yok.</translation>
+    </message>
+    <message>
+        <source>No engine has run in the last 24 hours.</source>
+        <translation>Son 24 saatte hiçbir motor çalışmadı.</translation>
+    </message>
+    <message>
+        <source>No running engine has called a provider.</source>
+        <translation>Çalışan motorlar henüz sağlayıcıya istek göndermedi.</translation>
+    </message>
+    <message>
+        <source>No lock waits or long transactions.</source>
+        <translation>Kilit bekleyen veya uzun süren işlem yok.</translation>
+    </message>
+    <message>
+        <source>Engines</source>
+        <translation>Motorlar</translation>
+    </message>
+    <message>
+        <source>and their database</source>
+        <translation>ve veritabanı</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ledger::AccountDetail</name>
     <message>
         <source>No account is chosen.</source>
@@ -6030,6 +6589,230 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::metrics::AlarmsPanel</name>
+    <message>
+        <source>State</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Öncelik</translation>
+    </message>
+    <message>
+        <source>Alarm and peak value</source>
+        <translation>Alarm ve tepe değeri</translation>
+    </message>
+    <message>
+        <source>Raised</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Operator response</source>
+        <translation>Operatör işlemi</translation>
+    </message>
+    <message>
+        <source>Alarm history</source>
+        <translation>Alarm geçmişi</translation>
+    </message>
+    <message>
+        <source>No alarm has been raised.</source>
+        <translation>Henüz alarm oluşmadı.</translation>
+    </message>
+    <message>
+        <source>Engines with the metrics role record alarms here.</source>
+        <translation>Alarmları metrics rolündeki motorlar kaydeder.</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktif</translation>
+    </message>
+    <message>
+        <source>Cleared</source>
+        <translation>Sona erdi</translation>
+    </message>
+    <message>
+        <source>Select an alarm to see its next step.</source>
+        <translation>Yapılacak işlemi görmek için bir alarm seçin.</translation>
+    </message>
+    <message>
+        <source>Next step: %1</source>
+        <translation>Yapılacak işlem: %1</translation>
+    </message>
+    <message>
+        <source>Show charts</source>
+        <translation>Grafikleri göster</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::metrics::MetricsPage</name>
+    <message>
+        <source>Charts</source>
+        <translation>Grafikler</translation>
+    </message>
+    <message>
+        <source>Alarm history</source>
+        <translation>Alarm geçmişi</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Eşikler</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Toplam</translation>
+    </message>
+    <message>
+        <source>By merchant</source>
+        <translation>İşyeri bazında</translation>
+    </message>
+    <message>
+        <source>By provider</source>
+        <translation>Sağlayıcı bazında</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metrikler</translation>
+    </message>
+    <message>
+        <source>Breakdown</source>
+        <translation>Kırılım</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Uzaklaştır</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Kaydet</translation>
+    </message>
+    <message>
+        <source>Save as PNG…</source>
+        <translation>PNG olarak kaydet…</translation>
+    </message>
+    <message>
+        <source>Save as CSV…</source>
+        <translation>CSV olarak kaydet…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
+    </message>
+    <message>
+        <source>all engines</source>
+        <translation>tüm motorlar</translation>
+    </message>
+    <message>
+        <source>all engines · drag across a chart to zoom</source>
+        <translation>tüm motorlar · yakınlaştırmak için grafikte sürükleyin</translation>
+    </message>
+    <message>
+        <source>%1 per point</source>
+        <translation>Nokta başına %1</translation>
+    </message>
+    <message>
+        <source>Latest %1 alarms</source>
+        <translation>Son %1 alarm</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1 kaydedildi</translation>
+    </message>
+    <message>
+        <source>Save charts</source>
+        <translation>Grafikleri kaydet</translation>
+    </message>
+    <message>
+        <source>Cannot save %1.</source>
+        <translation>%1 kaydedilemedi.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::metrics::ThresholdDialog</name>
+    <message>
+        <source>Threshold (%1)</source>
+        <translation>Eşik (%1)</translation>
+    </message>
+    <message>
+        <source>Turn this alarm off</source>
+        <translation>Bu alarmı kapat</translation>
+    </message>
+    <message>
+        <source>Continue…</source>
+        <translation>Devam…</translation>
+    </message>
+    <message>
+        <source>Current: %1. New: %2.</source>
+        <translation>Mevcut: %1. Yeni: %2.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number from 0 to %1.</source>
+        <translation>0 ile %1 arasında bir tam sayı girin.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::metrics::ThresholdsPanel</name>
+    <message>
+        <source>Alarm</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Öncelik</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>Eşik</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>Onay bekleyen</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>Bekleme</translation>
+    </message>
+    <message>
+        <source>Clears at</source>
+        <translation>Sona erme koşulu</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Yapılacak işlem</translation>
+    </message>
+    <message>
+        <source>Alarm thresholds</source>
+        <translation>Alarm eşikleri</translation>
+    </message>
+    <message>
+        <source>An admin or finance user requests a change, and another finance user approves it.</source>
+        <translation>Değişikliği yönetici veya finans kullanıcısı talep eder, başka bir finans kullanıcısı onaylar.</translation>
+    </message>
+    <message>
+        <source>Show request</source>
+        <translation>Talebi göster</translation>
+    </message>
+    <message>
+        <source>Change threshold…</source>
+        <translation>Eşiği değiştir…</translation>
+    </message>
+    <message>
+        <source>Request a threshold change</source>
+        <translation>Eşik değişikliği talebi</translation>
+    </message>
+    <message>
+        <source>Request change</source>
+        <translation>Değişiklik talep et</translation>
+    </message>
+    <message>
+        <source>≤ %1 for %2</source>
+        <translation>%2 boyunca ≤ %1</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::overview::BooksLine</name>
     <message>
         <source>Debits = credits</source>
@@ -6052,11 +6835,6 @@
         <translation>
             <numerusform>%n tane daha</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>since %1</source>
-        <comment>when it was started</comment>
-        <translation>%1 saatinden beri</translation>
     </message>
 </context>
 <context>

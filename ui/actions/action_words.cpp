@@ -3,6 +3,7 @@
 
 #include "ui/shell/act_words.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/metric_text.h"
 #include "ui/widgets/moment.h"
 
 #include <QCoreApplication>
@@ -40,6 +41,8 @@ QString invoiceOr(const RequestHead& head)
         return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
     if (head.kind == u"force_match"_s)
         return Words::tr("proposal %1").arg(head.objectId.section(u'-', 1));
+    if (const QString metric = metricOfLimit(head.objectId); head.kind == u"change_limit"_s && !metric.isEmpty())
+        return metricTitle(metric);
     return head.objectId;
 }
 
@@ -142,6 +145,8 @@ QString effectSentence(const RequestHead& head)
     if (head.kind == u"force_match"_s)
         return Words::tr("Take the charge of %1 at %2 that case %3 is about as that of invoice %4.")
             .arg(money, head.provider, head.objectId, head.invoice);
+    if (head.kind == u"change_limit"_s && !metricOfLimit(head.objectId).isEmpty())
+        return Words::tr("Change the threshold of the alarm “%1”.").arg(invoiceOr(head));
     return Words::tr("%1: %2.").arg(kindWord(head.kind), money.isEmpty() ? head.objectId : money);
 }
 

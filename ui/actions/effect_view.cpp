@@ -5,6 +5,7 @@
 #include "core/base/currency.h"
 #include "ui/actions/action_words.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/metric_text.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -235,6 +236,14 @@ private:
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
+        if (const QString metric = metricOfLimit(after.value(u"limitId"_s).toString()); !metric.isEmpty()) {
+            const auto text = [&metric](const QJsonValue& value) {
+                return thresholdText(metric, value.isDouble() ? std::optional(int64Of(value)) : std::nullopt);
+            };
+            m_view.changes << ChangeRow{metricTitle(metric),
+                                        {text(before.value(u"value"_s)), text(after.value(u"value"_s))}};
+            return;
+        }
         for (auto one = after.begin(); one != after.end(); ++one)
             m_view.changes << ChangeRow{plainWord(one.key()),
                                         {plainWord(before.value(one.key()).toVariant().toString()),

@@ -113,7 +113,7 @@ void RequestDialog::build()
 bool RequestDialog::needsEvidence() const
 {
     return m_kind != u"reverse_payment"_s && m_kind != u"apply_settlement"_s && m_kind != u"undo_arrival"_s
-           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s;
+           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s && m_kind != u"change_limit"_s;
 }
 
 void RequestDialog::retranslate()
@@ -281,7 +281,7 @@ Wanted RequestDialog::wanted() const
 {
     Wanted wanted{m_kind,
                   m_subject.operationId,
-                  std::nullopt,
+                  m_subject.limitValue,
                   m_reasonCode->currentData().toString(),
                   m_reason->toPlainText().trimmed(),
                   {}};

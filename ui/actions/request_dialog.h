@@ -37,6 +37,7 @@ struct RequestSubject {
     std::int64_t accountId = 0, collectionAccountId = 0;
     std::function<RequestWords()> words = {}; // asked for again in another language
     QJsonObject beside = {}; // what the kind wants to know beside its evidence: {"payment": "…"}
+    std::optional<std::int64_t> limitValue = {}; // for change_limit; none removes the limit
 };
 
 class RequestDialog : public FormDialog {

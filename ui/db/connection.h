@@ -42,6 +42,10 @@ public:
     bool isNull(int column) const { return m_cells.at(column).isNull(); }
     std::int64_t int64(int column) const;
     std::int64_t int64Or(int column, std::int64_t absent) const { return isNull(column) ? absent : int64(column); }
+    std::optional<std::int64_t> optionalInt64(int column) const
+    {
+        return isNull(column) ? std::nullopt : std::optional(int64(column));
+    }
     bool boolean(int column) const;
     QString text(int column) const; // empty where NULL
     int size() const { return static_cast<int>(m_cells.size()); }

@@ -3,7 +3,6 @@
 
 #include "ui/widgets/format.h"
 #include "ui/widgets/icons.h"
-#include "ui/widgets/moment.h"
 
 #include <QPainter>
 
@@ -82,7 +81,8 @@ void EngineList::paintEvent(QPaintEvent*)
     }
     const int room = std::max(1, (height() - headHeight()) / rowHeight());
     const bool all = m_engines.size() <= room;
-    const int shown = all ? static_cast<int>(m_engines.size()) : room - 1;
+    const int shown = all ? static_cast<int>(m_engines.size())
+                          : std::max(0, height() - headHeight() - px(20)) / rowHeight();
     for (int i = 0; i < shown; ++i)
         paintRow(painter, QRect(0, headHeight() + i * rowHeight(), width(), rowHeight()), m_engines.at(i));
     if (all)
@@ -110,20 +110,12 @@ void EngineList::paintRow(QPainter& painter, const QRect& row, const EngineRow& 
     const QFontMetrics metrics(faceFont(Face::Second));
     painter.setFont(faceFont(Face::Second));
     painter.setPen(alive ? t.ink2 : engine.state == EngineState::Silent ? t.ink : t.ink3);
-    const int ageLeft = end - metrics.horizontalAdvance(age);
-    painter.drawText(QPoint(ageLeft, baselineOf(first)), age);
+    painter.drawText(QPoint(left, baselineOf(second)), metrics.elidedText(age, Qt::ElideRight, end - left));
     const QFont name = faceFont(Face::Body, alive ? QFont::Medium : QFont::Normal);
     painter.setFont(name);
     painter.setPen(alive || engine.state == EngineState::Silent ? t.ink : t.ink3);
     painter.drawText(QPoint(left, baselineOf(first)),
-                     QFontMetrics(name).elidedText(nameOf(engine), Qt::ElideMiddle, ageLeft - left - px(12)));
-    QStringList facts{tr("since %1", "when it was started").arg(momentText(engine.startedUs, m_nowUs)), engine.version};
-    if (!engine.roles.isEmpty())
-        facts << engine.roles;
-    painter.setFont(faceFont(Face::Second));
-    painter.setPen(alive ? t.ink2 : t.ink3);
-    painter.drawText(QPoint(left, baselineOf(second)),
-                     metrics.elidedText(facts.join(u" · "_s), Qt::ElideRight, end - left));
+                     QFontMetrics(name).elidedText(nameOf(engine), Qt::ElideMiddle, end - left));
 }
 
 } // namespace tekil::ui::overview

@@ -43,7 +43,7 @@ OverviewPage::OverviewPage(Session* session, QWidget* parent)
       m_flowTitle(new Label({}, Face::Body, QFont::Bold)),
       m_flowScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_books(new BooksLine), m_flow(new FlowDiagram),
-      m_engines(new EngineList)
+      m_engines(new EngineList), m_range(new charts::RangeBox)
 {
     build();
     m_hatch = new Hatch(this);
@@ -61,11 +61,13 @@ void OverviewPage::build()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     auto* head = new QHBoxLayout;
-    head->setContentsMargins(px(16), px(12), px(16), px(12));
+    head->setContentsMargins(px(16), px(10), px(16), px(10));
     head->setSpacing(px(12));
     head->addWidget(m_title);
     m_scope->setElided(true);
     head->addWidget(m_scope, 1);
+    head->addWidget(m_range);
+    connect(m_range, &QComboBox::currentIndexChanged, this, &OverviewPage::refreshNow);
     column->addLayout(head);
     column->addWidget(m_failure);
     m_failure->hide();
@@ -95,13 +97,42 @@ void OverviewPage::build()
     flowHead->addWidget(m_flowScope, 1);
     flow->addLayout(flowHead);
     flow->addWidget(m_flow, 1);
-    lower->addLayout(flow, 1);
+    lower->addLayout(flow, 4);
     lower->addWidget(new Rule(Qt::Vertical));
-    m_engines->setFixedWidth(px(360));
-    lower->addWidget(m_engines);
+    lower->addLayout(buildCharts(), 3);
     column->addLayout(lower, 1);
     connect(m_flow, &FlowDiagram::stateActivated, this,
             [this](PaymentState state) { Q_EMIT listWanted(u"payments"_s, filterOf(state)); });
+}
+
+QLayout* OverviewPage::buildCharts()
+{
+    auto* grid = new QGridLayout;
+    grid->setSpacing(0);
+    const auto add = [grid](QWidget* cell) {
+        const int row = grid->count() / 2, column = grid->count() % 2;
+        grid->addWidget(cell, row, column);
+        grid->setRowStretch(row, 1);
+        grid->setColumnStretch(column, 1);
+    };
+    for (const QString& metric :
+         {u"peak_tps"_s, u"duplicate_ratio"_s, u"unknown_count"_s, u"reconcile_age"_s, u"outbox_backlog"_s}) {
+        auto* chart = new charts::MetricChart(metric, true);
+        m_charts << chart;
+        add(chart);
+        connect(chart, &charts::MetricChart::activated, this, [this, metric] {
+            Q_EMIT listWanted(u"metrics"_s, u"%1 all %2"_s.arg(metric).arg(m_range->seconds()));
+        });
+        connect(chart, &charts::MetricChart::rangeSelected, this, [this, metric](charts::TimeRange range) {
+            Q_EMIT listWanted(
+                u"metrics"_s,
+                u"%1 all %2 %3 %4"_s.arg(metric).arg(m_range->seconds()).arg(range.from).arg(range.until));
+        });
+    }
+    charts::MetricChart::link(m_charts);
+    m_engines->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    add(m_engines);
+    return grid;
 }
 
 void OverviewPage::addKeys()
@@ -143,13 +174,15 @@ void OverviewPage::wake()
 void OverviewPage::ask()
 {
     m_askedAt = bootTime();
-    m_asked = m_session->ask(Lane::Read, readingQueries(), this, [this](const Answer& answer) {
+    const charts::TimeRange range = charts::latest(m_range->seconds(), m_session->serverNowUs());
+    const QVector<Query> queries = readingQueries() + charts::historyQueries(range, charts::Breakdown::None);
+    m_asked = m_session->ask(Lane::Read, queries, this, [this, range](const Answer& answer) {
         if (answer.id == m_asked)
-            take(answer);
+            take(answer, range);
     });
 }
 
-void OverviewPage::take(const Answer& answer)
+void OverviewPage::take(const Answer& answer, charts::TimeRange range)
 {
     m_asked = 0;
     m_failed = answer.failed();
@@ -163,7 +196,11 @@ void OverviewPage::take(const Answer& answer)
                            again.arg(QString::fromStdString(answer.error->sqlState)));
     } else {
         m_failure->hide();
-        m_reading = readingOf(answer.rows);
+        const qsizetype own = readingQueries().size();
+        m_reading = readingOf(answer.rows.first(own));
+        const auto history = charts::historyOf(range, charts::Breakdown::None, answer.rows.mid(own));
+        for (charts::MetricChart* chart : std::as_const(m_charts))
+            chart->setHistory(history);
         m_readAtUs = answer.askedAtUs;
     }
     show();

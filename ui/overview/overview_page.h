@@ -1,6 +1,8 @@
 // The page Overview: one reading a second while it is seen, and from each figure the list that it counts.
 #pragma once
 
+#include "ui/charts/metric_chart.h"
+#include "ui/charts/range_box.h"
 #include "ui/db/session.h"
 #include "ui/overview/overview_words.h"
 #include "ui/shell/desk_page.h"
@@ -36,6 +38,7 @@ public:
 
     const std::optional<Reading>& reading() const { return m_reading; }
     MetricTile* tile(Tile which) const { return m_tiles[static_cast<std::size_t>(which)]; }
+    const QVector<charts::MetricChart*>& headlineCharts() const { return m_charts; }
     BooksLine* books() const { return m_books; }
     EngineList* engines() const { return m_engines; }
     FlowDiagram* flow() const { return m_flow; }
@@ -48,10 +51,11 @@ protected:
 
 private:
     void build();
+    QLayout* buildCharts();
     void addKeys();
     void wake();
     void ask();
-    void take(const Answer& answer);
+    void take(const Answer& answer, charts::TimeRange range);
     void show();
     void retranslate();
     std::int64_t shownAtUs() const;
@@ -63,6 +67,8 @@ private:
     BooksLine* m_books;
     FlowDiagram* m_flow;
     EngineList* m_engines;
+    charts::RangeBox* m_range;
+    QVector<charts::MetricChart*> m_charts;
     Hatch* m_hatch;
     QTimer m_poll;
     quint64 m_asked = 0; // the question that is under way

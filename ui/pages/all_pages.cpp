@@ -2,7 +2,9 @@
 #include "ui/pages/all_pages.h"
 
 #include "ui/actions/approvals_page.h"
+#include "ui/engine/engines_page.h"
 #include "ui/ledger/accounts_page.h"
+#include "ui/metrics/metrics_page.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
 #include "ui/reconciliation/reconciliation_page.h"
@@ -14,7 +16,8 @@ QVector<MakePage> allPages()
 {
     return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
             pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>()};
+            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
+            pageMaker<engine::EnginesPage>(),    pageMaker<metrics::MetricsPage>()};
 }
 
 } // namespace tekil::ui

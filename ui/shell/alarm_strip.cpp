@@ -2,6 +2,7 @@
 #include "ui/shell/alarm_strip.h"
 
 #include "ui/shell/act_words.h"
+#include "ui/shell/alarm_notifier.h"
 #include "ui/shell/shelve_dialog.h"
 #include "ui/widgets/format.h"
 
@@ -21,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kEveryMs = 5'000;
-constexpr int kLineMost = 460; // more than this of one alarm leaves no room for the next
+constexpr int kLineMost = 640; // more than this of one alarm leaves no room for the next
 
 QFont titleFont()
 {
@@ -180,6 +181,7 @@ void AlarmStrip::callOut()
         QAccessible::updateAccessibility(&event);
     }
     m_called = urgent;
+    AlarmNotifier::instance().update(m_session->profile().conninfo, m_alarms, m_session->serverNowUs());
 }
 
 QVector<Alarm> AlarmStrip::shown() const
@@ -219,7 +221,8 @@ void AlarmStrip::showAlarms()
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
         const Slot& place = m_slots.at(i);
         if (const auto at = static_cast<qsizetype>(i); at < open.size())
-            place.line->setWords(shapeOf(open.at(at)), alarmTitle(open.at(at), now), alarmDetail(open.at(at), now));
+            place.line->setWords(shapeOf(open.at(at)), alarmTitle(open.at(at), now),
+                                 alarmNextStep(open.at(at)) + u" · "_s + alarmDetail(open.at(at), now));
         place.acknowledge->setText(tr("Acknowledge"));
         place.acknowledge->setEnabled(why.isEmpty());
         place.acknowledge->setToolTip(why);
@@ -239,8 +242,12 @@ void AlarmStrip::fit()
                                         [](const Alarm& one) { return one.standing != Alarm::Standing::Open; });
     const auto waiting = m_alarms.size() - answered;
     const auto needs = [](const Slot& place) {
-        return place.line->minimumSizeHint().width() + place.acknowledge->sizeHint().width() + px(16);
+        return std::max(place.line->minimumWidth(), place.line->minimumSizeHint().width())
+               + place.acknowledge->sizeHint().width() + px(16);
     };
+    AlarmLine* first = m_slots.front().line;
+    first->setMinimumWidth(
+        std::max(first->minimumSizeHint().width(), std::min(first->sizeHint().width(), width() * 45 / 100)));
     int left = width() - px(28) - m_title->sizeHint().width() - px(150);
     qsizetype fitting = 0;
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
@@ -274,6 +281,7 @@ QMenu* AlarmStrip::allMenu()
             QString(standing.isEmpty() ? title : title + u" – "_s + standing).replace(u'&', u"&&"_s));
         about->setIcon(
             QIcon(shapePixmap(shapeOf(alarm), Strength::Subject, px(14), devicePixelRatioF(), tokensFor(this))));
+        about->addAction(alarmNextStep(alarm))->setEnabled(false);
         connect(about->addAction(tr("Show")), &QAction::triggered, this,
                 [this, alarm] { Q_EMIT placeWanted(placeOf(alarm)); });
         QAction* known = about->addAction(tr("Acknowledge"));

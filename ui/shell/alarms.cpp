@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/metric_text.h"
 #include "ui/widgets/moment.h"
 
 #include <QCoreApplication>
@@ -26,6 +27,22 @@ Alarm::Standing standingOf(const QString& word)
                                        : Alarm::Standing::Open;
 }
 
+bool isAboutEvaluation(const Alarm& alarm)
+{
+    return alarm.kind == u"metric"_s && alarm.subject == u"evaluation"_s;
+}
+
+QString metricAlarmTitle(const Alarm& alarm)
+{
+    if (isAboutEvaluation(alarm))
+        return Words::tr("Alarms are not being evaluated");
+    QString title = metricTitle(alarm.subject) + u' ' + valueText(alarm.thousandths, unitOf(alarm.subject));
+    if (alarm.cause.isEmpty())
+        return title;
+    const QString name = alarm.cause.section(u':', 1);
+    return title + u" · "_s + (alarm.cause.startsWith(u"account:"_s) ? Words::tr("account %1").arg(name) : name);
+}
+
 } // namespace
 
 Query alarmsQuery()
@@ -40,9 +57,10 @@ QVector<Alarm> alarmsOf(const Rows& rows)
         alarms << Alarm{.kind = row.text(0),
                         .subject = row.text(1),
                         .priority = static_cast<int>(row.int64(2)),
-                        .items = row.int64(3),
+                        .thousandths = row.int64(3),
                         .sinceUs = row.int64(4),
-                        .detail = row.text(6),
+                        .threshold = row.int64Or(5, 0),
+                        .cause = row.text(6),
                         .standing = standingOf(row.text(7)),
                         .answeredBy = row.text(8),
                         .reason = row.text(11),
@@ -76,7 +94,9 @@ Shape shapeOf(const Alarm& alarm)
 QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
 {
     const QString age = formatter().age(std::max<std::int64_t>(0, nowUs - alarm.sinceUs));
-    const auto items = static_cast<int>(std::min<std::int64_t>(alarm.items, 1'000'000));
+    const auto items = static_cast<int>(std::min<std::int64_t>(alarm.thousandths / 1'000, 1'000'000));
+    if (alarm.kind == u"metric"_s)
+        return metricAlarmTitle(alarm);
     if (alarm.kind == u"books"_s)
         return Words::tr("The books do not balance");
     if (alarm.kind == u"unknown"_s)
@@ -94,16 +114,31 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
 QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
 {
     QString since = Words::tr("since %1").arg(momentText(alarm.sinceUs, nowUs));
-    const auto items = static_cast<int>(std::min<std::int64_t>(alarm.items, 1'000'000));
+    const auto items = static_cast<int>(std::min<std::int64_t>(alarm.thousandths / 1'000, 1'000'000));
+    if (alarm.kind == u"metric"_s && !isAboutEvaluation(alarm))
+        return Words::tr("threshold %1").arg(thresholdText(alarm.subject, alarm.threshold)) + u" · "_s + since;
     if (alarm.kind == u"books"_s)
         return Words::tr("%n findings", nullptr, items) + u" · "_s + since;
     if (alarm.kind == u"unknown"_s)
-        return Words::tr("limit %1 h").arg(alarm.detail) + u" · "_s + Words::tr("%n payments", nullptr, items);
-    if (alarm.kind == u"case"_s)
-        return Words::tr("the provider's word and the books contradict each other");
+        return Words::tr("limit %1 h").arg(alarm.threshold) + u" · "_s + Words::tr("%n payments", nullptr, items);
     if (alarm.kind == u"provider"_s)
         return since + u" · "_s + Words::tr("new payments wait or are refused");
     return since;
+}
+
+QString alarmNextStep(const Alarm& alarm)
+{
+    if (alarm.kind == u"books"_s)
+        return Words::tr("Run tekild verify and escalate the rows that it lists.");
+    if (alarm.kind == u"case"_s)
+        return Words::tr("Review the cases on the Reconciliation page.");
+    if (alarm.kind == u"provider"_s)
+        return Words::tr("Check the network and contact the provider.");
+    if (alarm.kind == u"engine"_s)
+        return Words::tr("Check the engine's log and restart it.");
+    if (isAboutEvaluation(alarm))
+        return Words::tr("Start an engine with the metrics role.");
+    return metricNextStep(alarm.kind == u"unknown"_s ? u"unknown_age"_s : alarm.subject);
 }
 
 QString standingWords(const Alarm& alarm, std::int64_t nowUs)
@@ -127,6 +162,12 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
+    if (alarm.kind == u"engine"_s || alarm.subject == u"db_lock_wait"_s || isAboutEvaluation(alarm))
+        return {u"engines"_s, {}};
+    if (alarm.subject == u"unknown_count"_s)
+        return {u"unknown"_s, {}};
+    if (alarm.kind == u"metric"_s)
+        return {u"metrics"_s, alarm.subject + u' ' + alarm.cause.section(u':', 0, 0)};
     return {u"overview"_s, {}};
 }
 

@@ -13,8 +13,9 @@ struct Alarm {
     enum class Standing : std::uint8_t { Open, Acknowledged, Shelved };
     QString kind, subject; // together its name: what people answer to
     int priority = 3;      // 1: act now, 2: act this hour, 3: look today
-    std::int64_t items = 0, sinceUs = 0;
-    QString detail;
+    std::int64_t thousandths = 0; // of the metric's value, or of the number of affected items
+    std::int64_t sinceUs = 0, threshold = 0;
+    QString cause; // "merchant:shop", "provider:bank", "account:101" or empty
     Standing standing = Standing::Open;
     QString answeredBy, reason; // empty where nobody has answered
     std::int64_t answeredUs = 0, untilUs = 0;
@@ -32,6 +33,7 @@ Act shelveAct(const Alarm& alarm, int minutes, const QString& reason, std::int64
 Shape shapeOf(const Alarm& alarm);
 QString alarmTitle(const Alarm& alarm, std::int64_t nowUs);  // "Oldest unknown 26 h 40 min"
 QString alarmDetail(const Alarm& alarm, std::int64_t nowUs); // "limit 24 h · 3 payments"
+QString alarmNextStep(const Alarm& alarm);
 // "acknowledged by operations1 at 14:03:09"; empty where it is open.
 QString standingWords(const Alarm& alarm, std::int64_t nowUs);
 

@@ -2,6 +2,8 @@
 // local workspace there is none.
 #pragma once
 
+#include "core/base/demo_scenario.h"
+
 #include <QObject>
 #include <QString>
 
@@ -43,6 +45,7 @@ public:
     virtual EngineStatus status() const = 0;
     virtual QString directory() const = 0; // the workspace's
     virtual bool isDemo() const = 0;
+    virtual void playDemo(DemoScenario /*scenario*/) {} // only a running demo has scenarios
     virtual void retry() = 0; // after Failed
     // Stops taking work, ends or hands over what is in flight, leaves the workspace; ends with Stopped. Idempotent.
     virtual void drain() = 0;

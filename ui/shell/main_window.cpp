@@ -3,6 +3,7 @@
 
 #include "core/base/clock.h"
 #include "ui/shell/appearance.h"
+#include "ui/shell/demo_menu.h"
 #include "ui/shell/desk_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
@@ -98,6 +99,15 @@ QString MainWindow::placeName() const
     return m_session ? m_session->facts().database : tr("workspace on this computer");
 }
 
+void MainWindow::enterDemo()
+{
+    m_firstPage = u"overview"_s;
+    connect(m_engine, &EmbeddedEngine::changed, this, [this] {
+        if (!m_session && !m_firstPage.isEmpty() && m_engine->status().phase == EngineStatus::Phase::Running)
+            m_signIn->signInAsDemoUser(u"operations"_s);
+    });
+}
+
 void MainWindow::enter(Session* session)
 {
     if (m_locked) {
@@ -134,7 +144,8 @@ void MainWindow::begin()
     addShortcuts();
     fit();
     retitle();
-    showPage(landingPage());
+    showPage(page(m_firstPage) ? m_firstPage : landingPage());
+    m_firstPage.clear();
     showStanding();
     DeskPage* payments = page(u"payments"_s);
     if (!m_openFirst.isEmpty() && payments)
@@ -218,6 +229,13 @@ QWidget* MainWindow::buildFrame()
     column->setSpacing(0);
     m_top = new TopBar(m_session.get(), m_signIn->place().environment, placeName(), frame);
     column->addWidget(m_top);
+    if (m_engine && m_engine->isDemo() && m_signIn->place().environment == Environment::Demo) {
+        auto* demo = new DemoMenu(m_engine);
+        m_top->addTool(demo);
+        connect(demo, &DemoMenu::chartWanted, this, [this](const QString& filter) {
+            lead(u"metrics"_s, [filter](DeskPage* page) { page->showFiltered(filter); });
+        });
+    }
     auto* middle = new QHBoxLayout;
     middle->setSpacing(0);
     m_rail = new Rail;

@@ -52,6 +52,8 @@ public:
     void lock();
     bool isLocked() const { return m_locked; }
     IdleWatch* idleWatch() const { return m_idle; }
+    // Signs in as the demo's operations user once the engine runs, and opens the Overview.
+    void enterDemo();
     void openWhenSignedIn(const QString& recordId) { m_openFirst = recordId; }
 
 Q_SIGNALS:
@@ -124,6 +126,7 @@ private:
     QPointer<Rail> m_rail;
     QPointer<QSplitter> m_split;
     QPointer<AlarmStrip> m_alarms;
+    QString m_firstPage; // overrides the role's landing page, once
     QPointer<StatusLine> m_status;
     QVector<Step> m_back, m_forward;
     IdleWatch* m_idle;

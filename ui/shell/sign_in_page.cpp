@@ -377,6 +377,13 @@ void SignInPage::showLocked()
     m_band->show();
 }
 
+void SignInPage::signInAsDemoUser(const QString& role)
+{
+    for (const DemoPerson& person : readPeople())
+        if (person.role == role && !m_session)
+            signIn(person.login, person.password);
+}
+
 void SignInPage::clearPassword()
 {
     m_password->clear();

@@ -35,6 +35,7 @@ public:
     const SignInPlace& place() const { return m_place; }
     QString message() const;
     void clearPassword();
+    void signInAsDemoUser(const QString& role); // does nothing outside a demo workspace
     // The page stands over the work of this person, who may come back to it or sign out; empty: it does not.
     void setLocked(const QString& login);
     // To where the other one signs in, for another person.

@@ -205,6 +205,11 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     showState();
 }
 
+void TopBar::addTool(QWidget* tool)
+{
+    static_cast<QHBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_find) + 1, tool);
+}
+
 void TopBar::setCompact(bool compact)
 {
     m_day->setVisible(!compact);

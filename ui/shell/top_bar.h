@@ -54,6 +54,7 @@ public:
     PersonButton* person() const { return m_person; }
     LiveState* live() const { return m_live; }
     void setCompact(bool compact);
+    void addTool(QWidget* tool); // next to the find field
     void tick();
 
 Q_SIGNALS:

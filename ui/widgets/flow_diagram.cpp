@@ -213,17 +213,21 @@ FlowDiagram::Line FlowDiagram::lineOf(const PaymentTransition& row) const
 {
     const QRectF from = nodeRect(row.from), to = nodeRect(row.to);
     const bool upper = row.to == PaymentState::Completed;
-    if (row.to == PaymentState::Unknown)
+    if (row.to == PaymentState::Unknown) {
+        const bool labelFitsBetween = to.left() - from.right() >= px(76);
         return {{QPointF(from.right() + 1, from.center().y()), QPointF(to.left() - px(5), to.center().y())},
-                QPointF(from.right() + px(14), to.center().y() - px(9)),
+                labelFitsBetween ? QPointF(from.right() + px(14), to.center().y() - px(9))
+                                 : QPointF((from.right() + to.left()) / 2 - px(24), to.top() - px(9)),
                 false};
+    }
     if (row.from == PaymentState::Unknown) {
         const qreal fork = (from.right() + to.left()) / 2;
         const qreal y = to.center().y() + (upper ? px(20) : -px(20));
         const qreal start = from.center().y() + (upper ? -px(10) : px(10));
         return {
             {QPointF(from.right() + px(4), start), QPointF(fork, start), QPointF(fork, y), QPointF(to.left() - 1, y)},
-            QPointF(fork - px(12), (start + y) / 2 + px(4)),
+            QPointF(fork - px(12),
+                    upper ? std::min(y + px(16), from.top() - px(10)) : std::max(y - px(6), from.bottom() + px(20))),
             true};
     }
     const qreal x = from.left() + px(32), y = to.center().y() + (upper ? -px(14) : px(14));

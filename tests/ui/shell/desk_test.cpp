@@ -4,17 +4,21 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "ui/overview/overview_page.h"
+#include "ui/pages/all_pages.h"
 #include "ui/payments/payment_inspector.h"
 #include "ui/payments/payments_page.h"
 #include "ui/shell/appearance.h"
+#include "ui/shell/demo_menu.h"
 #include "ui/shell/desk.h"
 #include "ui/shell/standing_bands.h"
 
 #include <QApplication>
 #include <QDialog>
 #include <QLabel>
+#include <QMenu>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QTemporaryFile>
 #include <QTest>
 
 using namespace tekil;
@@ -31,9 +35,11 @@ class PlayedEngine : public EmbeddedEngine {
 public:
     EngineStatus now;
     int drains = 0, retries = 0;
+    QVector<DemoScenario> played;
     EngineStatus status() const override { return now; }
     QString directory() const override { return u"/var/lib/tekil"_s; }
     bool isDemo() const override { return true; }
+    void playDemo(DemoScenario scenario) override { played << scenario; }
     void retry() override { ++retries; }
     void drain() override { ++drains; }
     void become(EngineStatus::Phase phase, const QString& problem = {})
@@ -321,6 +327,27 @@ private Q_SLOTS:
         QVERIFY(!m_window->session());
         QCOMPARE(m_window->signInPage()->loginField()->text(), u"nobody_at_all"_s);
         QVERIFY(m_window->isVisible());
+    }
+
+    void theDemoOpensOnTheOverviewAndItsMenuPlaysScenarios()
+    {
+        QTemporaryFile logins;
+        QVERIFY(logins.open());
+        logins.write("support1\tsupport\tright\noperations1\toperations\tright\n");
+        logins.flush();
+        PlayedEngine engine;
+        engine.now.databaseReady = true;
+        engine.now.conninfo = QString::fromStdString(m_database->dsn("nobody"));
+        MainWindow window({{}, {}, Environment::Demo, logins.fileName()}, {}, &engine, allPages());
+        window.show();
+        window.enterDemo();
+        engine.become(EngineStatus::Phase::Running);
+        QTRY_VERIFY_WITH_TIMEOUT(window.page(), kWait);
+        QCOMPARE(window.session()->facts().login, u"operations1"_s);
+        QCOMPARE(window.page()->id(), u"overview"_s);
+        window.findChild<DemoMenu*>()->menu()->actions().at(1)->trigger();
+        QCOMPARE(engine.played, QVector{DemoScenario::ProviderOutage});
+        QCOMPARE(window.page()->id(), u"metrics"_s);
     }
 };
 

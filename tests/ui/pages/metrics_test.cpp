@@ -1,0 +1,276 @@
+// The Metrics page and the Overview's charts, against known samples.
+#include "tests/support/settlement_seed.h"
+#include "tests/support/test_main.h"
+#include "tests/support/ui_misread.h"
+#include "tests/ui/pages/whole_console.h"
+#include "ui/actions/request_dialog.h"
+#include "ui/metrics/metrics_page.h"
+#include "ui/metrics/threshold_dialog.h"
+#include "ui/overview/overview_page.h"
+#include "ui/payments/payments_page.h"
+#include "ui/shell/alarm_notifier.h"
+#include "ui/shell/appearance.h"
+#include "ui/widgets/metric_text.h"
+
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+using charts::MetricChart;
+using metrics::MetricsPage;
+
+class MetricsPageTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<WholeConsole> m_console;
+    MainWindow* m_window = nullptr;
+    MetricsPage* m_page = nullptr;
+    qint64 m_start = 0; // the first sampled second
+
+    // One engine's traffic for one merchant, in each of the seconds `first` to `last` after m_start.
+    void record(int first, int last, int merchant, int accepted, int duplicates)
+    {
+        m_console->sql(u"select tekil.record_traffic(array[s, s], '{all,merchant}', '{0,%3}', '{%4,%4}', '{%5,%5}', "
+                       u"'{%6,%6}', '{%6,%6}', '{null,null}')"
+                       " from generate_series(%1::bigint, %2) s"_s.arg(m_start + first)
+                           .arg(m_start + last)
+                           .arg(merchant)
+                           .arg(accepted)
+                           .arg(accepted + duplicates)
+                           .arg(duplicates)
+                           .toStdString());
+    }
+    std::string at(int second) const { return "to_timestamp(" + std::to_string(m_start + second) + ")"; }
+    void open(const QString& login = u"operations1"_s)
+    {
+        m_window = m_console->signIn(login);
+        m_page = static_cast<MetricsPage*>(m_window->page(u"metrics"_s));
+        view(u"peak_tps all"_s);
+    }
+    void view(const QString& chart)
+    {
+        m_window->showPage(u"metrics"_s);
+        m_page->showFiltered(u"%1 300 %2 %3"_s.arg(chart).arg(m_start).arg(m_start + 60));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_page->history().range.from == m_start && chart.endsWith(codeOf(m_page->history().breakdown)), kWait);
+    }
+    MetricChart* chart(const QString& metric = u"peak_tps"_s) const { return m_page->chartsPanel()->chart(metric); }
+    void mouse(QEvent::Type type, int second, Qt::MouseButtons held = {})
+    {
+        const QPointF where(chart()->labels().xOf(m_start + second), chart()->labels().plotArea().center().y());
+        QMouseEvent event(type, where, chart()->mapToGlobal(where),
+                          type == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton, held, {});
+        QApplication::sendEvent(chart()->viewport(), &event);
+    }
+    void save(const QString& format, const QString& path)
+    {
+        for (QAction* action : m_page->findChildren<QAction*>(Qt::FindDirectChildrenOnly))
+            if (action->text().contains(format))
+                action->trigger();
+        auto* chooser = openDialog<QFileDialog>();
+        QVERIFY(chooser);
+        Q_EMIT chooser->fileSelected(path);
+        chooser->close();
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_console = std::make_unique<WholeConsole>();
+        m_start = QDateTime::currentSecsSinceEpoch() - 90;
+        record(0, 19, 1, 3, 1);
+        record(40, 59, 1, 3, 1);
+        record(10, 10, 2, 97, 0); // a second engine
+        m_console->sql("select tekil.roll_up_metrics(now())");
+    }
+    void cleanup() { m_console.reset(); }
+
+    void theConsoleKnowsEveryMetricAndUnit()
+    {
+        QStringList known;
+        for (const QString& metric : charts::allMetrics())
+            known << metric + u' ' + unitCode(unitOf(metric));
+        QCOMPARE(known.join(u',').toStdString(),
+                 m_console->sql("select string_agg(metric || ' ' || unit, ',' order by position) from tekil.metric"));
+    }
+
+    void plottedPointsAreTheTrafficWithItsGapAndPeak()
+    {
+        open();
+        QVector<QVector<QPointF>> expected(2);
+        for (int i = 0; i < 20; ++i) {
+            expected[0] << QPointF(m_start + i, i == 10 ? 100 : 3);
+            expected[1] << QPointF(m_start + 40 + i, 3);
+        }
+        QCOMPARE(chart()->drawnSegments(), expected);
+        view(u"peak_tps merchant"_s);
+        QCOMPARE(chart()->plot().lines.size(), 2);
+        QCOMPARE(chart()->plot().lines.front().subject, u"market"_s);
+        QCOMPARE(chart()->plot().lines.front().peak(), 97'000);
+        QCOMPARE(chart(u"duplicate_ratio"_s)->plot().lines.front().subject, u"shop"_s);
+        m_page->showFiltered(u"peak_tps all 31536000"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().step, 86'400, kWait);
+        QCOMPARE(chart()->plot().lines.front().peak(), 100'000);
+    }
+
+    void oneCrosshairReadsEveryChartAndDraggingZooms()
+    {
+        open();
+        mouse(QEvent::MouseMove, 10);
+        QCOMPARE(chart()->labels().values(), QStringList{u"100/s"_s});
+        QCOMPARE(chart(u"duplicate_ratio"_s)->labels().values(), QStringList{u"7.8%"_s}); // 11 of 141
+        mouse(QEvent::MouseMove, 30);
+        QCOMPARE(chart()->labels().values(), QStringList{u"–"_s});
+        mouse(QEvent::MouseButtonPress, 15, Qt::LeftButton);
+        mouse(QEvent::MouseMove, 5, Qt::LeftButton);
+        mouse(QEvent::MouseButtonRelease, 5);
+        QTRY_COMPARE_WITH_TIMEOUT(chart(u"index_size"_s)->plot().range, (charts::TimeRange{m_start + 5, m_start + 16}),
+                                  kWait);
+        QTest::keyClick(chart(), Qt::Key_Escape);
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().range.seconds(), 60, kWait);
+    }
+
+    void aRangeOpensTheRowsBehindIt()
+    {
+        const auto payment = [this](const std::string& state, const std::string& invoice, int second) {
+            const std::string id = m_console->seed().payment(state, invoice),
+                              where = " where operation_id = '" + id + "';";
+            m_console->sql("set session_replication_role = replica; update tekil.payment set created_at = " + at(second)
+                           + where + "update tekil.idempotency_record set created_at = " + at(second) + where
+                           + "update tekil.payment_state_change set at = " + at(second) + where);
+            return QString::fromStdString(id);
+        };
+        const QString retried = payment("Completed", "1", -1), inside = payment("Completed", "2", 59),
+                      unknown = payment("Unknown", "3", -7'200);
+        payment("Unknown", "4", 60);
+        m_console->sql(
+            "insert into tekil.key_event (merchant_id, idempotency_key, kind, at) values (1, 'shop-1', 'replay', "
+            + at(5) + "); select tekil.sample_gauges(" + at(5) + ")");
+        open();
+        const auto* list = static_cast<payments::PaymentsPage*>(m_window->page(u"payments"_s));
+        for (const auto& row :
+             {std::pair(u"peak_tps"_s, inside), {u"duplicate_ratio"_s, retried}, {u"unknown_count"_s, unknown}}) {
+            view(row.first + u" all"_s);
+            m_page->chartsPanel()->rowsButton()->click();
+            QCOMPARE(m_window->page()->id(), u"payments"_s);
+            QTRY_VERIFY2_WITH_TIMEOUT(list->model()->rowCount() == 1 && list->model()->recordId(0) == row.second,
+                                      qPrintable(row.first), kWait);
+        }
+    }
+
+    void aSettlementFileThatAwaitsApprovalCountsAsUnreconciled()
+    {
+        SettlementSeed(m_console->database()).file("day.csv", {{"sale", "", "BNK-4", 57'600}}, true);
+        m_console->sql("update tekil.settlement_file set imported_at = " + at(-100) + "; select tekil.sample_gauges("
+                       + at(5) + ")");
+        open();
+        QCOMPARE(chart(u"reconcile_age"_s)->plot().lines.front().peak(), 105'000);
+        view(u"reconcile_age all"_s);
+        m_page->chartsPanel()->rowsButton()->click();
+        QCOMPARE(m_window->page()->id(), u"reconciliation"_s);
+    }
+
+    void chartsAreSavedAsCsvAndPng()
+    {
+        open();
+        const QTemporaryDir folder;
+        save(u"CSV"_s, folder.filePath(u"m.csv"_s));
+        QFile csv(folder.filePath(u"m.csv"_s));
+        QVERIFY(csv.open(QIODevice::ReadOnly));
+        const QStringList rows = QString::fromUtf8(csv.readAll()).split(u"\r\n"_s).filter(u",peak_tps,"_s);
+        QCOMPARE(rows.size(), 40);
+        QCOMPARE(rows.at(10), QDateTime::fromSecsSinceEpoch(m_start + 10, Qt::UTC).toString(Qt::ISODate)
+                                  + u",1,peak_tps,peak,,100.000,per_second"_s);
+        save(u"PNG"_s, folder.filePath(u"m.png"_s));
+        QCOMPARE(QImage(folder.filePath(u"m.png"_s)).width(), m_page->chartsPanel()->grid()->width());
+        save(u"CSV"_s, folder.filePath(u"missing/m.csv"_s));
+        QVERIFY(textsUnder(m_page).contains(u"Cannot save "_s + folder.filePath(u"missing/m.csv"_s)));
+    }
+
+    void chartsAreLegibleAt1280x720InBothLanguages()
+    {
+        m_console->seed().runEngine(true);
+        m_console->sql("update tekil.merchant set name = 'anadolu-elektronik-haberlesme-ve-perakende-' || merchant_id");
+        open();
+        m_window->resize(1280, 720);
+        auto* overview = static_cast<overview::OverviewPage*>(m_window->page(u"overview"_s));
+        QCOMPARE(overview->headlineCharts().size(), 5);
+        for (const Language language : {Language::Turkish, Language::English}) {
+            setLanguage(language);
+            view(u"peak_tps merchant"_s);
+            QCOMPARE(misreadTexts(*m_page), QStringList());
+            m_window->showPage(u"overview"_s);
+            QTRY_COMPARE_WITH_TIMEOUT(overview->headlineCharts().front()->plot().lines.value(0).peak(), 100'000, kWait);
+            QCOMPARE(misreadTexts(*overview), QStringList());
+            for (const MetricChart* headline : overview->headlineCharts())
+                QVERIFY(headline->labels().plotArea().height() >= 48 && headline->labels().plotArea().width() >= 180);
+        }
+    }
+
+    void aFailedReadKeepsTheChartsAndMarksThemStale()
+    {
+        open();
+        m_console->sql("drop function console.metrics()");
+        QTRY_VERIFY_WITH_TIMEOUT(m_page->failure()->isVisible(), kWait);
+        QVERIFY(!isCurrent(m_page));
+        QCOMPARE(chart()->drawnSegments().size(), 2);
+    }
+
+    void aThresholdChangesOnlyAfterASecondPersonApproves()
+    {
+        open(u"finance1"_s);
+        m_page->showTab(MetricsPage::ThresholdsTab);
+        QTRY_VERIFY_WITH_TIMEOUT(m_page->thresholdsPanel()->table()->select(u"duplicate_ratio"_s), kWait);
+        m_page->thresholdsPanel()->changeButton()->click();
+        auto* value = openDialog<metrics::ThresholdDialog>();
+        QVERIFY(value);
+        for (const QString& text : {u"100"_s, u"2.5"_s, u"-1"_s, u"20"_s, u"35"_s}) {
+            value->valueField()->setText(text);
+            QCOMPARE(value->actButton()->isEnabled(), text == u"35"_s);
+        }
+        value->actButton()->click();
+        auto* request = openDialog<actions::RequestDialog>();
+        QTRY_VERIFY_WITH_TIMEOUT(request->hasPreview() && request->reasonCodeField()->count() > 1, kWait);
+        request->reasonCodeField()->setCurrentIndex(1);
+        request->reasonField()->setPlainText(u"The new app retries more often"_s);
+        request->actButton()->click();
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->thresholdsPanel()->changeButton()->text(), u"Show request"_s, kWait);
+        const std::string id = m_console->sql("select request_id from tekil.action_request");
+        m_console->seed().approve("finance1", id);
+        QCOMPARE(m_console->seed().executeActions(), "");
+        m_console->seed().approve("finance2", id);
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        m_page->showTab(MetricsPage::ChartsTab);
+        QTRY_COMPARE_WITH_TIMEOUT(chart(u"duplicate_ratio"_s)->plot().state.threshold.value_or(0), 35'000, kWait);
+    }
+
+    void anUrgentAlarmNotifiesOnceAndItsAcknowledgementIsInTheHistory()
+    {
+        const QSignalSpy notifications(&AlarmNotifier::instance(), &AlarmNotifier::raised);
+        m_console->seed().payment("Unknown", "1");
+        m_console->sql("update tekil.action_limit set value = 0 where limit_id = 'alarm_unknown_count';"
+                       "update tekil.alarm_rule set raise_after = '0'; select tekil.sample_gauges(now());"
+                       "select tekil.evaluate_thresholds(now())");
+        for (const QString& login : {u"support1"_s, u"operations1"_s}) {
+            open(login);
+            QTRY_COMPARE_WITH_TIMEOUT(m_window->alarmStrip()->line(0)->text(), u"Unknown payments 1 · bank"_s, kWait);
+        }
+        QCOMPARE(notifications.size(), 1);
+        QVERIFY(notifications.front().at(1).toString().contains(u"Contact the provider"_s));
+        m_window->alarmStrip()->acknowledgeFirst();
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->alarmStrip()->shown().isEmpty(), kWait);
+        m_page->showTab(MetricsPage::AlarmsTab);
+        const RecordModel* history = m_page->alarmsPanel()->table()->model();
+        QTRY_COMPARE_WITH_TIMEOUT(history->rowCount(), 1, kWait);
+        QVERIFY(history->sheetText(0, history->columnOf(u"response"_s)).startsWith(u"acknowledged by operations1"_s));
+    }
+};
+
+TEKIL_TEST(MetricsPageTest)
+
+#include "metrics_test.moc"

@@ -1,0 +1,36 @@
+// The ten charts, with the definition of the selected one and the way to its rows.
+#pragma once
+
+#include "ui/charts/metric_chart.h"
+#include "ui/metrics/drill_down.h"
+#include "ui/metrics/panel_footer.h"
+
+namespace tekil::ui::metrics {
+
+class ChartsPanel : public QWidget {
+    Q_OBJECT
+public:
+    explicit ChartsPanel(QWidget* parent = nullptr);
+
+    void setHistory(const charts::MetricHistory& history);
+    void select(const QString& metric); // ignores an unrecognized name
+    charts::MetricChart* chart(const QString& metric) const;
+    charts::MetricChart* selectedChart() const { return chart(m_selected); }
+    QWidget* grid() const { return m_grid; }
+    Button* rowsButton() const { return m_footer.action; }
+
+Q_SIGNALS:
+    void rangeSelected(tekil::ui::charts::TimeRange range);
+    void rowsWanted(const tekil::ui::metrics::DrillDown& target);
+
+private:
+    void updateFooter();
+
+    QWidget* m_grid;
+    PanelFooter m_footer;
+    QVector<charts::MetricChart*> m_charts;
+    charts::MetricHistory m_history;
+    QString m_selected;
+};
+
+} // namespace tekil::ui::metrics

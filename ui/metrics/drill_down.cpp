@@ -1,0 +1,78 @@
+#include "ui/metrics/drill_down.h"
+
+#include "ui/widgets/format.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace tekil::ui::metrics {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+// The search needs a bound on the creation time, which is indexed.
+constexpr std::int64_t kRetryLookbackSeconds = 600;
+constexpr std::int64_t kUnknownLookbackSeconds = 5;
+
+struct Text {
+    Q_DECLARE_TR_FUNCTIONS(DrillDown)
+};
+
+QString term(const QString& field, std::int64_t from, std::int64_t until)
+{
+    const auto text = [](std::int64_t second) {
+        return QDateTime::fromSecsSinceEpoch(second, formatter().zone()).toString(Qt::ISODate);
+    };
+    return u"%1:%2..%3"_s.arg(field, text(from), text(until - 1));
+}
+
+std::int64_t oldestUnreconciled(const charts::MetricHistory& history)
+{
+    std::int64_t oldest = history.range.from;
+    for (const charts::Sample& sample : history.total)
+        oldest = std::min(oldest, sample.at - sample[charts::Value::ReconcileAge].value_or(0) / 1'000);
+    return oldest - kUnknownLookbackSeconds;
+}
+
+// Whether the highest reconcile age has another cause than an Unknown payment.
+bool ageIsNotFromPayments(const charts::MetricHistory& history)
+{
+    const auto age = [](const charts::Sample& sample) { return sample[charts::Value::ReconcileAge]; };
+    const auto oldest = std::ranges::max_element(history.total, {}, age);
+    return oldest != history.total.end() && age(*oldest) > 0 && (*oldest)[charts::Value::UnknownPayments] == 0;
+}
+
+std::int64_t hottestAccount(const charts::MetricHistory& history)
+{
+    const auto load = [](const charts::Sample& sample) {
+        return sample[charts::Value::HotAccount].value_or(0) * (sample[charts::Value::Tps].value_or(0) + 1);
+    };
+    return history.total.isEmpty() ? 0 : std::ranges::max(history.total, {}, load).hotAccountId;
+}
+
+} // namespace
+
+DrillDown drillDownOf(const QString& metric, const charts::MetricHistory& history)
+{
+    const auto [from, until] = history.range;
+    if (metric == u"index_size"_s)
+        return {Text::tr("Show table sizes"), u"engines"_s};
+    if (metric == u"db_lock_wait"_s)
+        return {Text::tr("Show current lock waits"), u"engines"_s};
+    if (const std::int64_t account = hottestAccount(history); metric == u"hot_account_rate"_s && account != 0)
+        return {Text::tr("Show account %1").arg(account), u"accounts"_s, {}, QString::number(account)};
+    if (metric == u"duplicate_ratio"_s || metric == u"unique_conflict_rate"_s)
+        return {Text::tr("Show retried payments"), u"payments"_s,
+                term(u"retried"_s, from, until) + u' ' + term(u"created"_s, from - kRetryLookbackSeconds, until)};
+    if (metric == u"reconcile_age"_s && ageIsNotFromPayments(history))
+        return {Text::tr("Open Reconciliation"), u"reconciliation"_s};
+    if (metric == u"unknown_count"_s || metric == u"reconcile_age"_s)
+        return {Text::tr("Show Unknown payments"), u"payments"_s,
+                term(u"unknown"_s, from, until) + u' ' + term(u"created"_s, oldestUnreconciled(history), until)};
+    return {Text::tr("Show payments"), u"payments"_s, term(u"created"_s, from, until)};
+}
+
+} // namespace tekil::ui::metrics

@@ -1,0 +1,67 @@
+// The Metrics page: charts, alarm history and thresholds.
+#pragma once
+
+#include "ui/charts/range_box.h"
+#include "ui/metrics/alarms_panel.h"
+#include "ui/metrics/charts_panel.h"
+#include "ui/metrics/thresholds_panel.h"
+#include "ui/shell/polled_page.h"
+#include "ui/widgets/count_tabs.h"
+
+class QStackedWidget;
+
+namespace tekil::ui::metrics {
+
+class MetricsPage : public PolledPage {
+    Q_OBJECT
+public:
+    enum Tab : int { ChartsTab, AlarmsTab, ThresholdsTab };
+
+    explicit MetricsPage(Session* session, QWidget* parent = nullptr);
+
+    QString id() const override { return QStringLiteral("metrics"); }
+    QString word() const override { return tr("Metrics"); }
+    Icon icon() const override { return Icon::Metrics; }
+    QStringList statusParts() const override;
+    void focusContent() override;
+    // "METRIC [all|merchant|provider [RANGE_SECONDS [ZOOM_FROM ZOOM_UNTIL]]]", with the zoom in Unix seconds.
+    void showFiltered(const QString& filter) override;
+    bool clearFilter() override; // zooms out one step
+
+    void showTab(Tab tab) { m_tabs->setCurrentIndex(tab); }
+    const charts::MetricHistory& history() const { return m_history; }
+    ChartsPanel* chartsPanel() const { return m_charts; }
+    AlarmsPanel* alarmsPanel() const { return m_alarms; }
+    ThresholdsPanel* thresholdsPanel() const { return m_thresholds; }
+
+protected:
+    Read nextRead() override;
+    void present() override;
+    QString subtitle() const override;
+
+private:
+    void connectControls();
+    void connectPanels();
+    void updateControls();
+    void viewChanged();
+    QString rangeText() const;
+    void save(const QString& suffix, const QByteArray& content);
+
+    CountTabs* m_tabs;
+    QStackedWidget* m_panels;
+    ChartsPanel* m_charts;
+    AlarmsPanel* m_alarms;
+    ThresholdsPanel* m_thresholds;
+    Button *m_zoomOut, *m_save;
+    QAction *m_savePng, *m_saveCsv;
+    charts::RangeBox* m_range;
+    QComboBox* m_breakdown;
+    MessageBand* m_saveFailure;
+    Button* m_dismiss;
+    QVector<charts::TimeRange> m_zooms;
+    charts::MetricHistory m_history;
+    std::optional<Rows> m_alarmRows, m_thresholdRows;
+    QString m_savedFile;
+};
+
+} // namespace tekil::ui::metrics

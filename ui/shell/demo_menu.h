@@ -1,0 +1,26 @@
+// The top bar's Demo button: plays an incident and opens the chart that shows its cause.
+#pragma once
+
+#include "ui/shell/embedded_engine.h"
+#include "ui/widgets/controls.h"
+
+namespace tekil::ui {
+
+class DemoMenu : public Button {
+    Q_OBJECT
+public:
+    explicit DemoMenu(EmbeddedEngine* engine, QWidget* parent = nullptr);
+
+Q_SIGNALS:
+    void chartWanted(const QString& filter); // for the Metrics page
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    void fill();
+
+    EmbeddedEngine* m_engine;
+};
+
+} // namespace tekil::ui

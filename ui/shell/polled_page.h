@@ -1,0 +1,54 @@
+// Base of pages that re-read their content every second while visible. It provides the title row, the error banner
+// and the stale state.
+#pragma once
+
+#include "ui/db/session.h"
+#include "ui/shell/desk_page.h"
+
+class QVBoxLayout;
+
+namespace tekil::ui {
+
+class Hatch;
+
+class PolledPage : public DeskPage {
+    Q_OBJECT
+public:
+    explicit PolledPage(Session* session, QWidget* parent = nullptr);
+
+    void refreshNow() override; // replaces a read that is under way
+    void tick() override;
+    MessageBand* failure() const { return m_failure; }
+
+protected:
+    struct Read {
+        QVector<Query> queries;
+        std::function<void(const QVector<Rows>&)> store;
+    };
+    virtual Read nextRead() = 0;
+    virtual void present() = 0; // shows what was stored, in the current language
+    virtual QString subtitle() const = 0;
+
+    Session* session() const { return m_session; }
+    QHBoxLayout* head() const { return m_head; }
+    QVBoxLayout* body() const { return m_body; }
+    std::int64_t readAtUs() const { return m_readAtUs; } // on the server's clock
+
+    void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void showState();
+
+    Session* m_session;
+    QHBoxLayout* m_head;
+    QVBoxLayout* m_body;
+    Label *m_title, *m_subtitle;
+    MessageBand* m_failure;
+    Hatch* m_hatch;
+    quint64 m_request = 0;
+    std::int64_t m_readAtUs = 0;
+};
+
+} // namespace tekil::ui
