@@ -29,6 +29,7 @@ constexpr std::array kMeasurements{
                 measureHot, false},
     Measurement{"settlement", "a settlement file of --payments lines, imported while payments go on at --rate",
                 measureSettlement, false},
+    Measurement{"sampling", "the metric sampler's share of all CPU time under full load", measureSampling, false},
     Measurement{"seed", "fills --workspace with --payments payments, for measurements of the console", seedWorkspace,
                 false}};
 

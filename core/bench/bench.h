@@ -41,6 +41,7 @@ Result<void> measureLeases(const Options& options, Report& report);
 Result<void> measureRows(const Options& options, Report& report);
 Result<void> measureHot(const Options& options, Report& report);
 Result<void> measureSettlement(const Options& options, Report& report);
+Result<void> measureSampling(const Options& options, Report& report);
 Result<void> seedWorkspace(const Options& options, Report& report);
 
 class PaymentWriter;

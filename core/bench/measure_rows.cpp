@@ -124,6 +124,8 @@ Result<void> seedWorkspace(const Options& options, Report& report)
             **site, {.payments = payments, .mode = "mixed", .provider = (*site)->parties().directProvider});
         !seeded)
         return seeded;
+    if (const auto history = runLong((*site)->owner(), sql::bench::seed::metricHistory); !history)
+        return history.error();
     const auto seeding = std::chrono::steady_clock::now() - start;
     const auto problems = runLong((*site)->owner(), sql::ledger::verify);
     if (!problems)

@@ -1,6 +1,7 @@
 // Keys and clicks go in as events; a step is over when what it asked for has been painted.
 #include "ui/bench/desk_run.h"
 
+#include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payment_inspector.h"
 #include "ui/payments/payments_page.h"
@@ -67,7 +68,7 @@ public:
     {
         const bool entered = signIn();
         m_result.times.signInStall = m_beat.takeLongest();
-        const bool done = entered && lookUp() && narrow() && turnPages();
+        const bool done = entered && lookUp() && narrow() && turnPages() && openCharts();
         m_result.times.longestStall = m_beat.takeLongest();
         if (!done)
             m_result.problem = m_doing + u" did not come to its end"_s;
@@ -176,6 +177,29 @@ private:
                 return false;
             m_result.times.pages.append({id, *us});
         }
+        return true;
+    }
+
+    bool openCharts()
+    {
+        constexpr int kHour = 3'600, kYear = 365 * 86'400, kRounds = 9;
+        m_window->showPage(u"metrics"_s);
+        auto* page = static_cast<metrics::MetricsPage*>(m_window->page());
+        rest();
+        QMap<int, QVector<qint64>> times;
+        for (int round = 0; round < 2 * kRounds; ++round) {
+            const int range = round % 2 == 0 ? kHour : kYear;
+            const auto us = time(
+                u"the charts"_s, [&] { page->showFiltered(u"peak_tps all %1"_s.arg(range)); },
+                [&] { return page->history().range.seconds() == range; });
+            if (!us)
+                return false;
+            times[range] << *us;
+        }
+        for (QVector<qint64>& rounds : times)
+            std::ranges::sort(rounds);
+        m_result.times.hourChartsUs = times[kHour].at(kRounds / 2);
+        m_result.times.yearChartsUs = times[kYear].at(kRounds / 2);
         return true;
     }
 
