@@ -60,6 +60,7 @@ MetricChart::MetricChart(const QString& metric, bool headline, QWidget* parent)
     connect(&ThemeNotifier::instance(), &ThemeNotifier::themeChanged, this, &MetricChart::updateSeries);
     m_plot.metric = metric;
     setAccessibleName(metricTitle(metric));
+    viewport()->setAccessibleName(accessibleName());
 }
 
 void MetricChart::link(const QVector<MetricChart*>& charts)
@@ -80,6 +81,7 @@ void MetricChart::setHistory(const MetricHistory& history)
     if (m_headline)
         m_plot.lines.resize(1);
     setAccessibleName(metricTitle(m_plot.metric));
+    viewport()->setAccessibleName(accessibleName());
     updateSeries();
     const bool inRange = m_crosshair >= m_plot.range.from && m_crosshair < m_plot.range.until;
     setCrosshair(inRange ? m_crosshair : std::nullopt);
