@@ -4,25 +4,29 @@
 set -euo pipefail
 model=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)/payment.pml
 
-# what is expected | a name | flags for spin. Runs that take longest come first.
+# expected result | name | flags for spin | optional: part of the assertion that must fail. Slowest runs first.
 runs() {
   cat <<'RUNS'
-holds|inquiry and same key|-DINQ -DFINAL -DIDEM
-holds|inquiry not final and same key|-DINQ -DIDEM
+holds|inquiry and same key, restore|-DINQ -DFINAL -DIDEM -DRESTORE
+holds|inquiry not final and same key, restore|-DINQ -DIDEM -DRESTORE
 holds|inquiry and same key end|-DINQ -DFINAL -DIDEM -DENDS -DLIVE=1 -DCRASHES=1
-holds|same key|-DIDEM
+holds|same key, restore|-DIDEM -DRESTORE
 holds|same key ends while it may send|-DIDEM -DENDS_WHILE_IT_MAY_RESEND -DLIVE=2 -DCRASHES=1
 holds|inquiry ends|-DINQ -DFINAL -DENDS -DLIVE=2 -DCRASHES=1
-holds|inquiry|-DINQ -DFINAL
-holds|inquiry not final|-DINQ
+holds|inquiry, restore|-DINQ -DFINAL -DRESTORE
+holds|inquiry not final, restore|-DINQ -DRESTORE
 holds|inquiry not final, a charge is found|-DINQ -DCHARGED_ENDS -DLIVE=2 -DCRASHES=1
-holds|neither|
+holds|neither, restore|-DRESTORE
 holds|neither, another payload|-DOTHER_PAYLOAD
 holds|neither leaves Processing|-DLEAVES_PROCESSING -DLIVE=2 -DCRASHES=1
 holds|neither, deaf to Send-Before|-DIGNORES_SEND_BEFORE -DLATE_TRUTH
 holds|inquiry, deaf to Send-Before|-DINQ -DFINAL -DIGNORES_SEND_BEFORE -DLATE_TRUTH
 holds|late truth is told|-DINQ -DFINAL -DIGNORES_SEND_BEFORE -DLATE_TRUTH -DLATE_TRUTH_IS_TOLD -DLIVE=1 -DCRASHES=1
 holds|neither, a late proof is heard|-DPROOF_IS_HEARD -DLIVE=3 -DCRASHES=0
+holds|undetected, inquiry|-DINQ -DFINAL -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED
+holds|undetected, inquiry and same key|-DINQ -DFINAL -DIDEM -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DONE_ENGINE
+holds|pending, inquiry|-DINQ -DFINAL -DPENDING
+holds|pending, inquiry and same key|-DINQ -DFINAL -DIDEM -DPENDING -DONE_ENGINE
 fails|LATE_PROOF_WAITS|-DLATE_PROOF_WAITS -DPROOF_IS_HEARD -DLIVE=3 -DCRASHES=0
 fails|NO_FENCE|-DIDEM -DNO_FENCE
 fails|NO_ATTEMPT|-DNO_ATTEMPT
@@ -40,16 +44,34 @@ fails|same key, deaf to Send-Before|-DIDEM -DIGNORES_SEND_BEFORE -DLATE_TRUTH
 fails|inquiry believed, deaf to Send-Before|-DINQ -DFINAL -DIGNORES_SEND_BEFORE
 fails|inquiry not final always ends|-DINQ -DENDS -DLIVE=1 -DCRASHES=1
 fails|neither always ends|-DENDS -DLIVE=1 -DCRASHES=1
+fails|NO_RESTORE_ATTEMPT|-DRESTORE -DNO_RESTORE_ATTEMPT -DALLOW_WRONG_FAILED -DONE_ENGINE|charges<=1
+fails|WINDOW_FROM_RESTORE|-DIDEM -DRESTORE -DWINDOW_FROM_RESTORE -DONE_ENGINE|charges<=1
+fails|GRACE_NOT_RESTARTED|-DINQ -DFINAL -DRESTORE -DGRACE_NOT_RESTARTED -DONE_ENGINE|verdict==
+fails|NO_ASK_FIRST|-DINQ -DFINAL -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DNO_ASK_FIRST -DONE_ENGINE|charges<=1
+fails|PENDING_IGNORED|-DINQ -DFINAL -DPENDING -DPENDING_IGNORED -DONE_ENGINE|verdict==
+fails|pending, not recorded|-DINQ -DFINAL -DPENDING -DPENDING_NOT_RECORDED -DONE_ENGINE|verdict==
+fails|backup before the claim|-DINQ -DFINAL -DIDEM -DRESTORE -DALLOW_WRONG_FAILED -DBACKUP_BEFORE_CLAIM -DONE_ENGINE|charges<=1
+fails|restore keeps a Failed response|-DINQ -DFINAL -DIDEM -DRESTORE -DCHECK_LOST_RESPONSE -DONE_ENGINE|told402
+fails|undetected, neither|-DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DONE_ENGINE|charges<=1
+fails|undetected, same key|-DIDEM -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DONE_ENGINE|charges<=1
+fails|undetected, charge not visible|-DINQ -DFINAL -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DCHARGE_NOT_VISIBLE -DONE_ENGINE|charges<=1
+fails|undetected, invoice taken|-DINQ -DFINAL -DRESTORE -DUNDETECTED -DALLOW_WRONG_FAILED -DINVOICE_TAKEN -DONE_ENGINE|charges<=1
+fails|undetected, Failed is correct|-DINQ -DFINAL -DRESTORE -DUNDETECTED -DONE_ENGINE|charges==0
 RUNS
 }
 
 # One run in a directory of its own: run_one <line> <directory>. Its last line says "as expected" or not.
 run_one() {
-  local expected name flags dir=$2 began=$EPOCHREALTIME
-  IFS='|' read -r expected name flags <<<"$1"
+  local expected name flags assertion dir=$2 began=$EPOCHREALTIME
+  IFS='|' read -r expected name flags assertion <<<"$1"
   mkdir "$dir" && cd "$dir"
   # Without optimisation: the compiler takes longer than nearly every search.
   local compile=(-O0 -w -DMEMLIM=1500) search=(-m100000 -w20)
+  # The largest searches are the exception.
+  if [[ $expected == holds && $flags == *-DINQ*-DIDEM* && $flags != *-DONE_ENGINE* ]]; then
+    compile+=(-O1)
+    search+=(-w22)
+  fi
   if [[ $flags == *-DLIVE=* ]]; then
     compile+=(-DNFAIR=3)
     search+=(-a -f) # cycles of acceptance, under weak fairness
@@ -69,6 +91,7 @@ run_one() {
     verdict=fails
   fi
   why=$(sed -nE 's/^pan:1: (.*) \(at depth.*/\1/p' pan.txt | head -n 1 | cut -c1-48)
+  if [[ $verdict == fails && $why != *"$assertion"* ]]; then verdict='fails for another reason'; fi
   local stored depth
   stored=$(sed -nE 's/^ *([0-9.e+]+) states, stored.*/\1/p' pan.txt)
   depth=$(sed -nE 's/.*depth reached ([0-9]+).*/\1/p' pan.txt)

@@ -1,5 +1,5 @@
-/* The protocol of one key: clients, two engines, the database's row, one provider, people. See README.md.
-   A provider's class is told by INQ, FINAL, IDEM and IGNORES_SEND_BEFORE; every other flag breaks one rule (check.sh). */
+/* The protocol of one idempotency key: clients, two engines, the database row, one provider and operators.
+   README.md explains the flags; check.sh lists the runs. */
 
 #ifndef MAX_SENDS
 #define MAX_SENDS 2
@@ -23,6 +23,14 @@
 #define HONOURS false
 #else
 #define HONOURS true
+#endif
+#if !defined(LATE_TRUTH) && !defined(ALLOW_WRONG_FAILED)
+#define CHECK_FAILED
+#endif
+#if defined(INQ) && !defined(NO_ASK_FIRST)
+#define ASKS_FIRST true
+#else
+#define ASKS_FIRST false
 #endif
 
 /* Trouble is free where safety is searched, since it adds no state. Where an end is to be reached it must stop. */
@@ -66,6 +74,14 @@ bit graceOver;    /* … and the provider's time-out and grace after the last of
 bit windowOver;   /* the provider may have forgotten the key */
 bit deadlineOver; /* the send deadline */
 bit lateCase;     /* people were told of a charge of a payment that has failed */
+#if defined(PENDING)
+bit pendingRecorded; /* the provider has reported the charge as pending */
+#endif
+#if defined(PENDING) && !defined(PENDING_IGNORED)
+#define WAS_PENDING pendingRecorded
+#else
+#define WAS_PENDING false
+#endif
 
 #define LIVING (status == PROCESSING || status == UNKNOWN)
 #define ENDED (status == COMPLETED || status == FAILED)
@@ -79,6 +95,7 @@ bit lateCase;     /* people were told of a charge of a payment that has failed *
 #define REFUSED 4   /* a listed 4xx: nothing was booked */
 #define NO_PROOF 5  /* 5xx, a redirect, unreadable, or a 4xx that proves nothing */
 #define SILENT 6    /* dropped: no answer will come */
+#define UNDECIDED 7 /* pending: captured or declined later */
 byte wire[MAX_SENDS + 1];
 #if defined(IGNORES_SEND_BEFORE)
 bit late[MAX_SENDS + 1]; /* its first byte came after its send_before */
@@ -87,8 +104,9 @@ bit late[MAX_SENDS + 1]; /* its first byte came after its send_before */
 #define IN_TIME(i) true
 #endif
 byte charges;
-byte verdict; /* of the operation: NOTHING, CAPTURED or DECLINED */
+byte verdict; /* of the operation: NOTHING, UNDECIDED, CAPTURED or DECLINED */
 bit visible;  /* an inquiry finds it */
+bit keyOlderThanWindow; /* the provider got the key before the engine's key window began */
 
 /* ---- what clients were told ---- */
 bit told201, told402;
@@ -103,6 +121,8 @@ bit told201, told402;
 #define WAIT 5
 #define FINISH 6
 #define ASK 7
+#define ASK_FIRST 8       /* the inquiry before a takeover's first send */
+#define ACCEPT_THEN_ASK 9
 byte step[2];
 byte attempt[2];
 byte proof[2];
@@ -114,6 +134,8 @@ byte proof[2];
 #define IS_EXPIRED 6
 #define IS_NOT_FOUND 7
 #define IS_LEFT 8
+#define IS_INQUIRY_FAILED 9 /* in ASK_FIRST */
+#define IS_PENDING 10
 bit sendIfNotFound[2];
 bit askedLate[2]; /* the grace was over when it asked */
 
@@ -140,7 +162,7 @@ inline raiseEpoch() { current[0] = 0; current[1] = 0; openIsCurrent = 0 }
 #else
 #define ANY_MAY_BE_BOOKED (MAY_BE_BOOKED(1) || MAY_BE_BOOKED(2) || MAY_BE_BOOKED(3))
 #endif
-#define NO_CHARGE_CAN_COME (verdict == DECLINED || (!ANY_MAY_BE_BOOKED && !SENDER_IS_ALLOWED(0) && !SENDER_IS_ALLOWED(1)))
+#define NO_CHARGE_CAN_COME (verdict == DECLINED || (verdict != UNDECIDED && !ANY_MAY_BE_BOOKED && !SENDER_IS_ALLOWED(0) && !SENDER_IS_ALLOWED(1)))
 /* What the grace stands for: a request that came in time is booked or never will be, and an inquiry sees it. */
 #define PROVIDER_IS_SETTLED (!IN_FLIGHT && (verdict == NOTHING || visible))
 
@@ -155,7 +177,7 @@ inline endCompleted() {
 inline endFailed() {
   assert(LIVING);
   assert(accepted && reservation == ACTIVE);
-#if !defined(LATE_TRUTH)
+#if defined(CHECK_FAILED)
   assert(charges == 0);         /* never Failed while a charge exists … */
   assert(NO_CHARGE_CAN_COME);   /* … and never without proof */
 #endif
@@ -174,19 +196,25 @@ inline tell() { /* the answer is made of what the row says */
 /* After a statement the answer may be lost: then the lane does it again. */
 #define IN_DOUBT MAY_FAIL -> FAULT
 
+/* Only an undetected restore leaves a bare claim that the provider knows. Its invoice is assumed to be still free. */
+#if defined(UNDETECTED) && !defined(INVOICE_TAKEN)
+#define MAY_DROP (!dropped && verdict == NOTHING)
+#else
+#define MAY_DROP (!dropped)
+#endif
 inline acceptClaim(e) {
   if
   :: current[e] && status == PROCESSING && !accepted ->
      if
      :: accepted = 1; reservation = ACTIVE
      :: status = FAILED; held = 0; due = 0; raiseEpoch(); tell() /* not enough money: its own end, before any attempt */
-     :: !dropped -> dropped = 1; status = ABSENT; held = 0; due = 0; raiseEpoch() /* the invoice is another key's */
+     :: MAY_DROP -> dropped = 1; status = ABSENT; held = 0; due = 0; raiseEpoch() /* the invoice is another key's */
      fi
   :: else
   fi;
   if
   :: IN_DOUBT
-  :: current[e] && status == PROCESSING && accepted -> step[e] = OPEN
+  :: current[e] && status == PROCESSING && accepted -> step[e] = (step[e] == ACCEPT -> OPEN : ASK_FIRST)
   :: !(current[e] && status == PROCESSING && accepted) -> forget(e) /* lost, declined or dropped */
   fi
 }
@@ -204,6 +232,9 @@ inline openAttempts(e) {
   :: current[e] && LIVING && openAttempt == 0 && !(deadlineOver || (CAN_RESEND && sent > 0 && windowOver)) ->
 #if !defined(RESEND_AFTER_NOT_FOUND_EARLY) && !defined(RESENDS_TO_A_STRANGER)
      assert(sent == 0 || CAN_RESEND); /* what cannot recognise a charge never gets it twice */
+#endif
+#if defined(PENDING) && defined(INQ)
+     assert(!pendingRecorded);
 #endif
      sent++;
      openAttempt = sent; openIsCurrent = 1; sendOver[sent] = 0; graceOver = 0; due = 0;
@@ -244,14 +275,18 @@ inline finish(e) {
         fi
      :: else
      fi;
+#if defined(PENDING)
+     pendingRecorded = (pendingRecorded || proof[e] == IS_PENDING);
+#endif
      if
      :: proof[e] == IS_CAPTURED -> endCompleted()
      :: proof[e] == IS_DECLINED || proof[e] == IS_REFUSED -> endFailed()
-     :: proof[e] == IS_EXPIRED && deadlineOver && sent == 0 -> endFailed()
-     :: proof[e] == IS_NOT_FOUND && NOT_FOUND_IS_FINAL && NOT_FOUND_COUNTS(e) -> endFailed()
+     :: (proof[e] == IS_EXPIRED || proof[e] == IS_INQUIRY_FAILED) && deadlineOver && sent == 0 -> endFailed()
+     :: proof[e] == IS_NOT_FOUND && NOT_FOUND_IS_FINAL && NOT_FOUND_COUNTS(e) && !WAS_PENDING -> endFailed()
      :: else ->
         if
-        :: status == PROCESSING && (proof[e] == IS_UNKNOWN || proof[e] == IS_NOT_FOUND) -> status = UNKNOWN
+        :: status == PROCESSING && (proof[e] == IS_UNKNOWN || proof[e] == IS_NOT_FOUND || proof[e] == IS_PENDING) ->
+           status = UNKNOWN
         :: else
         fi;
         if
@@ -275,8 +310,8 @@ inline finish(e) {
   :: status == PROCESSING && current[e] -> /* not sent: tried again, ended by the deadline, or left to the next takeover */
      attempt[e] = 0;
      if
-     :: step[e] = OPEN; proof[e] = 0
-     :: proof[e] != IS_EXPIRED -> toFinish(e, IS_EXPIRED)
+     :: proof[e] != IS_INQUIRY_FAILED -> step[e] = OPEN; proof[e] = 0
+     :: proof[e] != IS_INQUIRY_FAILED && proof[e] != IS_EXPIRED -> toFinish(e, IS_EXPIRED)
      :: forget(e)
      fi
   :: !(status == PROCESSING && current[e]) -> tell(); forget(e)
@@ -287,13 +322,13 @@ inline takeOver(e) {
   assert(!SENDER_IS_ALLOWED(1 - e)); /* whoever takes over finds nobody who may still send */
   raiseEpoch(); current[e] = 1; held = 1; due = 0;
   if
-  :: !accepted -> step[e] = ACCEPT
+  :: !accepted -> step[e] = (ASKS_FIRST -> ACCEPT_THEN_ASK : ACCEPT)
   :: accepted && openAttempt > 0 -> attempt[e] = openAttempt; toFinish(e, IS_UNKNOWN)
-  :: accepted && openAttempt == 0 && status == PROCESSING && sent == 0 -> step[e] = OPEN
+  :: accepted && openAttempt == 0 && status == PROCESSING && sent == 0 -> step[e] = (ASKS_FIRST -> ASK_FIRST : OPEN)
   :: accepted && openAttempt == 0 && status == PROCESSING && sent > 0 -> toFinish(e, IS_UNKNOWN)
   :: accepted && openAttempt == 0 && status == UNKNOWN ->
      if
-     :: CAN_INQUIRE -> step[e] = ASK; sendIfNotFound[e] = (CAN_RESEND && !windowOver && sent < MAX_SENDS)
+     :: CAN_INQUIRE -> step[e] = ASK; sendIfNotFound[e] = (CAN_RESEND && !windowOver && sent < MAX_SENDS && !WAS_PENDING)
      :: !CAN_INQUIRE && CAN_RESEND && !windowOver && sent < MAX_SENDS -> step[e] = OPEN
 #if defined(RESENDS_TO_A_STRANGER)
      :: sent < MAX_SENDS -> step[e] = OPEN
@@ -308,16 +343,20 @@ inline takeOver(e) {
 #else
 #define MAY_SEND_AGAIN(e) (sendIfNotFound[e] && !deadlineOver)
 #endif
+#define FOUND (verdict == CAPTURED -> IS_CAPTURED : (verdict == DECLINED -> IS_DECLINED : IS_PENDING))
+#if defined(PENDING_NOT_RECORDED)
+#define MAY_BE_NOT_FOUND (verdict == NOTHING || !visible || verdict == UNDECIDED)
+#elif defined(PENDING)
+#define MAY_BE_NOT_FOUND (verdict == NOTHING || !visible || pendingRecorded)
+#else
+#define MAY_BE_NOT_FOUND (verdict == NOTHING || !visible)
+#endif
 /* One inquiry: the clock is read before it is asked. */
 inline ask(e) {
   askedLate[e] = graceOver;
   if
-  :: verdict != NOTHING && visible ->
-     if
-     :: verdict == CAPTURED -> toFinish(e, IS_CAPTURED)
-     :: else -> toFinish(e, IS_DECLINED)
-     fi
-  :: verdict == NOTHING || !visible ->
+  :: verdict != NOTHING && visible -> toFinish(e, FOUND)
+  :: MAY_BE_NOT_FOUND ->
      if
 #if defined(RESEND_AFTER_NOT_FOUND_EARLY)
      :: sent < MAX_SENDS -> step[e] = OPEN
@@ -329,10 +368,19 @@ inline ask(e) {
   fi
 }
 
+/* The row has no attempt, but an undetected restore may have erased one. */
+inline askFirst(e) {
+  if
+  :: verdict != NOTHING && visible -> toFinish(e, FOUND)
+  :: MAY_BE_NOT_FOUND -> step[e] = OPEN
+  :: MAY_FAIL -> FAULT; toFinish(e, IS_INQUIRY_FAILED)
+  fi
+}
+
 proctype Engine(bit e) {
   do
   :: atomic { step[e] == IDLE && LIVING && due -> takeOver(e) }
-  :: atomic { step[e] == ACCEPT -> acceptClaim(e) }
+  :: atomic { step[e] == ACCEPT || step[e] == ACCEPT_THEN_ASK -> acceptClaim(e) }
   :: atomic { step[e] == OPEN -> openAttempts(e) }
   :: atomic { step[e] == OPEN && MAY_FAIL -> FAULT; /* no connection was had */
        if
@@ -355,6 +403,7 @@ proctype Engine(bit e) {
        if
        :: wire[attempt[e]] == CAPTURED -> toFinish(e, IS_CAPTURED)
        :: wire[attempt[e]] == DECLINED -> toFinish(e, IS_DECLINED)
+       :: wire[attempt[e]] == UNDECIDED -> toFinish(e, IS_PENDING)
        :: wire[attempt[e]] == REFUSED && attempt[e] == 1 -> toFinish(e, IS_REFUSED)
        :: else -> toFinish(e, IS_UNKNOWN)
        fi;
@@ -365,6 +414,9 @@ proctype Engine(bit e) {
        :: else
        fi }
   :: atomic { step[e] == ASK -> ask(e) }
+#if defined(INQ)
+  :: atomic { step[e] == ASK_FIRST -> askFirst(e) }
+#endif
   :: atomic { step[e] == FINISH -> finish(e) }
   :: atomic { step[e] != IDLE && current[e] && LIVING && due -> due = 0 } /* renewed late: nobody had taken it */
   :: atomic { step[e] != IDLE && MAY_CRASH -> CRASH; /* and started again */
@@ -391,25 +443,32 @@ inline answer(n, what) {
   fi
 }
 
+inline capture() {
+  charges++;
+  assert(charges <= 1);     /* never twice */
+#if defined(CHECK_FAILED)
+  assert(status != FAILED); /* never Failed while a charge exists */
+#endif
+  verdict = CAPTURED
+}
+
 inline book(n) {
   if
   :: CAN_RESEND && verdict != NOTHING -> answer(n, verdict)          /* it knows the key */
-  :: !(CAN_RESEND && verdict != NOTHING && !windowOver) ->            /* it never did, or has forgotten it */
+  :: !(CAN_RESEND && verdict != NOTHING && !windowOver && !keyOlderThanWindow) -> /* it never did, or has forgotten it */
      if
      :: HONOURS && sendOver[n] -> answer(n, NO_PROOF)
      :: !(HONOURS && sendOver[n]) ->
         if
-        :: charges++;
-           assert(charges <= 1);                                      /* never twice */
-#if !defined(LATE_TRUTH)
-           assert(status != FAILED);                                  /* never Failed while a charge exists */
-#endif
-           verdict = CAPTURED; visible = 0;
+        :: capture(); visible = 0;
            if
            :: answer(n, CAPTURED)
            :: MAY_FAIL -> FAULT; answer(n, NO_PROOF)
            fi
         :: verdict == NOTHING -> verdict = DECLINED; visible = 0; answer(n, DECLINED)
+#if defined(PENDING)
+        :: verdict == NOTHING -> verdict = UNDECIDED; visible = 0; answer(n, UNDECIDED)
+#endif
         :: MAY_FAIL -> FAULT; answer(n, REFUSED)
         :: MAY_FAIL -> FAULT; answer(n, NO_PROOF)
         :: MAY_FAIL -> FAULT; answer(n, SILENT)                       /* lost on its way */
@@ -429,6 +488,10 @@ proctype Provider() {
 #endif
 #if defined(INQ)
   :: atomic { verdict != NOTHING && !visible -> visible = 1 }
+#endif
+#if defined(PENDING)
+  :: atomic { verdict == UNDECIDED -> capture() }
+  :: atomic { verdict == UNDECIDED -> verdict = DECLINED }
 #endif
   od
 }
@@ -501,7 +564,9 @@ inline replay(sentPayload) {
 proctype Clients() {
   do
   :: atomic { status == ABSENT && step[0] == IDLE -> claim(0) }
+#if !defined(ONE_ENGINE)
   :: atomic { status == ABSENT && step[1] == IDLE -> claim(1) }
+#endif
   :: atomic { ENDED -> replay(0) }
 #if defined(OTHER_PAYLOAD)
   :: atomic { ENDED -> replay(1) }
@@ -512,17 +577,29 @@ proctype Clients() {
 /* People and settlement: an end by proof, which raises the epoch. */
 proctype People() {
   do
-  :: atomic { charges > 0 && LIVING -> endCompleted(); openAttempt = 0 }
-  :: atomic { status == UNKNOWN && openAttempt == 0 && graceOver && charges == 0 && PROVIDER_IS_SETTLED -> endFailed() }
+  :: atomic { charges > 0 && accepted && LIVING -> endCompleted(); openAttempt = 0 }
+  :: atomic { status == UNKNOWN && openAttempt == 0 && graceOver && charges == 0 && verdict != UNDECIDED && PROVIDER_IS_SETTLED ->
+       endFailed() }
 #if !defined(NO_SETTLEMENT)
   :: atomic { charges > 0 && status == FAILED && !lateCase -> lateCase = 1 }
 #endif
   od
 }
 
+#if defined(RESTORE)
+#include "restore.pml"
+#endif
+
 init {
   atomic {
-    run Engine(0); run Engine(1); run Provider(); run Clock(); run Lease(); run Clients();
+    run Engine(0);
+#if !defined(ONE_ENGINE)
+    run Engine(1);
+#endif
+    run Provider(); run Clock(); run Lease(); run Clients();
+#if defined(RESTORE)
+    run Restore();
+#endif
 #if !defined(LIVE) || defined(LATE_TRUTH)
     run People()
 #endif
