@@ -56,15 +56,6 @@ struct Done {
     std::string facts;
 };
 
-// A URL may hold a name and a password before its host.
-std::string withoutUser(const std::string& url)
-{
-    const std::size_t scheme = url.find("://");
-    const std::size_t at = url.rfind('@', url.find('/', scheme + 3));
-    return scheme == std::string::npos || at == std::string::npos ? url
-                                                                  : url.substr(0, scheme + 3) + url.substr(at + 1);
-}
-
 // Runs the command as the owner and writes it into the audit log, both or neither. `run` gives a Result<Done>.
 template <class Run>
 int audited(const TargetOptions& target, std::string_view act, const std::string& subject, bool json, Run run)
@@ -240,7 +231,7 @@ int addProvider(const TargetOptions& target, const AdminOptions& options, bool j
             if (!id)
                 return id.error();
             JsonWriter facts;
-            facts.number("providerId", *id).member("url", withoutUser(options.url));
+            facts.number("providerId", *id).member("url", options.url);
             facts.member("capability", options.capability).member("timeout", options.timeout);
             facts.member("keyWindow", options.keyWindow).member("inquiryGrace", options.inquiryGrace);
             facts.boolean("notFoundFinal", options.notFoundFinal);

@@ -108,14 +108,16 @@ struct BaseUrl {
 Result<BaseUrl> parseBaseUrl(const std::string& text)
 {
     const Error invalid{ErrorCode::InvalidArgument,
-                        "base URL \"" + text + "\": write http://host:port/path or https://host/path, nothing else"};
+                        "base URL: write http://host:port/path or https://host/path, without a query"};
+    if (text.find('@') != std::string::npos)
+        return Error{ErrorCode::InvalidArgument, "base URL: credentials (user:password@) are not allowed in a URL"};
     std::string_view rest = text;
     BaseUrl url;
     url.tls = rest.starts_with("https://");
     if (!url.tls && !rest.starts_with("http://"))
         return invalid;
     rest.remove_prefix(url.tls ? 8 : 7);
-    if (rest.find_first_of("@?# \t\r\n\\") != std::string_view::npos)
+    if (rest.find_first_of("?# \t\r\n\\") != std::string_view::npos)
         return invalid;
     const std::size_t slash = std::min(rest.find('/'), rest.size());
     url.prefix = rest.substr(slash);
@@ -661,6 +663,12 @@ void Lease::send(OutRequest request, std::chrono::nanoseconds sendBefore, OnOutc
                             head = request.method == "HEAD", onOutcome = std::move(onOutcome)]() mutable {
         connection->send(std::move(bytes), head, sendBefore, std::move(onOutcome));
     });
+}
+
+Result<void> checkBaseUrl(const std::string& url)
+{
+    const auto parsed = parseBaseUrl(url);
+    return parsed ? Result<void>() : parsed.error();
 }
 
 Result<std::unique_ptr<Client>> Client::create(Loop& loop, ClientOptions options)

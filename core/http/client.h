@@ -50,6 +50,9 @@ struct ClientOptions {
     std::size_t maxAnswerBytes = 256 * 1024;         // a longer body is no answer
 };
 
+// InvalidArgument. The message never repeats the URL, which may hold a secret.
+Result<void> checkBaseUrl(const std::string& url);
+
 struct ClientConnection;
 struct ClientState;
 

@@ -1,5 +1,6 @@
 #include "core/providers/provider_store.h"
 
+#include "core/http/client.h"
 #include "sql_queries.h"
 
 #include <charconv>
@@ -28,6 +29,9 @@ std::vector<int> readIntArray(std::string_view text)
 
 Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& provider)
 {
+    // Checked here, because the server logs the whole row when a constraint fails.
+    if (const auto valid = http::checkBaseUrl(provider.url); !valid)
+        return valid.error();
     db::Params params;
     params.add(provider.name).add(provider.url).add(provider.canIdempotent).add(provider.canInquiry);
     params.add(provider.timeout.count()).add(provider.keyWindow.count()).add(provider.inquiryGrace.count());
