@@ -4,6 +4,8 @@
 #include "core/people/scram.h"
 #include "sql_queries.h"
 
+#include <spdlog/spdlog.h>
+
 namespace tekil::people {
 
 std::string makePassword()
@@ -51,7 +53,16 @@ Result<void> changeOperator(db::Connection& owner, std::string_view login, Opera
         return Error{ErrorCode::NotFound, "no operator has the login " + std::string(login)};
     if (outcome == "no_change")
         return Error{ErrorCode::AlreadyExists, std::string(login) + " is so already"};
-    if (outcome != "done")
+    if (outcome == "login_unbound")
+        return Error{ErrorCode::Refused, std::string(login) + " is not bound to its login; run tekild server restored"};
+    const std::string remedy = "; run tekild server restored as a superuser, then repeat this command";
+    if (outcome == "needs_superuser")
+        return Error{ErrorCode::Refused, "PostgreSQL refused to change the login " + std::string(login)
+                                             + ", so nothing was changed" + remedy};
+    if (outcome == "partly")
+        spdlog::warn("{} can no longer act, but PostgreSQL kept some of the login's rights, so it may still read{}",
+                     login, remedy);
+    else if (outcome != "done")
         return Error{ErrorCode::InvalidArgument, "the change is not one that can be made"};
     return {};
 }
@@ -73,6 +84,27 @@ Result<std::vector<RemadeLogin>> remakeLogins(db::Connection& owner)
         made.push_back(std::move(login));
     }
     return made;
+}
+
+Result<Rebinding> rebindOperators(db::Connection& owner)
+{
+    const auto rebound = owner.run(sql::people::rebind);
+    if (!rebound)
+        return rebound.error();
+    if (const auto repaired = owner.run(sql::people::repairGrants); !repaired)
+        return repaired.error();
+    auto created = remakeLogins(owner);
+    if (!created)
+        return created.error();
+    const auto problems = owner.run(sql::people::problems, {}, db::Mode::Reads);
+    if (!problems)
+        return problems.error();
+    Rebinding result{.rebound = {}, .created = *std::move(created), .problems = {}};
+    for (int row = 0; row < rebound->count(); ++row)
+        result.rebound.emplace_back(rebound->text(row, 0));
+    for (int row = 0; row < problems->count(); ++row)
+        result.problems.emplace_back(problems->text(row, 0));
+    return result;
 }
 
 } // namespace tekil::people

@@ -23,7 +23,8 @@ enum class OperatorChange : std::uint8_t { Disable, Enable, Role };
 std::string_view nameOf(OperatorChange change);
 
 // Changes a person, by the login's name, without a second person: the owner's way. A session that lives loses its
-// rights at once. NotFound, AlreadyExists (it is so already), InvalidArgument.
+// rights at once. NotFound, AlreadyExists (it is so already), InvalidArgument, Refused (with the remedy).
+// Disabling always takes effect; where PostgreSQL keeps the login's group, a warning is logged.
 Result<void> changeOperator(db::Connection& owner, std::string_view login, OperatorChange change,
                             const std::optional<std::string>& role);
 
@@ -31,7 +32,16 @@ struct RemadeLogin {
     std::string login;
     std::string password; // told once
 };
-// After a restore: a backup holds the people, not their logins. Each gets its login again, with a new password.
+// After a restore: a backup holds the people, not their logins. Missing logins are created with new passwords.
 Result<std::vector<RemadeLogin>> remakeLogins(db::Connection& owner);
+
+struct Rebinding {
+    std::vector<std::string> rebound;
+    std::vector<RemadeLogin> created;
+    std::vector<std::string> problems; // each with its remedy
+};
+// Binds every operator to the login of the same name, and creates missing logins. A superuser's connection also
+// repairs the grants that pg_upgrade leaves behind.
+Result<Rebinding> rebindOperators(db::Connection& owner);
 
 } // namespace tekil::people

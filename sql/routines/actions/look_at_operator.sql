@@ -11,14 +11,13 @@ declare
     change text := evidence ->> 'change';
     role text := evidence ->> 'role';
 begin
-    select o.* into known from tekil.operator o join pg_catalog.pg_roles r on r.oid = o.login_oid
-     where o.operator_id::text = look_at_operator.object_id or r.rolname = look_at_operator.object_id
-     order by o.operator_id limit 1;
+    select o.* into known from tekil.operator o
+     where look_at_operator.object_id in (o.operator_id::text, o.login) order by o.operator_id desc limit 1;
     if not found then
         look.code := 'no_such_object';
         return look;
     end if;
-    login := (select r.rolname from pg_catalog.pg_roles r where r.oid = known.login_oid);
+    login := known.login;
     look.object_id := known.operator_id::text;
     look.object_version := known.version;
     look.facts := jsonb_build_object('login', login, 'role', known.role, 'disabled', known.disabled);

@@ -8,6 +8,7 @@ declare
     outcome text := tekil.change_operator(held.object_id::bigint, held.evidence ->> 'change', held.evidence ->> 'role');
 begin
     return case outcome when 'done' then row ('executed', null, '{}')::tekil.action_run
+                        when 'partly' then row ('executed', 'needs_superuser', '{}')::tekil.action_run
                         else row ('failed', outcome, '{}')::tekil.action_run end;
 end
 $$;

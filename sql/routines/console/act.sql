@@ -6,7 +6,9 @@ create function console.act(client_action_id uuid) returns jsonb
 as $$
     select coalesce((select c.answer from tekil.client_action c
                       where c.client_action_id = act.client_action_id
-                        and c.login_oid = (select r.oid from pg_catalog.pg_roles r where r.rolname = session_user)),
+                        and (c.operator_id = (tekil.caller()).operator_id
+                             or c.operator_id is null
+                                and c.login_oid = (select r.oid from pg_catalog.pg_roles r where r.rolname = session_user))),
                     '{"outcome":"never_arrived"}')
 $$;
 revoke all on function console.act(uuid) from public;

@@ -1,4 +1,4 @@
--- needs: console/reads_customers
+-- needs: console/reads_customers people/bound_operator
 -- What was asked for and how far it is, by (created_at, request_id). The words and the evidence are masked for support, except
 -- to whoever wrote them. may_decide: this person, as things stand; the database decides again.
 -- A volatile function among the columns would keep the planner from the list's index: hence statement_timestamp().
@@ -12,34 +12,26 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                   from jsonb_array_elements(r.effect -> 'entries') with ordinality e (one, number)
                   left join tekil.account a on a.account_id = (e.one ->> 'accountId')::bigint)) end as effect,
        r.amount_minor, r.currency, c.exponent, r.reason_code,
-       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))
+       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.reason end as reason,
-       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))
+       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.evidence else r.evidence - 'text' - 'files' end as evidence,
        q.login as requested_by, q.disabled as requester_disabled,
-       r.requested_by = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user)) as is_mine,
+       r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user) as is_mine,
        r.state = 'pending' and r.expires_at > statement_timestamp()
-           and r.requested_by <> (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))
+           and r.requested_by <> (select m.operator_id from tekil.bound_operator m where m.login = session_user)
            and exists (select from tekil.operator i join tekil.action_right t on t.kind = r.kind and t.role = i.role and t.may_decide
-                        where i.operator_id = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))
+                        where i.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
                           and not i.disabled)
            and not exists (select from tekil.action_decision d where d.request_id = r.request_id
-                              and d.decided_by = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user)))
+                              and d.decided_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user))
            and not exists (select from tekil.settlement_job j join tekil.settlement_upload u on u.upload_id = j.upload_id
                             where j.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end
-                              and (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))
+                              and (select m.operator_id from tekil.bound_operator m where m.login = session_user)
                                   in (j.requested_by, u.operator_id))
            and not exists (select from tekil.settlement_file f join tekil.settlement_profile w on (w.name, w.version) = (f.profile, f.profile_version)
                             where f.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end
-                              and w.operator_id = (select m.operator_id from tekil.operator m
-         where m.login_oid = (select g.oid from pg_catalog.pg_roles g where g.rolname = session_user))) as may_decide,
+                              and w.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)) as may_decide,
        r.deciders_needed, r.approvals, r.code, r.facts, r.refund_id,
        p.invoice_id, n.name as merchant, v.name as provider, p.account_id, p.collection_account_id, p.amount_minor as payment_minor,
        p.status as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,

@@ -1,4 +1,4 @@
--- needs: console/version
+-- needs: console/version people/bound_operator
 -- Who is signed in, as what, and what this database is: the facts of the window's frame.
 create function console.session() returns table (login text, role text, disabled boolean, database_name text,
         server_version text, schema_version int, server_now_us bigint)
@@ -10,7 +10,7 @@ as $$
            (select max(v.version) from tekil.schema_version v),
            (extract(epoch from clock_timestamp()) * 1000000)::bigint
       from (select 1) one
-      left join tekil.operator o on o.login_oid = (select r.oid from pg_roles r where r.rolname = session_user)
+      left join tekil.bound_operator o on o.login = session_user
 $$;
 revoke all on function console.session() from public;
 grant execute on function console.session() to tekil_support, tekil_auditor, tekil_admin;

@@ -1,4 +1,4 @@
--- needs: people/answer people/tell_key desk/desk_object desk/works_on_desk
+-- needs: people/bound_operator people/answer people/tell_key desk/desk_object desk/works_on_desk
 -- Hands what one has taken to somebody else who works on the desk; with no name, gives it back. Of somebody who is
 -- disabled or works there no more, anybody on the desk may: what console.hand_over does.
 create or replace function tekil.hand_over(me tekil.operator, kind text, object_id text, login text) returns jsonb
@@ -20,8 +20,8 @@ begin
                                                             and not o.disabled and tekil.works_on_desk(o.role)) then
         return tekil.answer('not_taken');
     end if;
-    select o.operator_id into heir from tekil.operator o join pg_catalog.pg_roles r on r.oid = o.login_oid
-     where r.rolname = hand_over.login and not o.disabled and tekil.works_on_desk(o.role);
+    select o.operator_id into heir from tekil.bound_operator o
+     where o.login = hand_over.login and not o.disabled and tekil.works_on_desk(o.role);
     if heir is null and hand_over.login is not null then
         return tekil.answer('no_such_person');
     end if;

@@ -34,7 +34,8 @@ begin
         return answer;
     end if;
     select * into kept from tekil.client_action c where c.client_action_id = begin_act.client_action_id;
-    if (kept.login_oid, kept.content_hash) = (my_oid, hash) then
+    if kept.content_hash = hash
+       and (kept.operator_id = me.operator_id or kept.operator_id is null and kept.login_oid = my_oid) then
         return kept.answer;
     end if;
     answer := tekil.answer('other_content');

@@ -1,3 +1,4 @@
+-- needs: people/keep_login_admin
 -- Makes a person's login in one group role, with a SCRAM verifier (never a password), and its operator row.
 -- It belongs to tekil_login_maker, the only role that may make logins; only the owner calls it.
 create or replace function tekil.make_operator(login text, role text, verifier text) returns void
@@ -16,8 +17,12 @@ begin
         raise exception 'a password reaches the server as a SCRAM verifier only' using errcode = '22023';
     end if;
     execute format('create role %I login inherit in role %I password %L', login, 'tekil_' || role, verifier);
+    -- After a dump, another operator may still store the oid that the new login got.
+    update tekil.operator o set login_oid = (4294967295 - o.operator_id)::oid
+      from pg_roles r where r.rolname = make_operator.login and o.login_oid = r.oid;
     insert into tekil.operator (login_oid, login, role)
     select r.oid, r.rolname, make_operator.role from pg_roles r where r.rolname = make_operator.login;
+    perform tekil.keep_login_admin();
 end
 $$;
 alter function tekil.make_operator(text, text, text) owner to tekil_login_maker;

@@ -6,3 +6,4 @@ as $$
     select case when words ~ '^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$' then words::uuid end
 $$;
 revoke all on function tekil.uuid_of(text) from public;
+grant execute on function tekil.uuid_of(text) to tekil_engine;

@@ -1,0 +1,26 @@
+-- After pg_upgrade from 15, a superuser is the grantor of every membership, and tekil_login_maker cannot revoke them.
+-- A superuser's session hands them back to it. In any other session this does nothing.
+do $$
+declare
+    login record;
+    membership record;
+begin
+    if not current_setting('is_superuser')::boolean or current_setting('server_version_num')::int < 160000 then
+        return;
+    end if;
+    for login in
+        select r.oid, r.rolname from tekil.bound_operator b join pg_catalog.pg_roles r on r.rolname = b.login
+         where not pg_catalog.pg_has_role(r.oid, 'tekil_login_maker', 'member')
+    loop
+        execute format('grant %I to tekil_login_maker with admin true, inherit false, set false', login.rolname);
+        for membership in
+            select m.roleid::regrole as role, m.grantor::regrole as grantor
+              from pg_catalog.pg_auth_members m join tekil.operator_role g on m.roleid = to_regrole('tekil_' || g.role)
+             where m.member = login.oid and m.grantor <> 'tekil_login_maker'::regrole
+        loop
+            execute format('grant %s to %I granted by tekil_login_maker', membership.role, login.rolname);
+            execute format('revoke %s from %I granted by %s', membership.role, login.rolname, membership.grantor);
+        end loop;
+    end loop;
+end
+$$
