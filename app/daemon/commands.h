@@ -56,6 +56,8 @@ int workspaceStop(const TargetOptions& target, bool json);
 int workspaceBackup(const TargetOptions& target, const std::string& file, bool json);
 int workspaceRestore(const TargetOptions& target, const std::string& file, bool replace, bool json);
 
+int serverRestored(const TargetOptions& target, bool json);
+
 struct AdminOptions {
     std::string name, currency, owner, kind = "customer", amount, id, url, capability, provider, login, role,
                                        passwordFile;

@@ -114,6 +114,17 @@ void addWorkspace(CLI::App& app, Options& options, Command& chosen)
     });
 }
 
+void addServer(CLI::App& app, Options& options, Command& chosen)
+{
+    CLI::App* server = app.add_subcommand("server", "Administers Tekil on your own PostgreSQL server.");
+    server->require_subcommand(1);
+    CLI::App* restored = server->add_subcommand(
+        "restored", "Run as tekil_owner after any restore, before starting engines. Open payments and refunds\n"
+                    "count as possibly sent, and operators are bound to their logins again. Safe to repeat.");
+    restored->callback(
+        [&options, &chosen] { chosen = [&options] { return serverRestored(options.target, options.json); }; });
+}
+
 void addSettlement(CLI::App& app, Options& options, Command& chosen)
 {
     CLI::App* settlement = app.add_subcommand("settlement", "Settlement files of providers, statements of banks.");
@@ -345,6 +356,7 @@ int main(int argc, char** argv)
     addVerify(app, options, chosen);
     addAudit(app, options, chosen);
     addWorkspace(app, options, chosen);
+    addServer(app, options, chosen);
     addSettlement(app, options, chosen);
     CLI::App* admin = app.add_subcommand("admin", "Sets up accounts, providers, merchants and people, in a workspace "
                                                   "that exists.");

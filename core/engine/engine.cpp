@@ -1,6 +1,7 @@
 #include "core/engine/engine.h"
 
 #include "core/actions/executor.h"
+#include "core/api/merchant_api.h"
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/base/json.h"
@@ -14,12 +15,11 @@
 #include "core/http/problem.h"
 #include "core/http/server.h"
 #include "core/metrics/sampler.h"
-#include "core/payments/merchant_api.h"
 #include "core/payments/retention.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
 #include "core/recovery/recovery.h"
-#include "core/recovery/refund_desk.h"
+#include "core/refunds/refund_worker.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -68,17 +68,26 @@ std::string hostName()
 struct Engine::Impl {
     Impl(EngineOptions given, audit::Sealer sealer)
         : options(std::move(given)), loop({.name = "engine", .threads = 1, .niceness = options.niceness}),
-          pipeline(loop, pipelineOptions()), refunds(loop, pipeline, options.dsn, instance, options.niceness),
-          api(pipeline, refunds),
-          refundDesk(loop, pipeline,
-                     {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
+          providers(loop), restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
+          refunds(loop, pipeline, refundJournal, options.dsn, instance, options.niceness), api(pipeline, refunds),
+          refundWorker(
+              loop, pipeline, providers, refundJournal,
+              {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
           events(loop, options.dsn, instance, options.niceness), recovery(loop, pipeline, instance, options.lease),
-          lostCommits(pipeline, instance), upkeep(loop, options.dsn, instance, options.niceness, std::move(sealer)),
+          lostCommits(
+              pipeline, restores,
+              {.remembered = [this] { return refundJournal.ids(); },
+               .restore = [this](db::Connection& connection) { return refundJournal.restore(connection, instance); }},
+              instance),
+          upkeep(loop, options.dsn, instance, options.niceness, std::move(sealer)),
           // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
           sampler(pipeline.recorder(), {.dsn = options.dsn,
                                         .niceness = options.niceness,
                                         .monitorsDatabase = has("metrics") || has("reconcile")})
     {
+        restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
+            return lostCommits.findMissing(connection, intactAt);
+        });
         if (has("retention"))
             retention = std::make_unique<payments::Retention>(loop, options.dsn, options.niceness);
         if (has("actions"))
@@ -90,7 +99,7 @@ struct Engine::Impl {
                                                  .refundStarted =
                                                      [this] {
                                                          if (has("recovery"))
-                                                             refundDesk.wake();
+                                                             refundWorker.wake();
                                                      }});
         if (has("reconcile"))
             reconciler = std::make_unique<Reconciler>(
@@ -107,10 +116,10 @@ struct Engine::Impl {
                                         .niceness = options.niceness,
                                         .mayWork = [this] { return !pipeline.halted(); }});
         if (has("recovery"))
-            refunds.onStarted([this] { refundDesk.wake(); });
+            refunds.onStarted([this] { refundWorker.wake(); });
     }
 
-    payments::PipelineOptions pipelineOptions() const;
+    payments::PipelineOptions pipelineOptions();
     bool has(std::string_view role) const;
     // A frozen server raises no error: what counts is that something was written lately.
     bool databaseUp() const
@@ -140,10 +149,13 @@ struct Engine::Impl {
     std::string toldRefusals;
     std::string toldStates; // of the chores' thread
     http::Loop loop;
+    providers::ProviderRegistry providers;
+    recovery::RestoreWatch restores;
+    refunds::RefundJournal refundJournal;
     payments::Pipeline pipeline;
-    payments::RefundDoor refunds;
-    payments::MerchantApi api;
-    recovery::RefundDesk refundDesk;
+    refunds::RefundDoor refunds;
+    api::MerchantApi api;
+    refunds::RefundWorker refundWorker;
     recovery::ProviderEvents events;
     recovery::Recovery recovery;
     recovery::LostCommits lostCommits; // of the chores' thread
@@ -158,13 +170,14 @@ struct Engine::Impl {
     std::unique_ptr<http::Server> admin;
 };
 
-payments::PipelineOptions Engine::Impl::pipelineOptions() const
+payments::PipelineOptions Engine::Impl::pipelineOptions()
 {
     payments::PipelineOptions made{.dsn = options.dsn,
                                    .instance = instance,
                                    .niceness = options.niceness,
                                    .lease = options.lease,
                                    .admission = {}};
+    made.checkServer = [this](db::Connection& connection) { return restores.check(connection); };
     made.admission.maxInFlight = options.maxInFlight;
     made.admission.target = options.queueTarget;
     made.admission.burst = options.queueTarget * 2;
@@ -262,7 +275,7 @@ void Engine::Impl::beat()
     } else {
         [[maybe_unused]] const bool taken = pipeline.push(
             payments::Chore{[this](db::Connection& connection) -> Result<void> {
-                if (const auto done = pipeline.watch().beat(connection); !done)
+                if (const auto done = pipeline.settle(connection); !done)
                     return done;
                 heardAt = bootTime().count();
                 return pipeline.halted() ? makeGood(connection) : tellProviders(connection);
@@ -281,12 +294,13 @@ Result<void> Engine::Impl::makeGood(db::Connection& connection)
 Result<void> Engine::Impl::tellProviders(db::Connection& connection)
 {
     std::vector<std::int64_t> ids;
-    std::vector<std::string> breakers;
+    std::vector<std::string> breakers, causes;
     std::vector<std::int32_t> inFlight, usual;
     std::string states;
     for (const payments::ProviderCondition& each : pipeline.providerConditions()) {
         ids.push_back(each.id);
         breakers.emplace_back(nameOf(each.breaker));
+        causes.emplace_back(nameOf(each.cause));
         inFlight.push_back(static_cast<std::int32_t>(each.inFlight));
         usual.push_back(static_cast<std::int32_t>(each.usual.count()));
         states += each.name + " " + breakers.back() + ", ";
@@ -294,8 +308,9 @@ Result<void> Engine::Impl::tellProviders(db::Connection& connection)
     // A change is told at once, figures now and then.
     if (ids.empty() || (states == toldStates && beats % kBeatsToTell != 0))
         return {};
-    const auto done = connection.run(sql::engine::providerStates,
-                                     db::Params().add(instance).add(ids).add(breakers).add(inFlight).add(usual));
+    const auto done = connection.run(
+        sql::engine::providerStates,
+        db::Params().add(instance).add(ids).add(breakers).add(inFlight).add(usual).add(causes));
     if (!done)
         return done.error();
     toldStates = std::move(states);
@@ -374,7 +389,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
         jobs->hold();
     tellDraining();
     fault::at(fault::Drain);
-    const bool refundsEnded = refundDesk.drain(within / 2);
+    const bool refundsEnded = refundWorker.drain(within / 2);
     refunds.drain();
     if (!refundsEnded)
         spdlog::warn("refunds are handed over: their leases end by themselves");
@@ -403,7 +418,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     sampler.stop(told && databaseUp());
     upkeep.stop();
     refunds.stop();
-    refundDesk.stop();
+    refundWorker.stop();
     events.stop();
     if (retention)
         retention->stop();
@@ -442,6 +457,8 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
                          *state == db::SchemaState::Newer
                              ? "the database is newer than this program; start the newer program"
                              : "the database is not at this program's schema; run: tekild migrate"};
+        if (const auto checked = recovery::RestoreWatch(options.dsn, Uuid::next()).check(*connection); !checked)
+            return checked.error();
     }
     auto sealer = audit::Sealer::open(options.audit);
     if (!sealer)
@@ -457,7 +474,7 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     impl->upkeep.start();
     if (impl->has("recovery")) {
         impl->recovery.start();
-        impl->refundDesk.start();
+        impl->refundWorker.start();
         impl->events.start();
     }
     if (impl->retention)

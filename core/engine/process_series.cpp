@@ -2,8 +2,8 @@
 
 namespace tekil::engine {
 
-void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline,
-                         const payments::MerchantApi& api, const http::ServerCounts& server, bool databaseUp)
+void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline, const api::MerchantApi& api,
+                         const http::ServerCounts& server, bool databaseUp)
 {
     const auto set = [&registry](const metrics::Series& series, auto value) {
         registry.set(series, static_cast<std::int64_t>(value));

@@ -1,11 +1,11 @@
 // Copies the counts that an engine's parts keep for themselves into the registry, at each scrape.
 #pragma once
 
-#include "core/payments/merchant_api.h"
+#include "core/api/merchant_api.h"
 
 namespace tekil::engine {
 
-void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline,
-                         const payments::MerchantApi& api, const http::ServerCounts& server, bool databaseUp);
+void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline, const api::MerchantApi& api,
+                         const http::ServerCounts& server, bool databaseUp);
 
 } // namespace tekil::engine

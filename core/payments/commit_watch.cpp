@@ -61,6 +61,11 @@ void CommitWatch::recordIsGone(Uuid operationId)
     lose("operation " + operationId.text() + " has no record any more", std::nullopt);
 }
 
+void CommitWatch::rowsAreGone(std::int64_t count, std::chrono::nanoseconds intactAt)
+{
+    lose(std::to_string(count) + " recent payments or refunds are missing", intactAt);
+}
+
 void CommitWatch::lose(std::string what, std::optional<std::chrono::nanoseconds> since)
 {
     const std::lock_guard lock(m_mutex);

@@ -31,6 +31,8 @@ public:
     bool lost() const { return m_lost; }
     // A record that was there has gone: the same discovery by another way.
     void recordIsGone(Uuid operationId);
+    // Rows are missing although no heartbeat is: they were committed after the last one before this time (bootTime()).
+    void rowsAreGone(std::int64_t count, std::chrono::nanoseconds intactAt);
     std::string whatWasLost() const; // for the log and the case; the same for one loss
     // The loss has been made good.
     void recovered() { m_lost = false; }

@@ -40,6 +40,7 @@ Result<void> LaneCore::connect()
 {
     if (m_connection && m_connection->healthy())
         return {};
+    m_unsettled = true;
     if (m_connection) {
         if (const auto again = m_connection->reconnect(); !again)
             return again.error();

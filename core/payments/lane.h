@@ -38,7 +38,7 @@ struct LaneOptions {
     // How long after the database was lost a batch is still tried again; zero means until the lane's end.
     // Every step is fenced, so that doing it again after a lost answer finds it done.
     std::chrono::milliseconds patience{0};
-    // Run on the connection after it was lost or a commit was in doubt, before anything is tried again.
+    // Run on each new connection, and after a commit was in doubt, before anything else.
     std::function<Result<void>(db::Connection&)> settle = {};
     bool runsRestOnStop = false; // what still waits when the lane ends is tried once more
 };

@@ -81,7 +81,7 @@ public:
     std::atomic<bool> wasSent = false; // an attempt of it was committed here
     std::atomic<bool> lost = false; // another engine has gone on with it: no side effect any more
 
-    bool probes = false; // its call tries whether the provider is back
+    bool asksFirst = false; // taken over without a recorded attempt, which an undetected restore may have lost
     std::int64_t providerId = 0;
     std::int64_t epoch = 1;
     int tries = 0; // of the present step

@@ -25,13 +25,20 @@ constexpr std::size_t kReplays = 128;
 constexpr std::size_t kWorthwhile = 48; // payments in a batch: with so many, most of what it costs are its rows
 constexpr int kProviderTicks = 5; // providers' rows are read again every fifth tick
 
-void failChores(std::vector<Chore>& chores, const Error& error)
+} // namespace
+
+void Pipeline::failChores(std::vector<Chore>& chores, const Error& error)
 {
     for (Chore& chore : chores)
         chore.failed(error);
 }
 
-} // namespace
+Result<void> Pipeline::settle(db::Connection& connection)
+{
+    if (auto settled = m_watch.settle(connection); !settled)
+        return settled;
+    return m_options.checkServer ? m_options.checkServer(connection) : Result<void>();
+}
 
 Result<void> Pipeline::runChores(db::Connection& connection, std::vector<Chore>& chores)
 {
@@ -55,7 +62,7 @@ LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds patience)
                        .dsn = m_options.dsn,
                        .niceness = m_options.niceness,
                        .patience = patience,
-                       .settle = [this](db::Connection& connection) { return m_watch.settle(connection); }};
+                       .settle = [this](db::Connection& connection) { return settle(connection); }};
 }
 
 LaneOptions Pipeline::stepLane(std::string name, std::chrono::milliseconds patience)
@@ -81,9 +88,9 @@ LaneOptions Pipeline::replayLane()
     return options;
 }
 
-Pipeline::Pipeline(http::Loop& loop, PipelineOptions options)
-    : m_loop(loop), m_options(std::move(options)), m_watch(m_options.instance), m_admission(m_options.admission),
-      m_chores(lane("chores", kClaimPatience), runChores, failChores),
+Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, PipelineOptions options)
+    : m_loop(loop), m_providers(providers), m_options(std::move(options)), m_watch(m_options.instance),
+      m_admission(m_options.admission), m_chores(lane("chores", kClaimPatience), runChores, failChores),
       m_doors(lane("doors", kClaimPatience), runChores, failChores),
       m_views(
           lane("views", kClaimPatience),
@@ -293,8 +300,8 @@ std::vector<std::int64_t> Pipeline::closedProviders() const
 {
     std::vector<std::int64_t> closed;
     const std::lock_guard lock(m_mutex);
-    for (const auto& [id, known] : m_providers)
-        if (!known.gate->mayAccept())
+    for (const auto& [id, sender] : m_providers.all())
+        if (!sender.gate().mayAccept())
             closed.push_back(id);
     for (const auto& [id, count] : m_ofProvider)
         if (count >= m_options.maxOfOneProvider && std::find(closed.begin(), closed.end(), id) == closed.end())
@@ -316,22 +323,22 @@ std::optional<Answer> Pipeline::notTakenOn(std::int64_t providerId) const
     const auto closed = closedProviders();
     if (std::find(closed.begin(), closed.end(), providerId) == closed.end())
         return std::nullopt;
-    const Known known = provider(providerId);
+    const providers::Sender sender = m_providers.find(providerId);
     Answer answer = refused(ErrorCode::Overloaded,
                             "too many payments of this provider are in flight; send again later");
-    if (known && !known.gate->mayAccept())
-        answer.error = {ErrorCode::ProviderUnavailable, "the payment provider does not answer at present; send again"};
+    if (sender && !sender.gate().mayAccept())
+        answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable at present; send again"};
     answer.retryAfterSeconds = retryAfter(providerId, {});
     return answer;
 }
 
 int Pipeline::retryAfter(std::int64_t providerId, Waiting waiting) const
 {
-    const Known known = provider(providerId);
-    waiting.usual = known ? known.gate->usual() : 500ms;
-    waiting.timeout = known ? known.provider->row().timeout : providers::ProviderRow().timeout;
-    if (known)
-        waiting.breaker = std::chrono::ceil<std::chrono::milliseconds>(known.gate->opensIn());
+    const providers::Sender sender = m_providers.find(providerId);
+    waiting.usual = sender ? sender.gate().usual() : 500ms;
+    waiting.timeout = sender ? sender.row().timeout : providers::ProviderRow().timeout;
+    if (sender)
+        waiting.breaker = std::chrono::ceil<std::chrono::milliseconds>(sender.gate().opensIn());
     return retryAfterSeconds(waiting);
 }
 
@@ -339,13 +346,14 @@ std::vector<ProviderCondition> Pipeline::providerConditions() const
 {
     std::vector<ProviderCondition> conditions;
     const std::lock_guard lock(m_mutex);
-    for (const auto& [id, known] : m_providers) {
+    for (const auto& [id, sender] : m_providers.all()) {
         const auto count = m_ofProvider.find(id);
         conditions.push_back({.id = id,
-                              .name = known.provider->row().name,
-                              .breaker = known.gate->state(),
+                              .name = sender.row().name,
+                              .breaker = sender.gate().state(),
+                              .cause = sender.gate().cause(),
                               .inFlight = count == m_ofProvider.end() ? 0 : count->second,
-                              .usual = known.gate->usual()});
+                              .usual = sender.gate().usual()});
     }
     return conditions;
 }
@@ -354,8 +362,8 @@ std::map<std::int64_t, Pipeline::Recovered> Pipeline::recovered() const
 {
     const std::lock_guard lock(m_mutex);
     auto all = m_recovered;
-    for (const auto& [id, known] : m_providers)
-        all[id].shut = known.gate->state() == providers::BreakerState::Open;
+    for (const auto& [id, sender] : m_providers.all())
+        all[id].shut = sender.gate().state() == providers::BreakerState::Open;
     return all;
 }
 
@@ -380,7 +388,7 @@ void Pipeline::tick()
     bool taken = m_chores.push(Chore{[this](db::Connection& connection) { return flushEvents(connection); }, failed});
     if (++m_ticks % kProviderTicks == 0)
         taken = m_chores.push(
-                    Chore{[this](db::Connection& connection) { return refreshProviders(connection); }, failed})
+                    Chore{[this](db::Connection& connection) { return m_providers.refresh(connection); }, failed})
                 && taken;
     if (!taken)
         spdlog::warn("upkeep waits: too much to do");

@@ -10,7 +10,7 @@
 #include "core/payments/lane.h"
 #include "core/payments/operation.h"
 #include "core/payments/retry_after.h"
-#include "core/providers/provider_gate.h"
+#include "core/providers/provider_registry.h"
 
 #include <map>
 #include <mutex>
@@ -28,6 +28,8 @@ struct PipelineOptions {
     std::chrono::milliseconds lease{30'000};
     AdmissionLimits admission = {};
     std::size_t maxOfOneProvider = 10'000; // of them: what is left stays free for the other providers
+    // Runs on every new connection before any work, because the server behind it may have been restored.
+    std::function<Result<void>(db::Connection&)> checkServer = {};
 };
 
 // A payment's current state, as its merchant is told.
@@ -66,7 +68,8 @@ struct Resumed {
 // Where a resumed operation goes on.
 enum class ResumeAt : std::uint8_t {
     Accept,
-    Send,         // or send again: the same bytes, the same key
+    Send,         // no attempt is recorded; a provider with inquiry is asked first
+    SendAgain,    // the same bytes, the same key
     CloseAttempt, // its open attempt ends without an answer
     Ask,
     AskThenSend,  // sends again where the provider does not find it
@@ -80,6 +83,7 @@ struct ProviderCondition {
     std::int64_t id = 0;
     std::string name;
     providers::BreakerState breaker = providers::BreakerState::Closed;
+    providers::BreakerCause cause = providers::BreakerCause::Unreachable;
     std::size_t inFlight = 0;
     std::chrono::milliseconds usual{};
 };
@@ -92,7 +96,7 @@ struct Chore {
 
 class Pipeline {
 public:
-    Pipeline(http::Loop& loop, PipelineOptions options);
+    Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, PipelineOptions options);
     ~Pipeline();
 
     // From any thread. The answer comes once, from any thread.
@@ -146,6 +150,13 @@ public:
     // Commits were lost: nothing is claimed and nothing is sent until that is made good.
     CommitWatch& watch() { return m_watch; }
     bool halted() const { return m_watch.lost(); }
+    // What any connection that claims or sends must do first: detect lost commits and a restored server.
+    Result<void> settle(db::Connection& connection);
+    // The refusal for new work at this provider, if its breaker is open or it has too much in flight.
+    std::optional<Answer> notTakenOn(std::int64_t providerId) const;
+    // Runs chores in order. One that fails alone does not fail the others.
+    static Result<void> runChores(db::Connection& connection, std::vector<Chore>& chores);
+    static void failChores(std::vector<Chore>& chores, const Error& error);
     // Writes again what this engine remembers and the records have lost; the operations that are to be asked for.
     Result<std::vector<Uuid>> restoreLost(db::Connection& connection);
     // Ends the lanes; the loop has ended before.
@@ -158,7 +169,6 @@ private:
     LaneOptions stepLane(std::string name, std::chrono::milliseconds patience);
     LaneOptions finishLane();
     LaneOptions replayLane();
-    static Result<void> runChores(db::Connection& connection, std::vector<Chore>& chores);
 
     Result<void> claim(db::Connection& connection, Batch& batch);
     Result<void> readBack(db::Connection& connection, const Batch& losers);
@@ -174,17 +184,10 @@ private:
 
     void toAccept(const OperationPtr& operation);
     void toSend(const OperationPtr& operation);
-    // A provider as this engine calls it; the gate stays when the row changes.
-    struct Known {
-        std::shared_ptr<providers::Provider> provider;
-        std::shared_ptr<providers::ProviderGate> gate;
-        explicit operator bool() const { return provider != nullptr; }
-    };
-    void sendWith(const OperationPtr& operation, const Known& known);
-    // Its slot has come: the attempt is committed, unless the provider has been found away meanwhile.
-    void useSlot(const OperationPtr& operation, const Known& known, std::unique_ptr<providers::Slot> slot);
+    void sendWith(const OperationPtr& operation, const providers::Sender& sender);
+    void useSlot(const OperationPtr& operation, std::unique_ptr<providers::Slot> slot);
     // Calls `use` with the provider, now or once its row is read.
-    using UseProvider = std::function<void(const Known&)>;
+    using UseProvider = std::function<void(const providers::Sender&)>;
     void withProvider(const OperationPtr& operation, const UseProvider& use);
     void ask(const OperationPtr& operation);
     void answered(const OperationPtr& operation, providers::InquiryOutcome outcome);
@@ -211,19 +214,15 @@ private:
     void goOnAfterLoss(const Operation& operation, std::int64_t epoch, int attempt);
     void tick();
     void renewLeases();
-    Result<void> loadProvider(db::Connection& connection, std::int64_t id);
-    // Reads the rows of the providers in use again, so that a change of theirs holds within seconds.
-    Result<void> refreshProviders(db::Connection& connection);
-    Known provider(std::int64_t id) const;
     // Counts operations among their provider's from here to leave().
     void enter(const OperationPtr& operation, std::int64_t providerId);
     // Those for which no new work is taken on: their breaker is open, or they hold all they may.
     std::vector<std::int64_t> closedProviders() const;
     bool isCrowded(std::int64_t providerId) const;
-    std::optional<Answer> notTakenOn(std::int64_t providerId) const;
     int retryAfter(std::int64_t providerId, Waiting waiting) const;
 
     http::Loop& m_loop;
+    providers::ProviderRegistry& m_providers;
     const PipelineOptions m_options;
     std::atomic<std::uint64_t> m_ended = 0;
     std::atomic<bool> m_changed = false;
@@ -234,7 +233,6 @@ private:
     std::unordered_map<Uuid, OperationPtr> m_inFlight;
     std::map<std::int64_t, Recovered> m_recovered;
     std::vector<OperationPtr> m_unsent; // left while draining: their leases are given back at its end
-    std::map<std::int64_t, Known> m_providers;
     std::map<std::int64_t, std::size_t> m_ofProvider; // of those in flight
 
     metrics::Recorder m_recorder;

@@ -105,6 +105,10 @@ Result<void> Pipeline::replay(db::Connection& connection, const Batch& batch)
 
 Result<void> Pipeline::claim(db::Connection& connection, Batch& batch)
 {
+    if (halted()) { // found while these waited: one may be the retry of a payment whose record was lost
+        refuseClaims(batch, {ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"});
+        return {};
+    }
     if (fault::at(fault::ClaimBefore))
         return fault::away();
     const auto claimed = connection.run(sql::payments::claim, claimParams(batch, m_options, closedProviders()));

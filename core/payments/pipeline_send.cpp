@@ -4,8 +4,6 @@
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/payments/batch.h"
-#include "core/providers/http_provider.h"
-#include "core/providers/provider_store.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -17,18 +15,8 @@ namespace tekil::payments {
 namespace {
 
 using namespace std::chrono_literals;
-using providers::BreakerRules;
+using providers::kSendMargin;
 using providers::Proof;
-
-// A probe is a call: it is over when its connection or its answer has not come in time.
-BreakerRules breakerRules(const providers::ProviderRow& row)
-{
-    BreakerRules rules = row.breaker;
-    rules.probeLimit = row.timeout * 2 + 2s;
-    return rules;
-}
-
-constexpr auto kSendMargin = "500 ms"; // between the last byte and the end of the lease
 
 providers::ChargeOutcome nothingSent()
 {
@@ -40,51 +28,6 @@ providers::ChargeOutcome nothingSent()
 
 } // namespace
 
-Pipeline::Known Pipeline::provider(std::int64_t id) const
-{
-    const std::lock_guard lock(m_mutex);
-    const auto found = m_providers.find(id);
-    return found == m_providers.end() ? Known() : found->second;
-}
-
-Result<void> Pipeline::loadProvider(db::Connection& connection, std::int64_t id)
-{
-    auto row = providers::readProvider(connection, id);
-    if (!row)
-        return row.error();
-    const Known known = provider(id);
-    if (known && known.provider->row() == *row)
-        return {};
-    const BreakerRules rules = breakerRules(*row);
-    // Of its connections, half are left to new charges.
-    const std::size_t maxAsking = std::max<std::size_t>(row->maxConcurrency / 2, 1);
-    auto made = providers::HttpProvider::create(m_loop, *std::move(row));
-    if (!made)
-        return made.error();
-    const std::lock_guard lock(m_mutex);
-    Known& entry = m_providers[id];
-    entry.provider = *std::move(made); // calls under way keep the one they began with
-    if (entry.gate)
-        entry.gate->setRules(rules, maxAsking);
-    else
-        entry.gate = std::make_shared<providers::ProviderGate>(rules, maxAsking);
-    return {};
-}
-
-Result<void> Pipeline::refreshProviders(db::Connection& connection)
-{
-    std::vector<std::int64_t> ids;
-    {
-        const std::lock_guard lock(m_mutex);
-        for (const auto& [id, known] : m_providers)
-            ids.push_back(id);
-    }
-    for (const std::int64_t id : ids)
-        if (const auto loaded = loadProvider(connection, id); !loaded)
-            return loaded;
-    return {};
-}
-
 void Pipeline::toSend(const OperationPtr& operation)
 {
     if (operation->lost) {
@@ -92,21 +35,21 @@ void Pipeline::toSend(const OperationPtr& operation)
         leave(operation);
         return;
     }
-    withProvider(operation, [this, operation](const Known& known) { sendWith(operation, known); });
+    withProvider(operation, [this, operation](const providers::Sender& sender) { sendWith(operation, sender); });
 }
 
 void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& use)
 {
-    if (const Known known = provider(operation->providerId)) {
-        use(known);
+    if (const providers::Sender sender = m_providers.find(operation->providerId)) {
+        use(sender);
         return;
     }
     const auto failed = [this, operation](const Error& error) { notReached(operation, error.detail); };
     const bool taken = m_chores.push(Chore{[this, operation, use](db::Connection& connection) -> Result<void> {
-                                               if (auto loaded = loadProvider(connection, operation->providerId);
-                                                   !loaded)
-                                                   return loaded;
-                                               use(provider(operation->providerId));
+                                               const auto sender = m_providers.load(connection, operation->providerId);
+                                               if (!sender)
+                                                   return sender.error();
+                                               use(*sender);
                                                return {};
                                            },
                                            failed});
@@ -114,38 +57,31 @@ void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& us
         failed(Error{ErrorCode::Overloaded, "too much waits"});
 }
 
-void Pipeline::sendWith(const OperationPtr& operation, const Known& known)
+void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& sender)
 {
     if (operation->chargeBody.empty())
-        operation->chargeBody = known.provider->chargeBody(operation->id, operation->request().invoiceId,
-                                                           operation->request().amount);
+        operation->chargeBody = sender.provider().chargeBody(operation->id, operation->request().invoiceId,
+                                                             operation->request().amount);
     if (halted()) {
         sendAgainLater(operation);
         return;
     }
-    operation->probes = known.gate->state() == providers::BreakerState::HalfOpen;
-    if (!known.gate->admit()) {
-        sendAgainLater(operation);
+    if (operation->asksFirst && sender.row().canInquiry) {
+        ask(operation);
         return;
     }
-    known.provider->acquire([this, operation, known](Result<std::unique_ptr<providers::Slot>> slot) {
-        if (slot) {
-            useSlot(operation, known, *std::move(slot));
-            return;
-        }
-        if (slot.error().code == ErrorCode::NotSent)
-            known.gate->unreached();
-        notReached(operation, slot.error().detail);
+    sender.acquire([this, operation](Result<std::unique_ptr<providers::Slot>> slot) {
+        if (slot)
+            useSlot(operation, *std::move(slot));
+        else if (slot.error().code == ErrorCode::ProviderUnavailable)
+            sendAgainLater(operation);
+        else
+            notReached(operation, slot.error().detail);
     });
 }
 
-void Pipeline::useSlot(const OperationPtr& operation, const Known& known, std::unique_ptr<providers::Slot> slot)
+void Pipeline::useSlot(const OperationPtr& operation, std::unique_ptr<providers::Slot> slot)
 {
-    if (!operation->probes && known.gate->state() != providers::BreakerState::Closed) {
-        slot.reset();
-        sendAgainLater(operation);
-        return;
-    }
     operation->slot = std::move(slot);
     if (!m_attempts.push(operation)) {
         operation->slot.reset();
@@ -197,18 +133,15 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
                                  .sendBefore = std::string(rows->text(row, 2)),
                                  .sendBeforeBoot = operation->sendBefore,
                                  .firstAttempt = operation->attempt == 1};
-        const Known known = provider(operation->providerId);
+        const providers::Sender sender = m_providers.find(operation->providerId);
         if (operation->lost || halted()) { // found out since: the lease, or what the database had confirmed
             slot.reset();
             toFinish(operation, "not_sent", nothingSent());
             continue;
         }
-        std::move(*slot).charge(std::move(charge), [this, operation, known](providers::ChargeOutcome outcome) {
-            if (outcome.proof != Proof::NotSent) {
-                const auto duration = bootTime() - outcome.sentAt;
-                known.gate->ended(outcome.unreached, duration);
-                m_recorder.providerResponded(operation->providerId, known.provider->row().name, duration);
-            }
+        sender.send(std::move(slot), std::move(charge), [this, operation, sender](providers::ChargeOutcome outcome) {
+            if (outcome.proof != Proof::NotSent)
+                m_recorder.providerResponded(operation->providerId, sender.row().name, bootTime() - outcome.sentAt);
             std::string proof(nameOf(outcome.proof));
             toFinish(operation, std::move(proof), std::move(outcome));
         });
@@ -242,7 +175,11 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
     // longer wait for must not fill the room that the others need.
     if (operation->recovered
         && operation->tries++ == 0) { // its age is in its rows: they say whether it may still be sent
-        toFinish(operation, "expired", nothingSent());
+        providers::ChargeOutcome outcome = nothingSent();
+        if (const auto sender = m_providers.find(operation->providerId);
+            operation->asksFirst && sender && sender.row().canInquiry)
+            outcome.code = "inquiry_failed";
+        toFinish(operation, "expired", std::move(outcome));
         return;
     }
     if (m_draining) {
@@ -253,8 +190,8 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
         leave(operation);
         return;
     }
-    const Known known = provider(operation->providerId);
-    const auto deadline = known ? known.provider->row().sendDeadline : providers::ProviderRow().sendDeadline;
+    const providers::Sender sender = m_providers.find(operation->providerId);
+    const auto deadline = sender ? sender.row().sendDeadline : providers::ProviderRow().sendDeadline;
     const auto wait = std::min<std::chrono::milliseconds>(200ms * (1 << std::min(operation->tries, 5)), 5s);
     ++operation->tries;
     m_loop.after(wait, [this, operation, deadline] {
@@ -275,28 +212,32 @@ void Pipeline::notReached(const OperationPtr& operation, const std::string& why)
 
 void Pipeline::ask(const OperationPtr& operation)
 {
-    withProvider(operation, [this, operation](const Known& known) {
-        known.gate->ask([this, operation, known] {
-            if (operation->lost || !known.gate->admit()) {
+    withProvider(operation, [this, operation](const providers::Sender& sender) {
+        const auto skipped = [this, operation] {
+            if (operation->asksFirst && !operation->lost)
+                sendAgainLater(operation);
+            else
                 leave(operation); // due again when its lease ends
-                return false;
-            }
-            const auto began = bootTime();
-            known.provider->inquire(providers::Call::Charge, operation->id, operation->request().amount,
-                                    [this, operation, known, began](providers::InquiryOutcome outcome) {
-                                        known.gate->ended(outcome.charge.unreached, bootTime() - began);
-                                        known.gate->asked();
-                                        answered(operation, std::move(outcome));
-                                    });
-            return true;
-        });
+        };
+        sender.inquire(
+            {.call = providers::Call::Charge,
+             .operationId = operation->id,
+             .amount = operation->request().amount,
+             .isWanted = [operation] { return !operation->lost; },
+             .onSkipped = skipped,
+             .onOutcome = [this,
+                           operation](providers::InquiryOutcome outcome) { answered(operation, std::move(outcome)); }});
     });
 }
 
 // What an inquiry brought.
 void Pipeline::answered(const OperationPtr& operation, providers::InquiryOutcome outcome)
 {
-    if (outcome.notFound && operation->sendIfNotFound) {
+    if (operation->asksFirst && outcome.failed()) {
+        notReached(operation, "the status inquiry failed");
+        return;
+    }
+    if (outcome.notFound && (std::exchange(operation->asksFirst, false) || operation->sendIfNotFound)) {
         m_events.note(operation->submission().merchantId, operation->submission().key, operation->id, "inquiry");
         toSend(operation);
         return;
@@ -329,6 +270,7 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
     operation->recovered = true;
     operation->afterEnd = step == ResumeAt::AskEnded;
     operation->accepted = step != ResumeAt::Accept;
+    operation->asksFirst = step == ResumeAt::Accept || step == ResumeAt::Send;
     operation->epoch = resumed.epoch;
     operation->providerId = resumed.providerId;
     operation->chargeBody = std::move(resumed.chargeBody);
@@ -343,7 +285,8 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
     }
     switch (step) {
     case ResumeAt::Accept: toAccept(operation); return;
-    case ResumeAt::Send: toSend(operation); return;
+    case ResumeAt::Send:
+    case ResumeAt::SendAgain: toSend(operation); return;
     case ResumeAt::CloseAttempt:
         operation->attempt = resumed.openAttempt;
         operation->outcome.code = "sender_lost";

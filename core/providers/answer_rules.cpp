@@ -1,6 +1,8 @@
 #include "core/providers/answer_rules.h"
 
+#include "core/base/clock.h"
 #include "core/base/json.h"
+#include "core/providers/backoff_rules.h"
 
 #include <algorithm>
 
@@ -58,6 +60,12 @@ void readCharge(const JsonValue& answer, Uuid operationId, Money expected, Call 
     }
 }
 
+std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
+{
+    const auto values = answered.headers.values("Retry-After");
+    return values.empty() ? std::nullopt : parseRetryAfter(values.front(), std::chrono::seconds(wallClockMs() / 1'000));
+}
+
 ChargeOutcome readAnswer(const http::Answered& answered, const Charge& charge, const ProviderRow& provider)
 {
     ChargeOutcome outcome;
@@ -72,6 +80,7 @@ ChargeOutcome readAnswer(const http::Answered& answered, const Charge& charge, c
             readCharge(*json, charge.operationId, charge.amount, charge.call, outcome);
         return outcome;
     }
+    outcome.retryAfter = retryAfterOf(answered);
     const bool listed = answered.status >= 400 && answered.status < 500
                         && std::find(provider.definiteRefusals.begin(), provider.definiteRefusals.end(),
                                      answered.status)
@@ -111,6 +120,7 @@ InquiryOutcome classifyInquiry(const http::Outcome& outcome, Uuid operationId, M
     if (!answered)
         return result;
     result.charge.httpStatus = answered->status;
+    result.charge.retryAfter = retryAfterOf(*answered);
     const auto json = parseJson(answered->body);
     if (!json || !json->isObject())
         return result;
@@ -130,6 +140,15 @@ std::optional<Uuid> operationOf(std::string_view object)
     const auto id = json && json->isObject() ? textMember(*json, "operationId", 36) : std::nullopt;
     const auto read = id ? Uuid::fromText(*id) : Result<Uuid>(Error{ErrorCode::AnswerInvalid, ""});
     return read ? std::optional(*read) : std::nullopt;
+}
+
+bool reportsMovement(std::string_view object)
+{
+    const auto json = parseJson(object);
+    if (!json || !json->isObject() || !textMember(*json, "providerReference", kMaxReferenceLength))
+        return false;
+    const auto status = textMember(*json, "status", 32);
+    return status == "captured" || status == "refunded";
 }
 
 ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, Call call)

@@ -77,8 +77,9 @@ bool CircuitBreaker::isBad(Time now) const
     return calls >= m_rules.minCalls && unreached * 100 >= calls * m_rules.percent;
 }
 
-void CircuitBreaker::open(Time now, std::chrono::milliseconds openFor)
+void CircuitBreaker::open(Time now, std::chrono::milliseconds openFor, BreakerCause cause)
 {
+    m_cause = cause;
     m_openFor = std::min(openFor, m_rules.longestOpen);
     m_openUntil = now + m_openFor;
     m_probeBegan.reset();
@@ -95,15 +96,24 @@ void CircuitBreaker::answered(Time now)
     m_buckets.fill({});
 }
 
-void CircuitBreaker::unreached(Time now)
+void CircuitBreaker::trip(Time now, BreakerCause cause, std::optional<std::chrono::seconds> retryAfter)
+{
+    const Time pausedUntil = m_openUntil.value_or(now);
+    if (state(now) != BreakerState::Open)
+        open(now, m_openUntil ? m_openFor * 2 : m_rules.openFor, cause);
+    if (retryAfter)
+        m_openUntil = std::max<Time>(pausedUntil, now + std::max(*retryAfter, 1s));
+}
+
+void CircuitBreaker::unreached(Time now, BreakerCause cause)
 {
     Bucket& present = bucket(now);
     ++present.calls;
     ++present.unreached;
     if (state(now) == BreakerState::HalfOpen && m_probeBegan)
-        open(now, m_openFor * 2);
+        open(now, m_openFor * 2, cause);
     else if (!m_openUntil && isBad(now))
-        open(now, m_rules.openFor);
+        open(now, m_rules.openFor, cause);
 }
 
 } // namespace tekil::providers

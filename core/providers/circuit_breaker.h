@@ -33,6 +33,18 @@ constexpr std::string_view nameOf(BreakerState state)
     return "";
 }
 
+enum class BreakerCause : std::uint8_t { Unreachable, Unauthorized, RateLimited };
+
+constexpr std::string_view nameOf(BreakerCause cause)
+{
+    switch (cause) {
+    case BreakerCause::Unreachable: return "unreachable";
+    case BreakerCause::Unauthorized: return "unauthorized";
+    case BreakerCause::RateLimited: return "rate_limited";
+    }
+    return "";
+}
+
 class CircuitBreaker {
 public:
     using Time = std::chrono::nanoseconds; // of one clock that never steps back
@@ -50,7 +62,10 @@ public:
 
     // What became of a call: any answer at all, or neither a connection nor an answer.
     void answered(Time now);
-    void unreached(Time now);
+    void unreached(Time now, BreakerCause cause = BreakerCause::Unreachable);
+    // Opens at once, for the time that the provider asked for or else by the rules. It never shortens a pause.
+    void trip(Time now, BreakerCause cause, std::optional<std::chrono::seconds> retryAfter);
+    BreakerCause cause() const { return m_cause; } // of the last opening
 
 private:
     struct Bucket {
@@ -63,13 +78,14 @@ private:
     Bucket& bucket(Time now);
     bool isBad(Time now) const;
     bool probing(Time now) const;
-    void open(Time now, std::chrono::milliseconds openFor);
+    void open(Time now, std::chrono::milliseconds openFor, BreakerCause cause);
 
     BreakerRules m_rules;
     std::array<Bucket, kBuckets> m_buckets;
     std::optional<Time> m_openUntil; // nothing: closed
     std::optional<Time> m_probeBegan;
     std::chrono::milliseconds m_openFor{};
+    BreakerCause m_cause = BreakerCause::Unreachable;
 };
 
 } // namespace tekil::providers

@@ -66,12 +66,16 @@ struct ChargeOutcome {
     std::optional<std::string> answer;    // the body as it came
     std::chrono::nanoseconds sentAt{};    // bootTime() when its first byte had been written; zero: none was
     bool unreached = false;               // no connection, or no answer in it: what a circuit breaker counts
+    std::optional<std::chrono::seconds> retryAfter = {}; // from the response's Retry-After header
 };
 
 // What asking for a charge brought. A failed inquiry is Unknown and changes nothing.
 struct InquiryOutcome {
     bool notFound = false; // the provider said so in its protocol's own words
     ChargeOutcome charge;
+
+    // It says neither that the provider has the operation nor that it does not.
+    bool failed() const { return !notFound && charge.httpStatus != 200; }
 };
 
 // One charge or refund, exactly as it was committed with its attempt.

@@ -1,6 +1,7 @@
 #include "core/providers/provider_gate.h"
 
 #include "core/base/clock.h"
+#include "core/providers/backoff_rules.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,15 +45,28 @@ std::chrono::nanoseconds ProviderGate::opensIn() const
     return m_breaker.opensIn(bootTime());
 }
 
-void ProviderGate::ended(bool unreached, std::chrono::nanoseconds took)
+BreakerCause ProviderGate::cause() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_breaker.cause();
+}
+
+bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took)
 {
     const std::lock_guard lock(m_mutex);
     m_usual = m_measured ? m_usual + (took - m_usual) / kSmoothing : took;
     m_measured = true;
-    if (unreached)
-        m_breaker.unreached(bootTime());
+    const auto now = bootTime();
+    const bool wasOpen = m_breaker.state(now) == BreakerState::Open;
+    if (const auto cause = backoffCause(outcome))
+        m_breaker.trip(now, *cause, outcome.retryAfter);
+    else if (outcome.httpStatus == 403 && outcome.proof == Proof::Unknown) // may concern one payment, so it only counts
+        m_breaker.unreached(now, BreakerCause::Unauthorized);
+    else if (outcome.unreached)
+        m_breaker.unreached(now);
     else
-        m_breaker.answered(bootTime());
+        m_breaker.answered(now);
+    return !wasOpen && m_breaker.state(now) == BreakerState::Open;
 }
 
 void ProviderGate::unreached()

@@ -2,7 +2,7 @@
 // usually take, and how many inquiries are under way. From any thread.
 #pragma once
 
-#include "core/providers/circuit_breaker.h"
+#include "core/providers/provider.h"
 
 #include <cstddef>
 #include <deque>
@@ -18,12 +18,13 @@ public:
     void setRules(const BreakerRules& rules, std::size_t maxAsking);
 
     BreakerState state() const;
+    BreakerCause cause() const;
     bool mayAccept() const;
     bool admit();
     std::chrono::nanoseconds opensIn() const;
 
-    // What became of a call, and how long it took.
-    void ended(bool unreached, std::chrono::nanoseconds took);
+    // What became of a call, and how long it took. True: this opened the breaker.
+    bool ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took);
     void unreached(); // no connection was had
     // A moving estimate of the time from the call to its end; silence counts with its time-out.
     std::chrono::milliseconds usual() const;

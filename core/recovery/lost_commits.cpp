@@ -21,11 +21,27 @@ Result<void> LostCommits::raiseAlarm(db::Connection& connection)
     return opened ? Result<void>() : opened.error();
 }
 
+Result<void> LostCommits::findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt)
+{
+    std::vector<Uuid> ids = m_refunds.remembered();
+    for (const payments::OperationPtr& operation : m_pipeline.watch().remembered())
+        if (operation->accepted)
+            ids.push_back(operation->id);
+    const auto missing = connection.run(sql::recovery::countMissing, db::Params().add(ids), db::Mode::Reads);
+    if (!missing)
+        return missing.error();
+    if (missing->int64(0, 0) > 0)
+        m_pipeline.watch().rowsAreGone(missing->int64(0, 0), intactAt);
+    return {};
+}
+
 Result<void> LostCommits::step(db::Connection& connection)
 {
     if (!m_pipeline.halted())
         return {};
     if (!m_isTold) {
+        if (auto marked = m_restores.reportLostCommits(); !marked)
+            return marked;
         if (const auto told = raiseAlarm(connection); !told)
             return told;
         m_isTold = true;
@@ -41,15 +57,20 @@ Result<void> LostCommits::step(db::Connection& connection)
                 "more was lost than this engine remembers: it sends nothing any more; compare the provider's "
                 "settlement with the payments, then start it again");
     }
-    if (!m_pipeline.watch().remembersAll())
-        return {};
     const auto unasked = connection.run(sql::recovery::countUnasked, db::Params().add(m_toAsk), db::Mode::Reads);
     if (!unasked)
         return unasked.error();
     if (unasked->int64(0, 0) > 0)
         return {};
+    if (!m_refundsRestored) { // only now, because a refund needs its Completed payment
+        if (auto restored = m_refunds.restore(connection); !restored)
+            return restored;
+        m_refundsRestored = true;
+    }
+    if (!m_pipeline.watch().remembersAll())
+        return {};
     spdlog::critical("all {} payments that this engine remembers have been asked for; it goes on", m_toAsk.size());
-    m_isTold = m_isRestored = false;
+    m_isTold = m_isRestored = m_refundsRestored = false;
     m_toAsk.clear();
     m_pipeline.watch().recovered();
     return {};

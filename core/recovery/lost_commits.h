@@ -3,12 +3,26 @@
 #pragma once
 
 #include "core/payments/pipeline.h"
+#include "core/recovery/restore_watch.h"
 
 namespace tekil::recovery {
 
 class LostCommits {
 public:
-    LostCommits(payments::Pipeline& pipeline, Uuid instance) : m_pipeline(pipeline), m_instance(instance) {}
+    // The refund worker's part.
+    struct Refunds {
+        std::function<std::vector<Uuid>()> remembered;
+        std::function<Result<void>(db::Connection&)> restore;
+    };
+
+    LostCommits(payments::Pipeline& pipeline, RestoreWatch& restores, Refunds refunds, Uuid instance)
+        : m_pipeline(pipeline), m_restores(restores), m_refunds(std::move(refunds)), m_instance(instance)
+    {
+    }
+
+    // Halts the pipeline if a new server lacks a remembered operation. Heartbeats miss a loss of less than a second.
+    // From any thread.
+    Result<void> findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt);
 
     // A chore of each second while the pipeline is halted. Each part of it may be done again.
     Result<void> step(db::Connection& connection);
@@ -17,9 +31,12 @@ private:
     Result<void> raiseAlarm(db::Connection& connection);
 
     payments::Pipeline& m_pipeline;
+    RestoreWatch& m_restores;
+    const Refunds m_refunds;
     const Uuid m_instance;
     bool m_isTold = false;
     bool m_isRestored = false;
+    bool m_refundsRestored = false;
     std::vector<Uuid> m_toAsk;
 };
 

@@ -128,7 +128,7 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
                                        : "sign \"t.body\" with the secret that was agreed on: t=<unix>,v1=<hex>"));
         return {};
     }
-    if (!providers::operationOf(request.body)) {
+    if (!providers::operationOf(request.body) && !providers::reportsMovement(request.body)) {
         responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or no UUID"}));
         return {};
     }
@@ -197,14 +197,12 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
 {
     const auto id = providers::operationOf(body);
     if (!id)
-        return end(connection, event, "ignored", "unreadable", nullptr);
+        return applyUnmatched(connection, event);
     const auto rows = connection.run(sql::events::subject, db::Params().add(provider).add(*id), db::Mode::Reads);
     if (!rows)
         return rows.error();
-    if (rows->count() == 0) {
-        spdlog::error("event {} is about {}, which is no payment or refund of its provider", event, id->text());
-        return end(connection, event, "ignored", "no_such_operation", nullptr);
-    }
+    if (rows->count() == 0)
+        return applyUnmatched(connection, event);
     const auto currency = Currency::fromCode(rows->text(0, 2));
     TEKIL_CHECK(currency.ok());
     const Subject subject{.call = rows->text(0, 0) == "refund" ? providers::Call::Refund : providers::Call::Charge,
@@ -214,6 +212,13 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
                           .key = std::string(rows->text(0, 5)),
                           .paymentId = rows->uuid(0, 6)};
     const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.call);
+    if (subject.call == providers::Call::Charge && outcome.code == "unreadable_answer"
+        && providers::reportsMovement(body))
+        return applyUnmatched(connection, event); // a refund, reported under its payment's id
+    if (outcome.code == "pending")
+        if (const auto kept = connection.run(sql::events::keepPending, db::Params().add(*id).add(outcome.reference));
+            !kept)
+            return kept.error();
     // What proves nothing and contradicts nothing moves no due time.
     if (outcome.proof == providers::Proof::Unknown && outcome.code != "amount_mismatch")
         return end(connection, event, "ignored", *outcome.code, &subject);
@@ -221,6 +226,16 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
     if (!booked)
         return booked.error();
     return end(connection, event, "applied", *booked, &subject);
+}
+
+Result<void> ProviderEvents::applyUnmatched(db::Connection& connection, std::int64_t event) const
+{
+    const auto rows = connection.run(sql::events::unmatched, db::Params().add(event).add(m_instance));
+    if (!rows)
+        return rows.error();
+    const auto outcome = rows->optionalText(0, 0);
+    spdlog::warn("event {} names no payment or refund of its provider: {}", event, outcome.value_or("ignored"));
+    return end(connection, event, outcome ? "applied" : "ignored", outcome.value_or("no_such_operation"), nullptr);
 }
 
 Result<std::string> ProviderEvents::book(db::Connection& connection, const Subject& subject,
@@ -233,7 +248,7 @@ Result<std::string> ProviderEvents::book(db::Connection& connection, const Subje
     db::Params params;
     if (isRefund) {
         params.add(subject.id).add(subject.epoch).addNull().add(proof).add(outcome.reference).add(outcome.code);
-        params.add(outcome.httpStatus).add(outcome.answer).add(m_instance).add(true);
+        params.add(outcome.httpStatus).add(outcome.answer).add(m_instance).add(true).addNull().add(false);
     } else {
         using Texts = std::vector<std::optional<std::string>>;
         using Numbers = std::vector<std::optional<std::int64_t>>;

@@ -41,6 +41,7 @@ private:
     void wake();
     Result<void> applyWaiting(db::Connection& connection);
     Result<void> apply(db::Connection& connection, std::int64_t event, std::int64_t provider, const std::string& body);
+    Result<void> applyUnmatched(db::Connection& connection, std::int64_t event) const;
     Result<std::string> book(db::Connection& connection, const Subject& subject,
                              const providers::ChargeOutcome& outcome) const;
     Result<void> end(db::Connection& connection, std::int64_t event, std::string_view state, std::string_view outcome,

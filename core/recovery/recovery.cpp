@@ -182,8 +182,8 @@ void Recovery::goOn(const db::Rows& rows, int row)
     const bool sendIfNotFound = nextStep(situation) == NextStep::SendAgain;
     switch (step) {
     case NextStep::Accept: m_pipeline.resume(std::move(resumed), payments::ResumeAt::Accept); return;
-    case NextStep::Send:
-    case NextStep::SendAgain: m_pipeline.resume(std::move(resumed), payments::ResumeAt::Send); return;
+    case NextStep::Send: m_pipeline.resume(std::move(resumed), payments::ResumeAt::Send); return;
+    case NextStep::SendAgain: m_pipeline.resume(std::move(resumed), payments::ResumeAt::SendAgain); return;
     case NextStep::CloseAttempt: m_pipeline.resume(std::move(resumed), payments::ResumeAt::CloseAttempt); return;
     case NextStep::Ask:
         m_pipeline.resume(std::move(resumed),

@@ -64,6 +64,24 @@ groups:
         annotations:
           summary: A provider's circuit breaker is open.
           next_step: Check the network and contact the provider.
+      - alert: TekilUnknownRefunds
+        expr: job:alarm_firing:max{alarm="refund"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A refund's outcome is unknown.
+          next_step: Confirm the outcome with the provider, then resolve it on the Unknown page.
+      - alert: TekilDatabaseRestored
+        expr: job:alarm_firing:max{alarm="restore"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The database was restored or promoted.
+          next_step: Review Unknown payments and import the latest settlement files.
+      - alert: TekilApprovalBypassed
+        expr: job:alarm_firing:max{alarm="override"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A payment or refund was resolved in SQL, without approval.
+          next_step: Review the audit entry with the database owner.
       - alert: TekilEngineHeartbeat
         expr: job:alarm_firing:max{alarm="engine"} == 1
         labels: {severity: warning}

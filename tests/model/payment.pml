@@ -33,6 +33,12 @@
 #define ASKS_FIRST false
 #endif
 
+#if defined(UNDETECTED) && !defined(FAILED_INQUIRY_EXPIRES)
+#define SERVER_RESTARTED true
+#else
+#define SERVER_RESTARTED false
+#endif
+
 /* Trouble is free where safety is searched, since it adds no state. Where an end is to be reached it must stop. */
 #if defined(LIVE)
 byte faults = LIVE;
@@ -281,11 +287,12 @@ inline finish(e) {
      if
      :: proof[e] == IS_CAPTURED -> endCompleted()
      :: proof[e] == IS_DECLINED || proof[e] == IS_REFUSED -> endFailed()
-     :: (proof[e] == IS_EXPIRED || proof[e] == IS_INQUIRY_FAILED) && deadlineOver && sent == 0 -> endFailed()
+     :: (proof[e] == IS_EXPIRED || proof[e] == IS_INQUIRY_FAILED && !SERVER_RESTARTED) && deadlineOver && sent == 0 -> endFailed()
      :: proof[e] == IS_NOT_FOUND && NOT_FOUND_IS_FINAL && NOT_FOUND_COUNTS(e) && !WAS_PENDING -> endFailed()
      :: else ->
         if
-        :: status == PROCESSING && (proof[e] == IS_UNKNOWN || proof[e] == IS_NOT_FOUND || proof[e] == IS_PENDING) ->
+        :: status == PROCESSING && (proof[e] == IS_UNKNOWN || proof[e] == IS_NOT_FOUND || proof[e] == IS_PENDING
+                                    || proof[e] == IS_INQUIRY_FAILED && deadlineOver) ->
            status = UNKNOWN
         :: else
         fi;

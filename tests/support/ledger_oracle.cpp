@@ -96,6 +96,7 @@ struct Payment {
 struct Refund {
     std::string id, payment, account, currency, status, key;
     std::int64_t amount = 0;
+    bool madeByProvider = false, reversed = false;
 };
 
 class Bookkeeper {
@@ -108,9 +109,11 @@ public:
                            "refund_held_minor, refunded_minor from tekil.payment"))
             m_payments[row[0]] = {row[0], row[1], row[2],         row[3],         row[4],          row[5],
                                   row[6], row[7], number(row[8]), number(row[9]), number(row[10]), number(row[11])};
-        for (const Row& row : m_reader.read("select refund_id, operation_id, account_id, currency, status, "
-                                            "merchant_key, amount_minor from tekil.refund"))
-            m_refunds[row[0]] = {row[0], row[1], row[2], row[3], row[4], row[5], number(row[6])};
+        for (const Row& row : m_reader.read(
+                 "select refund_id, operation_id, account_id, currency, status, "
+                 "merchant_key, amount_minor, case_id is not null, reversed_at is not null from tekil.refund"))
+            m_refunds[row[0]] = {row[0], row[1],         row[2],        row[3],       row[4],
+                                 row[5], number(row[6]), row[7] == "t", row[8] == "t"};
     }
 
     void judgeLedger();
@@ -160,7 +163,8 @@ void Bookkeeper::judgeLedger()
     for (const Row& row : m_reader.read("select transaction_id, kind, operation_id from tekil.ledger_transaction")) {
         known.insert(row[0]);
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
-        if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off")
+        if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
+            || row[1] == "chargeback" || row[1] == "refund_failure")
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);
@@ -259,14 +263,14 @@ void Bookkeeper::judgeRefunds()
     for (const auto& [id, refund] : m_refunds) {
         const std::string name = "refund " + id + " (" + refund.status + ")";
         const bool isEnd = refund.status == "Completed" || refund.status == "Failed";
-        if (refund.status == "Completed")
+        if (refund.status == "Completed" && !refund.reversed)
             given[refund.payment] += refund.amount;
         else if (!isEnd)
             held[refund.payment] += refund.amount;
         const std::string money = refund.account + " " + std::to_string(refund.amount) + " " + refund.currency + " ";
         const std::string has = reservations.contains(id) ? reservations[id] : "";
         const std::string wanted = refund.status == "Completed" ? "Finalized" : isEnd ? "Released" : "Active";
-        expect(has == money + wanted || (refund.status == "Failed" && has.empty()),
+        expect(has == money + wanted || ((refund.status == "Failed" || refund.madeByProvider) && has.empty()),
                name + " has the reservation '" + has + "'");
         Sum taken = 0, put = 0;
         for (const auto& [account, amount, currency] : m_entriesOf[id]) {

@@ -1,6 +1,7 @@
 -- Takes refunds that are due: fresh ones, those whose holder's lease has ended, Unknown ones given back. Processing first.
 -- Each comes with what is known of its attempts, so that this engine can go on from rows alone. Not those this engine
--- still works on ($3). The last column: whether a "not found" that is asked for from now on counts.
+-- still works on ($3). The last three columns: whether a "not found" that is asked for from now on counts; whether the
+-- refund is inherited (taken over, or its id is older than this engine or server process); its snapshot.
 with due as (
     select r.refund_id, r.lease_holder from tekil.refund r
      where r.status in ('Processing', 'Unknown') and r.locked_until < clock_timestamp() and r.refund_id <> all ($3::uuid[])
@@ -18,8 +19,14 @@ told as (
 select t.refund_id, t.lease_epoch, t.status, t.operation_id, t.provider_id, t.amount_minor, t.currency, v.can_idempotent,
        v.can_inquiry, a.last_open, a.request_body, coalesce(a.sent, 0),
        coalesce(least(a.first_at + v.key_window, t.created_at + v.send_deadline) < clock_timestamp(),
-                t.created_at + v.send_deadline < clock_timestamp()),
-       coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true)
+                t.created_at + v.send_deadline < clock_timestamp())
+           or v.can_inquiry and exists (select from tekil.provider_report e where e.operation_id = t.refund_id),
+       coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true),
+       t.holder_before is not null
+           or least(t.created_at, (select q.created_at from tekil.action_request q where q.refund_id = t.refund_id))
+              < greatest(pg_catalog.pg_postmaster_start_time(),
+                         (select i.started_at from tekil.engine_instance i where i.instance_id = $1)),
+       tekil.refund_snapshot(t.refund_id)
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join lateral (

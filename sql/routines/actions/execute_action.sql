@@ -1,4 +1,4 @@
--- needs: actions/lock_object actions/look_at_action actions/move_request actions/request_standing actions/run_reversal actions/run_resolution actions/run_limit actions/run_operator actions/run_settlement actions/run_match actions/run_write_off actions/run_closing actions/run_undoing actions/run_unmatching people/tell_key
+-- needs: actions/lock_object actions/look_at_action actions/move_request actions/request_standing actions/run_reversal actions/run_resolution actions/run_limit actions/run_operator actions/run_settlement actions/run_match actions/run_write_off actions/run_closing actions/run_undoing actions/run_unmatching people/tell_key actions/run_refund_resolution bookings/run_booking
 -- Executes an approved request: its effect and its state are one transaction, so that it happens once or not at all. What
 -- was approved is what is posted, or nothing is. Returns the state; lost: another engine has it; later: not now.
 create or replace function tekil.execute_action(request_id uuid, lease_epoch bigint, instance uuid) returns text
@@ -30,6 +30,9 @@ begin
                                   when 'change_operator' then tekil.run_operator(held)
                                   when 'apply_settlement' then tekil.run_settlement(held)
                                   when 'force_match' then tekil.run_match(held, posted_by)
+                                  when 'resolve_refunded' then tekil.run_refund_resolution(held, posted_by)
+                                  when 'resolve_not_refunded' then tekil.run_refund_resolution(held, posted_by)
+                                  when 'book_difference' then tekil.run_booking(held, posted_by)
                                   when 'write_off' then tekil.run_write_off(held, posted_by)
                                   when 'return_charge' then tekil.run_closing(held)
                                   when 'close_case' then tekil.run_closing(held)

@@ -1,4 +1,4 @@
--- needs: actions/follow_request
+-- needs: actions/follow_request actions/look_at_action evidence/provider_evidence
 -- Brings requests to where they are: refunds under way to their end, what nobody decided in time to expired. Returns how
 -- many still wait for a refund.
 create or replace function tekil.follow_actions(most int) returns int
@@ -7,6 +7,7 @@ create or replace function tekil.follow_actions(most int) returns int
 as $$
 declare
     held tekil.action_request;
+    look tekil.action_look;
     waiting int := 0;
 begin
     for held in
@@ -23,6 +24,16 @@ begin
          order by r.updated_at limit most for no key update skip locked
     loop
         perform tekil.follow_request(held);
+    end loop;
+    -- Evidence that arrived after the request must not wait for an approver to find it.
+    for held in
+        select * from tekil.action_request r
+         where r.state = 'pending' and r.kind in ('resolve_not_charged', 'resolve_not_refunded')
+           and tekil.provider_evidence(tekil.uuid_of(r.object_id)) <> coalesce(r.effect -> 'providerEvidence', '[]')
+         order by r.updated_at limit most for no key update skip locked
+    loop
+        look := tekil.look_at_action(held.kind, held.object_id, held.amount_minor, held.evidence);
+        perform tekil.move_request(held.request_id, 'stale', 'engine', coalesce(look.code, 'stale'), look.facts);
     end loop;
     select count(*) into waiting from tekil.action_request r where r.state = 'executing';
     return waiting;

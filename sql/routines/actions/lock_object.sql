@@ -6,7 +6,8 @@ create or replace function tekil.lock_object(held tekil.action_request) returns 
     set search_path = pg_catalog
 as $$
 begin
-    perform from tekil.idempotency_record r where r.operation_id = held.operation_id for no key update;
+    perform from tekil.idempotency_record r where r.operation_id in (held.operation_id, tekil.uuid_of(held.object_id))
+      order by r.merchant_id, r.idempotency_key for no key update;
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
     perform from tekil.action_limit l where held.kind = 'change_limit' and l.limit_id = held.object_id for no key update;
     perform from tekil.operator o where held.kind = 'change_operator' and o.operator_id::text = held.object_id

@@ -1,4 +1,4 @@
--- needs: people/uuid_of actions/look_at_reversal actions/look_at_resolution actions/look_at_limit actions/look_at_operator actions/look_at_settlement actions/look_at_match actions/look_at_arrival actions/look_at_write_off actions/look_at_closing actions/look_at_undoing actions/look_at_unmatching
+-- needs: people/uuid_of actions/look_at_reversal actions/look_at_resolution actions/look_at_limit actions/look_at_operator actions/look_at_settlement actions/look_at_match actions/look_at_arrival actions/look_at_write_off actions/look_at_closing actions/look_at_undoing actions/look_at_unmatching actions/preview_refund_resolution bookings/preview_booking
 -- What an act would do, from rows alone, with the hash that binds whoever asks, decides and executes to the same.
 -- The hash is SHA-256 of the text of one JSON object: PostgreSQL orders its members, and its numbers are whole.
 create or replace function tekil.look_at_action(kind text, object_id text, amount_minor bigint, evidence jsonb)
@@ -21,6 +21,10 @@ begin
         if look.object_id is null then
             look := tekil.look_at_match(object_id, evidence);
         end if;
+    elsif kind in ('resolve_refunded', 'resolve_not_refunded') then
+        look := tekil.preview_refund_resolution(object_id, kind = 'resolve_refunded', amount_minor);
+    elsif kind = 'book_difference' then
+        look := tekil.preview_booking(object_id, amount_minor);
     elsif kind = 'write_off' then
         look := tekil.look_at_write_off(object_id, amount_minor);
     elsif kind in ('return_charge', 'close_case') then

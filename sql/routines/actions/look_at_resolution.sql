@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/resolution_effect recovery/may_be_under_way
+-- needs: actions/effect_json ledger/resolution_effect recovery/may_be_under_way evidence/with_evidence
 -- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of not charged the amount
 -- is none, zero or the payment's own.
 create or replace function tekil.look_at_resolution(look tekil.action_look, paid tekil.payment, resolution text,
@@ -22,6 +22,7 @@ begin
                 'after', jsonb_build_object('status', case when charged then 'Completed' else 'Failed' end,
                     'reservation', case when charged then 'Finalized' else 'Released' end, 'heldMinor', 0));
         look.warnings := case when tekil.may_be_under_way(paid.operation_id, not charged) then '["send_under_way"]' else '[]' end::jsonb;
+        look := tekil.with_evidence(look, paid.operation_id, not charged);
     end if;
     return look;
 end

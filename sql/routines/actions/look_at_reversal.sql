@@ -24,6 +24,13 @@ begin
                     'refundedMinor', paid.refunded_minor + look.amount_minor, 'refundHeldMinor', paid.refund_held_minor));
         select a.available_minor into free from tekil.account_balance a where a.account_id = paid.collection_account_id;
         look.warnings := case when free < look.amount_minor then '["insufficient"]' else '[]' end::jsonb;
+        if exists (select from tekil.action_request q
+                    where q.operation_id = paid.operation_id and q.kind = 'reverse_payment' and q.facts ? 'restored'
+                      and not exists (select from tekil.refund r where r.refund_id = q.refund_id))
+           or exists (select from tekil.reconciliation_case c
+                       where c.operation_id = paid.operation_id and c.kind = 'unexpected_refund' and c.state = 'open') then
+            look.warnings := look.warnings || '["possibly_refunded"]';
+        end if;
     end if;
     return look;
 end

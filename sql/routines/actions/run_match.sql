@@ -1,4 +1,4 @@
--- needs: actions/action_run actions/run_arrival recovery/resolve_payment settlement/name_by_match settlement/follow_chargebacks
+-- needs: actions/action_run actions/run_arrival recovery/end_unknown_payment settlement/name_by_match settlement/follow_chargebacks
 -- Matches the case's line to the payment, completes that where it is Unknown, and ends the case, and the one that the payment had
 -- for want of a line. Without a payment the request is about payouts.
 create or replace function tekil.run_match(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -13,7 +13,7 @@ begin
         return tekil.run_arrival(held);
     end if;
     if (select p.status from tekil.payment p where p.operation_id = held.operation_id) = 'Unknown' then
-        outcome := tekil.resolve_payment(held.operation_id, 'charged', null, 'request ' || held.request_id, posted_by, moment);
+        outcome := tekil.end_unknown_payment(held.operation_id, 'charged', null, 'request ' || held.request_id, posted_by, moment);
     end if;
     if outcome <> 'done' then
         return row (null, outcome, '{}')::tekil.action_run; -- a send may be under way: later

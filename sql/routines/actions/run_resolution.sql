@@ -1,4 +1,4 @@
--- needs: actions/action_run recovery/resolve_payment settlement/charge_lines settlement/match_lines
+-- needs: actions/action_run recovery/end_unknown_payment settlement/charge_lines settlement/match_lines
 -- Ends the Unknown payment as people have proved it, and with it the cases that waited for that.
 create or replace function tekil.run_resolution(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -6,7 +6,7 @@ create or replace function tekil.run_resolution(held tekil.action_request, poste
 as $$
 declare
     charged boolean := held.kind = 'resolve_charged';
-    outcome text := tekil.resolve_payment(held.operation_id, case when charged then 'charged' else 'not_charged' end,
+    outcome text := tekil.end_unknown_payment(held.operation_id, case when charged then 'charged' else 'not_charged' end,
         case when charged then held.amount_minor end, 'request ' || held.request_id, posted_by, clock_timestamp());
 begin
     if outcome = 'done' then

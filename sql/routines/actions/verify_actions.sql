@@ -19,7 +19,12 @@ as $$
      where r.kind = 'reverse_payment'
        and (r.state = 'executed' and f.status is distinct from 'Completed' or r.state in ('executing', 'unknown') and f.status is null
             or f.refund_id is not null and (f.operation_id, f.amount_minor) is distinct from (r.operation_id, r.amount_minor)
-            or f.refund_id is not null and r.state not in ('executing', 'unknown', 'executed', 'failed'))
+            or f.refund_id is not null and r.state not in ('executing', 'unknown', 'executed', 'failed') and not r.facts ? 'restored')
+    union all
+    select 'request ' || r.request_id, 'is executed, its refund ' || f.status
+      from tekil.action_request r join tekil.refund f on f.refund_id::text = r.object_id
+     where r.state = 'executed'
+       and f.status <> case r.kind when 'resolve_refunded' then 'Completed' when 'resolve_not_refunded' then 'Failed' end
     union all
     select 'request ' || r.request_id, 'is executed, its payment ' || p.status
       from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id

@@ -20,6 +20,26 @@ as $$
                           order by r.created_at limit 1000) u
      where l.limit_id = 'alarm_unknown_age' group by l.value
     union all
+    -- Recovery gets five minutes for the refunds that it can resolve by itself.
+    select 'refund', case when a.is_overdue then 'overdue' else 'unknown' end, case when a.is_overdue then 1 else 2 end, count(*),
+           min(r.created_at), max(case when a.is_overdue then d.overdue_at else d.due_at end), l.value
+      from tekil.refund r
+      join tekil.provider v on v.provider_id = r.provider_id
+      join tekil.refund_state_change c on c.refund_id = r.refund_id and c.to_status = 'Unknown'
+      join tekil.action_limit l on l.limit_id = 'alarm_unknown_age'
+     cross join lateral (select r.created_at + make_interval(hours => l.value::int) as overdue_at,
+                                c.at + case when v.can_inquiry or v.can_idempotent then interval '5 minutes' else '0' end as due_at) d
+     cross join lateral (select d.overdue_at < moment is true as is_overdue) a
+     where r.status = 'Unknown' and (a.is_overdue or d.due_at <= moment)
+     group by a.is_overdue, l.value
+    union all
+    select e.kind, e.subject, 2, count(*), min(e.at), max(e.at), null
+      from tekil.alarm_event e
+     where e.at > moment - interval '7 days'
+       and not exists (select from tekil.alarm_answer a
+                        where a.kind = e.kind and a.subject = e.subject and a.answer = 'acknowledged' and a.at > e.at)
+     group by e.kind, e.subject
+    union all
     select 'case', c.severity, case c.severity when 'critical' then 2 else 3 end, count(*), min(c.opened_at), max(c.opened_at), null
       from tekil.reconciliation_case c where c.state = 'open' group by c.severity
     union all

@@ -29,7 +29,8 @@ begin
            when 'cannot_post' then exists (
                select from tekil.payment p where p.operation_id = c.operation_id and p.status in ('Completed', 'Failed'))
            -- Each chargeback that was told has its own reversal, which came after it.
-           when 'chargeback' then (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id) <= (
+           when 'chargeback' then not exists (select from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'chargeback')
+               and (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id) <= (
                select count(*)
                  from tekil.settlement_line b
                  join tekil.settlement_line l on l.provider_id = c.provider_id and l.kind = 'chargeback_reversal' and l.is_booked
@@ -54,6 +55,14 @@ begin
                join tekil.settlement_file f on f.file_id = l.file_id
               where c.provider_id = close_explained_cases.provider_id and c.written_off_minor <> 0) t
      having count(*) > 0;
+    -- A refund that was reversed because reports lacked it is in a file after all.
+    perform tekil.open_subject_cases('{refund_contradicted}', array[r.operation_id], array[r.operation_id], null,
+                array['refund ' || r.refund_id || ' found'],
+                array[jsonb_build_object('refundId', r.refund_id, 'proof', 'refunded', 'amountMinor', r.amount_minor)], nobody)
+       from tekil.case_booking b
+       join tekil.reconciliation_case c on c.case_id = b.case_id and c.kind = 'missing_refund'
+       join tekil.refund r on r.refund_id = b.refund_id
+      where b.provider_id = close_explained_cases.provider_id and tekil.is_refund_told(r, 0);
 end
 $$;
 revoke all on function tekil.close_explained_cases(bigint) from public;

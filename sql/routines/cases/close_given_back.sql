@@ -18,6 +18,9 @@ begin
            and f.facts ->> 'currency' = l.currency and (f.facts ->> 'amountMinor')::bigint = - l.amount_minor
           join tekil.reconciliation_case c on c.case_id = f.case_id and c.provider_id = r.provider_id
          where r.kind = 'unexpected_refund' and r.state = 'open' and r.line_id = any (line_ids)
+           -- A charge that was posted to suspense needs its refund posted too.
+           and not exists (select from tekil.case_booking b where b.case_id = c.case_id)
+           and not exists (select from tekil.case_booking b where b.reference = f.truth and b.provider_id = c.provider_id)
            and (f.kind = 'late_capture' or (select m.line_id from tekil.settlement_match m where m.line_id = c.line_id) is null)
            and (select count(*) from tekil.reconciliation_case_fact o where o.case_id = r.case_id) = 1)
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()

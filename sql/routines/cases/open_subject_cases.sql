@@ -1,4 +1,4 @@
--- needs: settlement/payout_standing
+-- needs: settlement/payout_standing bookings/review_cases
 -- Opens cases, in the transaction of what they are about: of a payment, or of what has its own subject, such as a settlement
 -- line that names none, or a payout, of which what did not come is at risk. The same truth told again, even of a resolved case, changes nothing; another truth of an open case is
 -- added to it. Returns how many were opened.
@@ -15,7 +15,8 @@ declare
 begin
     insert into tekil.reconciliation_case (kind, severity, operation_id, subject, line_id, instance_id, provider_id,
         at_risk_minor, currency, facts, opened_at)
-    select i.kind, k.severity, i.operation_id, i.subject, i.line_id, instance, coalesce(p.provider_id, y.provider_id, l.provider_id),
+    select i.kind, k.severity, i.operation_id, i.subject, i.line_id, instance,
+           coalesce(p.provider_id, y.provider_id, l.provider_id, (i.facts ->> 'providerId')::bigint),
            coalesce((i.facts ->> 'atRiskMinor')::bigint, p.amount_minor, y.missing_minor, abs(l.amount_minor)),
            coalesce(p.currency, y.currency, case when i.facts ? 'atRiskMinor' then i.facts ->> 'currency' end, l.currency), i.facts, moment
       from unnest(kinds, operation_ids, subjects, line_ids, truths, told) with ordinality
@@ -41,6 +42,11 @@ begin
       join tekil.reconciliation_case c on c.kind = i.kind and c.state = 'open' and c.subject = i.subject
      order by i.kind, c.case_id, i.truth
     on conflict do nothing;
+    -- A case without a payment has its line's amount, so it needs a review only if its movement may be booked already.
+    perform tekil.review_cases(array(
+        select c.case_id from unnest(kinds, subjects, truths) as i (kind, subject, truth)
+          join tekil.reconciliation_case c on c.kind = i.kind and c.state = 'open' and c.subject = i.subject
+         where c.operation_id is not null or exists (select from tekil.case_booking b where b.reference = i.truth)));
     return opened;
 end
 $$;

@@ -21,7 +21,11 @@ as $$
     select 'case ' || c.case_id, 'tells ' || c.at_risk_minor || ' ' || c.currency || ', its payment is of '
            || p.amount_minor || ' ' || p.currency
       from tekil.reconciliation_case c join tekil.payment p on p.operation_id = c.operation_id
-     where (c.at_risk_minor, c.currency) is distinct from (p.amount_minor, p.currency) and c.kind <> 'missing_refund'
+      join tekil.case_kind k on k.kind = c.kind
+     where c.currency is distinct from p.currency
+        -- A case that can be booked has its difference at risk, once its payment has an outcome.
+        or c.at_risk_minor <> coalesce((c.facts ->> 'atRiskMinor')::bigint, p.amount_minor)
+           and (p.status = 'Unknown' or 'book_difference' <> all (k.ends_by))
     union all
     select 'case ' || c.case_id, 'has no fact'
       from tekil.reconciliation_case c

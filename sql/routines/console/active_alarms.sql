@@ -12,7 +12,10 @@ as $$
           from tekil.metric_task t where t.task = 'thresholds')
     select a.kind, a.subject, a.priority, a.value, (extract(epoch from a.began_at) * 1000000)::bigint,
            (extract(epoch from a.worsened_at) * 1000000)::bigint, a.threshold, a.cause
-      from (select c.kind, c.subject, c.priority, c.items as value, c.began_at, c.worsened_at, c.threshold, null as cause
+      from (select c.kind, c.subject, c.priority, c.items as value, c.began_at, c.worsened_at, c.threshold,
+                   (select s.cause from tekil.provider_state s join tekil.provider v using (provider_id)
+                     where c.kind = 'provider' and v.name = c.subject and s.breaker <> 'closed'
+                     order by s.updated_at desc limit 1) as cause
               from tekil.alarm_conditions(statement_timestamp()) c
             union all
             select m.kind, m.subject, m.priority, m.value, m.began_at, m.raised_at, m.threshold, m.cause

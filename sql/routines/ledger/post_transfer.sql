@@ -1,7 +1,7 @@
 -- needs: ledger/transfer_told ledger/lock_for_posting ledger/reserve ledger/move_accounts
 -- Writes a transfer: done | repeated | other (somebody had the id just now) | insufficient: the caller takes back what this wrote.
 create or replace function tekil.post_transfer(transaction_id uuid, kind text, source bigint, target bigint,
-    amount_minor bigint, posted_by text) returns text
+    amount_minor bigint, posted_by text, payment uuid default null) returns text
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -13,8 +13,9 @@ declare
                                         row (transaction_id, 'entry', 2, target, amount_minor, currency, null)::tekil.effect_row];
     apart bigint[];
 begin
-    insert into tekil.ledger_transaction (transaction_id, kind, posted_by, posted_at)
-    values (transaction_id, kind, posted_by, moment) on conflict do nothing;
+    insert into tekil.ledger_transaction (transaction_id, kind, operation_id, reversal_of, posted_by, posted_at)
+    values (transaction_id, kind, payment, case kind when 'reversal' then payment end, posted_by, moment)
+    on conflict do nothing;
     if not found then
         return tekil.transfer_told(transaction_id, kind, source, target, amount_minor);
     end if;
@@ -31,4 +32,4 @@ begin
     return 'done';
 end
 $$;
-revoke all on function tekil.post_transfer(uuid, text, bigint, bigint, bigint, text) from public;
+revoke all on function tekil.post_transfer(uuid, text, bigint, bigint, bigint, text, uuid) from public;

@@ -1,4 +1,4 @@
--- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement
+-- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings
 -- Every check of the books, one row a problem; a check that holds gives one row without a subject.
 create or replace function tekil.verify() returns table (check_name text, subject text, problem text)
     language sql stable
@@ -7,7 +7,8 @@ as $$
     select c.name, v.subject, v.problem
       from (values (1, 'balances'), (2, 'zero sums'), (3, 'reservations'), (4, 'single effect'), (5, 'transitions'),
                    (6, 'counters'), (7, 'cases'), (8, 'refunds'),
-                   (9, 'posting modes'), (10, 'actions'), (11, 'audit'), (12, 'settlement')) c (n, name)
+                   (9, 'posting modes'), (10, 'actions'), (11, 'audit'), (12, 'settlement'),
+                   (13, 'operators'), (14, 'evidence'), (15, 'bookings')) c (n, name)
       left join (select 1 as n, * from tekil.verify_balances()
                  union all select 2, * from tekil.verify_zero_sums()
                  union all select 3, * from tekil.verify_reservations()
@@ -19,7 +20,10 @@ as $$
                   union all select 9, * from tekil.verify_posting_modes()
                   union all select 10, * from tekil.verify_actions()
                   union all select 11, * from tekil.verify_audit()
-                  union all select 12, * from tekil.verify_settlement()) v on v.n = c.n
+                  union all select 12, * from tekil.verify_settlement()
+                  union all select 13, * from tekil.verify_operators()
+                  union all select 14, * from tekil.verify_evidence()
+                  union all select 15, * from tekil.verify_bookings()) v on v.n = c.n
      order by c.n, v.subject
 $$;
 revoke all on function tekil.verify() from public;

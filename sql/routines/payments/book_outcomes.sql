@@ -1,4 +1,4 @@
--- needs: payments/finish payments/tell_cases
+-- needs: payments/finish payments/tell_cases evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
 -- tekil.finish_payments, and the cases that its outcomes are: the books and what people must be shown of it commit
 -- together. sent_after_us counts from the attempt's start to the moment its first byte had been written, by the sender's
 -- clock; sent_late where that sender found it to be at or after send_before.
@@ -23,6 +23,14 @@ begin
       from tekil.finish_payments(operation_ids, lease_epochs, attempts, proofs, references_, codes, http_statuses, answers,
                instance, asked) f;
 
+    if 'unknown' = any (proofs) then
+        perform tekil.keep_reports(operation_ids, codes, references_);
+    end if;
+    if true = any (asked) or 'settlement' = any (codes) then
+        perform tekil.report_contradictions(
+            array(select i.id from unnest(operation_ids, proofs) i (id, proof) where i.proof = 'not_found'), instance);
+        perform tekil.close_contradictions(operation_ids);
+    end if;
     -- Most batches have nothing to tell. Who ended a payment without its lease stands two epochs back: somebody had taken
     -- it over, and the end itself raised the epoch once more.
     if 'lost' = any (booked) or true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed']
@@ -42,6 +50,8 @@ begin
          where b.outcome = 'done' and b.status = 'Failed'
            and (p.failure_code = 'not_charged'
                 or p.failure_code = 'not_sent' and exists (select from tekil.provider_attempt a where a.operation_id = p.operation_id)
+                -- An undetected restore may have lost its attempt.
+                or p.failure_code = 'not_sent' and p.created_at < pg_postmaster_start_time()
                 or p.decline_code is not null
                    and (select count(*) from tekil.provider_attempt a
                          where a.operation_id = p.operation_id and a.state <> 'not_sent') > 1)

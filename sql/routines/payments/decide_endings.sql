@@ -1,4 +1,4 @@
--- needs: payments/finish_row payments/payment_json
+-- needs: payments/finish_row payments/payment_json evidence/provider_evidence
 -- Decides what each payment becomes by its proof; null where it stays as it is. Locks the payments, in key order. The
 -- attempts have been ended before: what was sent at all, and until when, is read from them.
 create or replace function tekil.decide_endings(held tekil.finish_row[], moment timestamptz) returns tekil.finish_row[]
@@ -32,12 +32,15 @@ begin
               cross join lateral (select case
                   when h.proof = 'captured' then 'Completed'
                   when h.proof in ('declined', 'refused') then 'Failed'
+                  -- The server has restarted since, perhaps from a snapshot, and the provider could not be asked.
+                  when h.proof = 'expired' and h.code = 'inquiry_failed' and p.created_at + v.send_deadline <= moment
+                       and p.created_at < pg_postmaster_start_time() then 'Unknown'
                   -- No byte was ever sent, and none will be.
                   when h.proof = 'expired' and p.created_at + v.send_deadline <= moment
                        and not exists (select from tekil.provider_attempt a
                                         where a.operation_id = h.operation_id and a.state <> 'not_sent') then 'Failed'
-                  when h.proof = 'not_found' and v.not_found_final
-                       and (select max(a.send_before)
+                  when h.proof = 'not_found' and v.not_found_final and tekil.provider_evidence(h.operation_id) is null
+                       and (select coalesce(max(a.send_before), p.created_at + v.send_deadline)
                               from tekil.provider_attempt a where a.operation_id = h.operation_id)
                            + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'
                   when h.proof in ('unknown', 'not_found') then 'Unknown' end as becomes) n

@@ -18,7 +18,7 @@ begin
     update tekil.payment p
        set status = c.becomes, provider_reference = coalesce(c.reference, p.provider_reference),
            decline_code = c.decline_code, failure_code = c.failure_code,
-           unknown_reason = case when c.proof in ('unknown', 'not_found') then coalesce(c.code, 'no_answer')
+           unknown_reason = case when c.becomes = 'Unknown' or c.proof = 'not_found' then coalesce(c.code, 'no_answer')
                                  else p.unknown_reason end,
            message_sequence = c.sequence, version = c.version, updated_at = moment, completed_at = c.completed_at
       from unnest(changed) c

@@ -20,7 +20,8 @@ begin
 
     insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body, send_before,
         state, why, started_at, ended_at)
-    select p.operation_id, 1, p.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost',
+    select p.operation_id, (select coalesce(max(a.attempt), 0) + 1 from tekil.provider_attempt a where a.operation_id = p.operation_id),
+           p.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost',
            moment, moment
       from unnest(operation_ids, request_bodies) as i (operation_id, request_body)
       join tekil.payment p on p.operation_id = i.operation_id

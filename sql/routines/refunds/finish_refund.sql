@@ -1,4 +1,4 @@
--- needs: refunds/decide_refund refunds/change_refund refunds/tell_refund_cases
+-- needs: refunds/decide_refund refunds/change_refund refunds/tell_refund_cases refunds/report_late_refund evidence/keep_reports evidence/report_contradictions
 -- Ends a refund's attempt and, where the answer proves it, the refund. Proofs: refunded | declined | refused (a definite
 -- refusal) | unknown | not_sent (tried again later) | expired (no byte was ever sent and the send deadline has passed) |
 -- not_found (the provider was asked) | left (an Unknown one for which an engine can do nothing: given back for a day).
@@ -6,7 +6,8 @@
 -- What contradicts an end changes nothing and is a case. Outcomes: done | lost. Unknown gives the lease back.
 -- Locks: record, payment, refund, reservation, accounts.
 create or replace function tekil.finish_refund(refund_id uuid, lease_epoch bigint, attempt int, proof text, reference text,
-    code text, http_status int, answer text, instance uuid, asked boolean)
+    code text, http_status int, answer text, instance uuid, asked boolean, sent_after_us bigint default null,
+    sent_late boolean default false)
     returns table (outcome text, status text)
     language plpgsql
     set search_path = pg_catalog
@@ -22,7 +23,14 @@ begin
      where p.operation_id = (select r.operation_id from tekil.refund r where r.refund_id = finish_refund.refund_id)
        for no key update;
     select * into held from tekil.refund r where r.refund_id = finish_refund.refund_id for no key update;
+    if not found then -- lost commits; tekil.rewrite_refund brings it back
+        return query select 'lost', null;
+        return;
+    end if;
     moment := clock_timestamp();
+    perform tekil.report_late_refund(held, finish_refund.attempt, sent_after_us, sent_late, instance);
+    perform tekil.keep_reports(array[held.refund_id], array[finish_refund.code], array[finish_refund.reference])
+      where proof = 'unknown';
     update tekil.refund_attempt a
        set state = case when proof in ('not_sent', 'expired') then 'not_sent'
                         when finish_refund.http_status is null then 'no_answer' else 'answered' end,
@@ -38,15 +46,18 @@ begin
         return query select 'lost', held.status;
         return;
     end if;
-    becomes := coalesce(tekil.decide_refund(held, proof, moment), held.status);
+    becomes := coalesce(tekil.decide_refund(held, proof, finish_refund.code, moment), held.status);
     perform tekil.tell_refund_cases(held, proof, finish_refund.reference, finish_refund.code, finish_refund.answer, instance);
     perform tekil.change_refund(held, becomes, proof, finish_refund.reference, finish_refund.code,
                 jsonb_strip_nulls(jsonb_build_object('step', case when asked then 'inquiry' else 'answer' end,
                     'proof', proof, 'code', finish_refund.code, 'attempt', finish_refund.attempt,
                     'httpStatus', finish_refund.http_status, 'providerReference', finish_refund.reference)),
                 'engine ' || instance, instance, moment);
+    if proof = 'not_found' then
+        perform tekil.report_contradictions(array[held.refund_id], instance);
+    end if;
     return query select 'done', becomes;
 end
 $$;
-revoke all on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean) from public;
-grant execute on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean) to tekil_engine;
+revoke all on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean, bigint, boolean) from public;
+grant execute on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean, bigint, boolean) to tekil_engine;

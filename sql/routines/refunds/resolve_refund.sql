@@ -1,33 +1,18 @@
--- needs: refunds/change_refund
--- Ends an Unknown refund by what people have proved: refunded | not_refunded. Outcomes: done | not_unknown | send_under_way
--- (an attempt is open, or one may still arrive). Whoever ends it raises the lease epoch.
+-- needs: refunds/end_unknown_refund audit/record_override
+-- The owner's emergency way to resolve an Unknown refund without approval. See tekil.end_unknown_refund.
 create or replace function tekil.resolve_refund(refund_id uuid, resolution text, cause text, posted_by text,
     moment timestamptz) returns text
     language plpgsql
     set search_path = pg_catalog
 as $$
-#variable_conflict use_column
 declare
-    held tekil.refund;
+    outcome constant text := tekil.end_unknown_refund(refund_id, resolution, cause, posted_by, moment);
 begin
-    if resolution not in ('refunded', 'not_refunded') then
-        raise exception 'a refund is resolved as refunded or not_refunded' using errcode = '22023';
+    if outcome = 'done' then
+        perform tekil.record_override('refund.override', 'refund ' || refund_id,
+            jsonb_build_object('resolution', resolution, 'cause', cause, 'statedName', posted_by));
     end if;
-    perform from tekil.idempotency_record r where r.operation_id = resolve_refund.refund_id for no key update;
-    perform from tekil.payment p
-     where p.operation_id = (select r.operation_id from tekil.refund r where r.refund_id = resolve_refund.refund_id)
-       for no key update;
-    select * into held from tekil.refund r where r.refund_id = resolve_refund.refund_id for no key update;
-    if held.status is distinct from 'Unknown' then
-        return 'not_unknown';
-    end if;
-    if exists (select from tekil.refund_attempt a where a.refund_id = held.refund_id
-                  and (a.state = 'open' or resolution = 'not_refunded' and a.send_before > clock_timestamp())) then
-        return 'send_under_way';
-    end if;
-    perform tekil.change_refund(held, case resolution when 'refunded' then 'Completed' else 'Failed' end, resolution, null,
-                cause, jsonb_build_object('step', 'resolved', 'by', posted_by, 'cause', cause), posted_by, null, moment);
-    return 'done';
+    return outcome;
 end
 $$;
 revoke all on function tekil.resolve_refund(uuid, text, text, text, timestamptz) from public;

@@ -2,7 +2,7 @@
 -- A merchant's own refund: its key is claimed and the refund started in one transaction, so that a key never stands for
 -- nothing. What refuses it otherwise than for too little money leaves an event and burns no key.
 -- Outcomes: started | declined (too little: stored under the key) | known (the key's record says more) | forbidden |
--- no_payment | not_completed | exceeds | other.
+-- no_payment | not_completed | exceeds | other | expired or mismatch (the key's record is gone, but a refund has the key).
 create or replace function tekil.start_merchant_refund(merchant_id bigint, idempotency_key text, refund_id uuid,
     operation_id uuid, amount_minor bigint, reason text, hash_version smallint, request_hash bytea, instance uuid)
     returns text
@@ -18,6 +18,16 @@ declare
     fresh int;
     got text;
 begin
+    select case when exists (select from tekil.idempotency_record k where k.merchant_id = merchant and k.idempotency_key = key)
+                then 'known'
+                else (select case when (r.operation_id, r.amount_minor, r.reason) is not distinct from
+                                       (start_merchant_refund.operation_id, start_merchant_refund.amount_minor,
+                                        start_merchant_refund.reason) then 'expired' else 'mismatch' end
+                        from tekil.refund r where r.merchant_id = merchant and r.merchant_key = key and not r.key_reused) end
+      into got;
+    if got is not null then
+        return got;
+    end if;
     if not exists (select from tekil.merchant m where m.merchant_id = merchant and m.refunds_allowed and not m.disabled) then
         return 'forbidden';
     end if;

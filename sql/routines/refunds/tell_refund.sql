@@ -11,7 +11,8 @@ as $$
     messages as (
         insert into tekil.outbox_message (operation_id, sequence, kind, body, next_at, created_at)
         select n.operation_id, n.message_sequence,
-               'Refund' || case told.status when 'Processing' then 'Requested' else told.status end, tekil.refund_json(told),
+               'Refund' || case when told.reversed_at is not null then 'Failed' when told.status = 'Processing' then 'Requested'
+                                else told.status end, tekil.refund_json(told),
                moment, moment
           from numbered n)
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)

@@ -11,6 +11,7 @@ declare
         when code = 'amount_mismatch' then case when known.status = 'Failed' then 'refund_contradicted' else 'refund_mismatch' end
         when code = 'posting_failed' then 'cannot_post'
         when known.status = 'Failed' and proof = 'refunded' then 'refund_contradicted'
+        when known.reversed_at is not null then null
         when known.status = 'Completed' and proof in ('declined', 'refused') then 'refund_contradicted'
         when known.status = 'Completed' and proof = 'refunded' and reference <> known.provider_reference
             then 'refund_contradicted' end;
@@ -20,6 +21,7 @@ begin
             array['refund ' || known.refund_id || ' ' || coalesce(reference, proof)],
             array[jsonb_strip_nulls(jsonb_build_object('refundId', known.refund_id, 'refundStatus', known.status,
                 'proof', proof, 'code', code, 'providerReference', reference, 'amountMinor', known.amount_minor,
+                'atRiskMinor', known.amount_minor,
                 'answer', left(answer, 2000)))], instance);
     end if;
 end

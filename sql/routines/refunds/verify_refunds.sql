@@ -9,7 +9,7 @@ as $$
                || ', its refunds say ' || coalesce(r.held, 0) || ' and ' || coalesce(r.given, 0)
       from tekil.payment p
       left join (select x.operation_id, coalesce(sum(x.amount_minor) filter (where x.status in ('Processing', 'Unknown')), 0) as held,
-                        coalesce(sum(x.amount_minor) filter (where x.status = 'Completed'), 0) as given
+                        coalesce(sum(x.amount_minor) filter (where x.status = 'Completed' and x.reversed_at is null), 0) as given
                    from tekil.refund x group by x.operation_id) r on r.operation_id = p.operation_id
      where p.refund_held_minor <> coalesce(r.held, 0) or p.refunded_minor <> coalesce(r.given, 0)
         or r.operation_id is not null and p.status <> 'Completed'
@@ -17,7 +17,7 @@ as $$
     select 'refund ' || r.refund_id, r.status || ' with reservation ' || coalesce(b.status, 'missing')
       from tekil.refund r
       left join tekil.balance_reservation b on b.operation_id = r.refund_id and b.holder = 'refund'
-     where coalesce(b.status, 'none') <> all (case r.status when 'Completed' then array['Finalized']
+     where coalesce(b.status, 'none') <> all (case r.status when 'Completed' then array[case when r.case_id is null then 'Finalized' else 'none' end]
                 when 'Failed' then array['Released', 'none'] else array['Active'] end)
         or b.amount_minor <> r.amount_minor or b.account_id <> r.account_id
     union all
@@ -28,7 +28,7 @@ as $$
         or t.transaction_id is not null
            and (t.kind <> 'reversal' or t.reversal_of <> r.operation_id
                 or (select count(*) filter (where e.account_id = r.account_id and e.amount_minor = -r.amount_minor
-                                               or e.account_id <> r.account_id and e.amount_minor = r.amount_minor) * 10
+                                               or (e.account_id <> r.account_id or r.case_id is not null) and e.amount_minor = r.amount_minor) * 10
                            + count(*) from tekil.ledger_entry e where e.transaction_id = r.refund_id) <> 22)
     union all
     select 'reversal ' || t.transaction_id, 'is of no refund'

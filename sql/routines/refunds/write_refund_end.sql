@@ -1,4 +1,4 @@
--- needs: ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json settlement/follow_chargebacks
+-- needs: ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json settlement/follow_chargebacks evidence/close_contradictions bookings/review_cases
 -- Writes what a refund's end moves: the payment's sums, the reservation, and of a Completed one the reversal's entries; a
 -- merchant's record gets the answer that repeats get. The caller holds record, payment and refund.
 create or replace function tekil.write_refund_end(ended tekil.refund, posted_by text, moment timestamptz) returns void
@@ -33,6 +33,8 @@ begin
            response_status = case ended.status when 'Completed' then 201 else 402 end,
            response_body = tekil.refund_json(ended)
      where r.operation_id = ended.refund_id;
+    perform tekil.close_contradictions(array[ended.refund_id]);
+    perform tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c where c.operation_id = ended.operation_id));
 end
 $$;
 revoke all on function tekil.write_refund_end(tekil.refund, text, timestamptz) from public;

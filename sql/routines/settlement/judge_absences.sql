@@ -39,6 +39,8 @@ as $$
           when not o.can_inquiry and exists (
               select from tekil.provider_attempt a
                where a.operation_id = p.operation_id and a.why in ('pending', 'amount_mismatch', 'posting_failed')) then 'settled'
+          when exists (select from tekil.provider_report e
+                        where e.operation_id = p.operation_id and (e.code <> 'pending' or not o.can_inquiry)) then 'settled'
           when o.can_inquiry and (
               select k.facts ->> 'proof' = 'not_found' and k.at > upper(w.booked_in) from tekil.key_event k
                where k.merchant_id = p.merchant_id and k.idempotency_key = p.idempotency_key and k.operation_id = p.operation_id
@@ -48,7 +50,8 @@ as $$
      where c.consequence_id = any (consequence_ids) and c.line_id is null and c.refund_id is null
     union all
     select c.consequence_id, c.file_id, null, r.operation_id, r.refund_id,
-           case when r.status <> 'Completed' or tekil.is_refund_told(r, c.file_id) then 'settled' else 'missing_refund' end, r.operation_id,
+           case when r.status <> 'Completed' or r.case_id is not null or r.reversed_at is not null
+                     or tekil.is_refund_told(r, c.file_id) then 'settled' else 'missing_refund' end, r.operation_id,
            'refund ' || r.refund_id || ' missing', null, - r.amount_minor, r.currency,
            jsonb_build_object('fileId', c.file_id, 'file', f.name, 'refundId', r.refund_id, 'atRiskMinor', r.amount_minor,
                'currency', r.currency)

@@ -1,4 +1,4 @@
--- needs: settlement/settlement_verdict settlement/told_elsewhere settlement/is_told_in_parts settlement/reversed_deposits
+-- needs: settlement/settlement_verdict settlement/told_elsewhere settlement/is_told_in_parts settlement/reversed_deposits bookings/refund_reference
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -11,12 +11,15 @@ as $$
     select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, k.own_key),
            case when v.verdict = 'corrected_line' then l.line_key || ' ' || (c.facts ->> 'hash')
                 when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
+                -- Several refunds of one payment may all carry the charge's reference.
+                when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)
+                when v.verdict = 'chargeback_reversed' then k.own_key::text
                 else coalesce(l.provider_ref, k.own_key::text) end,
            l.provider_ref, l.amount_minor, l.currency,
            jsonb_strip_nulls(jsonb_build_object('fileId', l.file_id, 'file', f.name, 'physicalLine', l.physical_line,
                'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
                'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
-               'rule', m.rule, 'refundId', l.refund_id,
+               'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id,
                'correction', case when c.is_corrected then c.facts - 'hash' end))
       from tekil.settlement_consequence c
       join tekil.settlement_line l on l.line_id = c.line_id
@@ -64,7 +67,11 @@ as $$
           when c.is_corrected then 'corrected_line'
           when s.is_told_again then 'settled'
           when l.kind = 'chargeback' then 'chargeback'
-          when l.kind = 'chargeback_reversal' then 'settled'
+          when l.kind = 'chargeback_reversal' then case when exists (
+              select from tekil.case_booking b
+               where b.kind = 'chargeback' and b.provider_id = l.provider_id
+                 and (b.operation_id = l.payment_id or b.reference in (l.provider_ref, l.original_ref)))
+              then 'chargeback_reversed' else 'settled' end
           -- What the bank takes back is one deposit, or was taken back already.
           when l.kind = 'entry' then (
               select case when count(*) > 0 and count(*) filter (where d.taken_back_by is null) <= 1 then 'settled' else 'unexpected_refund' end

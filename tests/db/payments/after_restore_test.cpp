@@ -40,7 +40,7 @@ void AfterRestoreTest::aClaimIsAcceptedAndCountsAsPerhapsSent()
              std::string("t"));
     QCOMPARE(books.sql("select lease_epoch || ' ' || (lease_holder is null) || ' ' || (locked_until <= now()) "
                        "from tekil.idempotency_record"),
-             std::string("2 true true"));
+             std::string("1000001 true true"));
     QCOMPARE(books.judge(), std::string());
 }
 

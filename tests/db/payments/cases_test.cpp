@@ -86,7 +86,7 @@ void CasesTest::aCaptureAfterAFailureIsACaseAndNoRevival()
     // A capture of other money after the failure is money that moved all the same.
     QCOMPARE(m_books->finish({.id = paid.id, .proof = "unknown", .reference = "other", .code = "amount_mismatch"}),
              std::string("lost"));
-    QCOMPARE(cases(), std::string("late_capture open 10000 2"));
+    QCOMPARE(cases(), std::string("late_capture open 20000 2"));
 }
 
 void CasesTest::theSameTruthTenTimesIsOneCase_data()
@@ -143,7 +143,7 @@ void CasesTest::anotherReferenceOfACompletedPaymentIsADuplicateCharge()
     QCOMPARE(m_books->finish({.id = paid.id, .proof = "captured", .reference = "r-2"}), std::string("lost"));
     QCOMPARE(cases(), std::string("duplicate_charge open 10000 1"));
     QCOMPARE(m_books->finish({.id = paid.id, .proof = "captured", .reference = "r-3"}), std::string("lost"));
-    QCOMPARE(cases(), std::string("duplicate_charge open 10000 2"));
+    QCOMPARE(cases(), std::string("duplicate_charge open 20000 2"));
 }
 
 void CasesTest::theSameEndAgainIsNoCase()

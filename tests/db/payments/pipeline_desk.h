@@ -27,7 +27,7 @@ class Till {
 public:
     Till(const Books& books, std::string dsn, std::size_t maxInFlight = 10'000)
         : m_merchant(books.merchant),
-          m_pipeline(m_loop,
+          m_pipeline(m_loop, m_providers,
                      {.dsn = std::move(dsn), .instance = Uuid::next(), .admission = {.maxInFlight = maxInFlight}})
     {
     }
@@ -71,6 +71,7 @@ public:
 private:
     std::int64_t m_merchant;
     http::Loop m_loop{{.name = "till", .threads = 1}};
+    providers::ProviderRegistry m_providers{m_loop};
     payments::Pipeline m_pipeline;
 };
 

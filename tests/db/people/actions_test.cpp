@@ -35,7 +35,8 @@ private Q_SLOTS:
     void aboveTheLimitTwoDecide();
     void whatIsLetGoCountsForLimitsToo();
     void aLowerLimitBindsWhatWaits();
-    void afterARestoreEverythingIsAskedForAnew();
+    void afterARestoreAnApprovedRefundIsPossiblySent();
+    void closingAClaimInDoubtFreesItsKey();
     void aRefundThatIsDeclinedFailsAndAnUnknownOneSaysSo();
     void aReversalIsRepeatedByNobody();
     void limitsAreChangedByTwoPeople();
@@ -202,10 +203,10 @@ void ActionsTest::whoeverAskedMayNotDecideByAnyPath()
     QCOMPARE(ActionDesk::decide(third, asked).code, std::string("self_approval"));
     // A login renamed in between, and one that took the name.
     desk.sql("alter role " + desk.loginOf("fin1") + " rename to self_renamed");
-    QCOMPARE(ActionDesk::decide(second, asked).code, std::string("self_approval"));
+    QCOMPARE(ActionDesk::decide(second, asked).code, std::string("not_an_operator"));
     desk.sql("alter role " + desk.loginOf("fin2") + " rename to " + desk.loginOf("fin1"));
     db::Connection renamed = connectTo(desk.database, "self_renamed");
-    QCOMPARE(ActionDesk::decide(renamed, asked).code, std::string("self_approval"));
+    QCOMPARE(ActionDesk::decide(renamed, asked).code, std::string("not_an_operator"));
     // After a restore the login is made anew, with another oid; the person is the same.
     desk.sql("drop role self_renamed; update tekil.operator set login = 'self_back' where login = "
              + quoted(desk.loginOf("fin1")));
@@ -213,9 +214,10 @@ void ActionsTest::whoeverAskedMayNotDecideByAnyPath()
     db::Connection remade = connectTo(desk.database, "self_back");
     QCOMPARE(ActionDesk::decide(remade, asked).code, std::string("self_approval"));
     QCOMPARE(desk.stateOf(asked), std::string("pending"));
-    // The one who has the name now is another person.
+    // The login that took the name has another oid, so it is nobody.
     db::Connection other = desk.signedIn("fin1");
-    QCOMPARE(ActionDesk::decide(other, asked).state, std::string("approved"));
+    QCOMPARE(ActionDesk::decide(other, asked).code, std::string("not_an_operator"));
+    QCOMPARE(desk.decide("fin3", asked).state, std::string("approved"));
     desk.sql("drop role self_back");
 }
 
@@ -483,7 +485,7 @@ void ActionsTest::whatADisabledPersonApprovedIsNotExecuted()
     QCOMPARE(desk.stateOf(first), std::string("failed decider_disabled"));
     desk.sql("update tekil.operator set disabled = false");
     const Said second = desk.approved({.amountMinor = 1'000});
-    desk.sql("update tekil.operator set disabled = true where login = " + quoted(desk.loginOf("ops1")));
+    QVERIFY(people::changeOperator(desk.owner, desk.loginOf("ops1"), people::OperatorChange::Disable, {}).ok());
     QCOMPARE(desk.execute(), std::string("failed"));
     QCOMPARE(desk.stateOf(second), std::string("failed requester_disabled"));
     QCOMPARE(desk.givenBack(), std::string("0/0"));
@@ -545,16 +547,36 @@ void ActionsTest::aLowerLimitBindsWhatWaits()
 }
 
 // It may have been decided and paid after the backup was made.
-void ActionsTest::afterARestoreEverythingIsAskedForAnew()
+void ActionsTest::afterARestoreAnApprovedRefundIsPossiblySent()
 {
     ActionDesk desk("restored");
     const Said decided = desk.approved({.amountMinor = 1'000});
     const Wanted unknown = desk.unknown("u", 50'000);
     const Said waiting = desk.request("ops1", {.kind = "resolve_charged", .object = unknown.id.text()});
+    const Ask another{.object = desk.pay("2", 500).id.text()};
+    const Said pending = desk.request("ops1", another);
     desk.sql("select tekil.after_restore(gen_random_uuid())");
-    for (const Said& request : {decided, waiting})
+    for (const Said& request : {pending, waiting})
         QCOMPARE(desk.stateOf(request), std::string("stale stale"));
     QCOMPARE(desk.execute(), std::string());
+    QCOMPARE(desk.sql("select refund_id || why from tekil.refund_attempt"), desk.refundOf(decided).text() + "restored");
+    QCOMPARE(desk.preview(desk.as("ops1"), another)["warnings"_L1].toArray(), QJsonArray{u"possibly_refunded"_s});
+    QCOMPARE(desk.complaints(), std::string());
+}
+
+void ActionsTest::closingAClaimInDoubtFreesItsKey()
+{
+    ActionDesk desk("doubt");
+    const auto claim = [&desk] { return desk.claim({{.key = "K", .invoice = "9", .amountMinor = 99'000'000}}); };
+    QCOMPARE(claim(), 1);
+    desk.sql("select tekil.after_restore(gen_random_uuid())");
+    QCOMPARE(claim(), 0);
+    desk.sql("update tekil.action_limit set value = null where measure = 'two_deciders_above'");
+    desk.approved({.kind = "close_case",
+                   .object = desk.sql("select case_id from tekil.reconciliation_case"),
+                   .reasonCode = "other"});
+    QCOMPARE(desk.execute(), std::string("executed"));
+    QCOMPARE(claim(), 1);
 }
 
 void ActionsTest::aRefundThatIsDeclinedFailsAndAnUnknownOneSaysSo()

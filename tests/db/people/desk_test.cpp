@@ -312,6 +312,7 @@ void DeskTest::everyRefusalIsGivenOnce()
     for (const char* ofUploads : {"file_known", "file_too_large", "upload_invalid", "pieces_missing", "content_differs",
                                   "too_much_open", "name_invalid", "name_taken", "brought_it"})
         seen.insert(ofUploads); // each is seen in UploadsTest
+    seen.insert({"login_unbound", "needs_superuser", "contrary_evidence"}); // in IdentityTest and EvidenceTest
     for (const std::string_view each : kActionCodes)
         if (!seen.contains(std::string(each)))
             never += std::string(each) + " ";

@@ -11,6 +11,9 @@ struct RefundAnswer {
     std::optional<std::string> code = {};
     std::optional<std::int64_t> httpStatus = 200;
     bool asked = false;
+    std::optional<std::string> body = {};
+    std::optional<std::int64_t> sentAfterUs = {};
+    bool sentLate = false;
 };
 
 class RefundBooks : public Books {
@@ -68,7 +71,12 @@ public:
     {
         db::Params params;
         params.add(refund).add(epoch).add(attempt).add(answer.proof).add(answer.reference).add(answer.code);
-        params.add(answer.httpStatus).addNull().add(instance).add(answer.asked);
+        params.add(answer.httpStatus)
+            .add(answer.body)
+            .add(instance)
+            .add(answer.asked)
+            .add(answer.sentAfterUs)
+            .add(answer.sentLate);
         const db::Rows rows = must(engine.run(sql::refunds::finish, params));
         return std::string(rows.text(0, 0)) + " " + std::string(rows.text(0, 1));
     }

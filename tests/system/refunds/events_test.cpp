@@ -38,7 +38,8 @@ private Q_SLOTS:
     void whatIsNotSignedIsRefusedAndChangesNothing();
     void theSameEventAgainAndALateOneChangeNothing();
     void aCaptureAfterFailedIsACriticalCase();
-    void anEventOfAnotherProviderOrOfNothingIsIgnored();
+    void anEventOfAnotherProviderOrOfNothingOnlyOpensACase();
+    void aPanelRefundOpensACaseOnItsPayment();
     void theSecretStandsInNoLog();
 
 private:
@@ -188,7 +189,21 @@ void EventsTest::aCaptureAfterFailedIsACriticalCase()
              std::string("late_capture critical 5000"));
 }
 
-void EventsTest::anEventOfAnotherProviderOrOfNothingIsIgnored()
+void EventsTest::aPanelRefundOpensACaseOnItsPayment()
+{
+    const std::string id = m_lab->post(payment("70.00"), freshKey()).member("operationId");
+    const std::string withoutId
+        = R"({"providerReference":"P-1","status":"refunded","amount":"5.00","currency":"TRY","originalOperationId":")"
+          + id + "\"}";
+    for (const std::string& body : {withoutId, object(id, "refunded", "2.00", "P-2")})
+        QCOMPARE(push(body, sign(body, now())).status, 200);
+    QVERIFY(isEnded());
+    QCOMPARE(m_lab->sql("select kind || ' ' || at_risk_minor from tekil.reconciliation_case where operation_id = '" + id
+                        + "'"),
+             std::string("unexpected_refund 700"));
+}
+
+void EventsTest::anEventOfAnotherProviderOrOfNothingOnlyOpensACase()
 {
     const std::string id = unknown("60.00");
     const std::string other = (m_lab->directory() / "other").string();
@@ -208,7 +223,12 @@ void EventsTest::anEventOfAnotherProviderOrOfNothingIsIgnored()
     QCOMPARE(
         m_lab->sql("select string_agg(outcome, ' ' order by event_id) from (select * from tekil.provider_event order "
                    "by event_id desc limit 3) e"),
-        std::string("no_such_operation no_such_operation pending"));
+        std::string("unexpected_charge unexpected_charge pending"));
+    QCOMPARE(m_lab->sql("select count(distinct provider_id) || ' ' || sum(at_risk_minor) from "
+                        "tekil.reconciliation_case where kind = 'unexpected_charge'"),
+             std::string("2 12000"));
+    QCOMPARE(m_lab->sql("select code from tekil.provider_report where operation_id = '" + id + "'"),
+             std::string("pending"));
     QCOMPARE(push(body, sign(body, now())).status, 200);
     QVERIFY(isEnded());
     QCOMPARE(statusOf("payment", "operation_id", id), std::string("Completed"));

@@ -32,6 +32,8 @@ private Q_SLOTS:
 
     void aRefundIsGivenBackOnceAndItsAnswerRepeated();
     void refundsAreOffUntilTheyAreAllowed();
+    void aStoredResponseReplaysAfterRefundsAreTurnedOff();
+    void aRefundKeyOutlivesItsTombstone();
     void theSameFullRefundTwiceIsOne();
     void parallelPartsNeverExceed_data();
     void parallelPartsNeverExceed();
@@ -135,6 +137,30 @@ void RefundsTest::refundsAreOffUntilTheyAreAllowed()
 }
 
 // B77, B78
+void RefundsTest::aStoredResponseReplaysAfterRefundsAreTurnedOff()
+{
+    const std::string key = freshKey();
+    const Reply first = refund("10", key);
+    m_lab->admin({"merchant", "refunds", "--name", "shop", "--off"}, "merchantId");
+    const Reply replay = refund("10", key), other = refund("11", key), fresh = refund("10", freshKey());
+    m_lab->admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
+    QCOMPARE(replay.status, 201);
+    QCOMPARE(replay.body, first.body);
+    QCOMPARE(replay.header("Idempotent-Replayed"), std::string("true"));
+    QCOMPARE(other.status, 422);
+    QCOMPARE(fresh.status, 403);
+}
+
+void RefundsTest::aRefundKeyOutlivesItsTombstone()
+{
+    const std::string key = freshKey();
+    QCOMPARE(refund("10", key).status, 201);
+    m_lab->owner("delete from tekil.idempotency_record where idempotency_key = '" + key + "'");
+    QCOMPARE(refund("10", key).problem(), std::string("key-expired"));
+    QCOMPARE(refund("11", key).status, 422);
+    QCOMPARE(count("refund where operation_id = '" + m_payment + "'"), std::string("1"));
+}
+
 void RefundsTest::theSameFullRefundTwiceIsOne()
 {
     const std::string key = freshKey();

@@ -1,9 +1,8 @@
-#include "core/recovery/refund_desk.h"
+#include "core/refunds/refund_worker.h"
 
 #include "core/base/clock.h"
 #include "core/base/fault.h"
-#include "core/providers/http_provider.h"
-#include "core/providers/provider_store.h"
+#include "core/payments/batch.h"
 #include "core/recovery/recovery_rules.h"
 #include "sql_queries.h"
 
@@ -12,16 +11,16 @@
 #include <algorithm>
 #include <thread>
 
-namespace tekil::recovery {
+namespace tekil::refunds {
 
 namespace {
 
 using namespace std::chrono_literals;
+using recovery::NextStep;
 
 constexpr auto kLook = 500ms;
 constexpr auto kLookSoon = 20ms;
 constexpr std::size_t kMostHeld = 32;
-constexpr auto kSendMargin = "500 ms"; // between the last byte and the end of the lease
 constexpr auto kFinishPause = 1s;
 
 // Columns of refunds.take.
@@ -39,58 +38,32 @@ enum Column {
     RequestBody,
     Sent,
     WindowOver,
-    GraceOver
+    GraceOver,
+    Inherited,
+    Snapshot
 };
-
-std::string intervalOf(std::chrono::milliseconds time)
-{
-    return std::to_string(time.count()) + " ms";
-}
-
-// The words of tekil.finish_refund.
-std::string proofOf(providers::Proof proof)
-{
-    return proof == providers::Proof::Captured ? "refunded" : std::string(nameOf(proof));
-}
-
-// One at a time, and what concerns all of them ends the batch: a chore that fails takes no other with it.
-Result<void> runAll(db::Connection& connection, std::vector<payments::Chore>& chores)
-{
-    while (!chores.empty()) {
-        if (const auto done = chores.front().run(connection); !done) {
-            const ErrorCode code = done.error().code;
-            if (code == ErrorCode::DatabaseUnavailable || code == ErrorCode::CommitInDoubt
-                || code == ErrorCode::SerializationFailed)
-                return done;
-            chores.front().failed(done.error());
-        }
-        chores.erase(chores.begin());
-    }
-    return {};
-}
 
 } // namespace
 
-RefundDesk::RefundDesk(http::Loop& loop, payments::Pipeline& pipeline, RefundDeskOptions options)
-    : m_loop(loop), m_pipeline(pipeline), m_options(std::move(options)),
+RefundWorker::RefundWorker(http::Loop& loop, payments::Pipeline& pipeline, providers::ProviderRegistry& providers,
+                           RefundJournal& journal, RefundWorkerOptions options)
+    : m_loop(loop), m_pipeline(pipeline), m_providers(providers), m_journal(journal), m_options(std::move(options)),
       m_lane({.name = "refunds",
               .dsn = m_options.dsn,
               .niceness = m_options.niceness,
               .maxBatch = 8,
+              .settle = [&pipeline](db::Connection& connection) { return pipeline.settle(connection); },
               .runsRestOnStop = true}, // a provider's answer is not thrown away
-             runAll, [](std::vector<payments::Chore>& chores, const Error& error) {
-                 for (payments::Chore& chore : chores)
-                     chore.failed(error);
-             })
+             payments::Pipeline::runChores, payments::Pipeline::failChores)
 {
 }
 
-void RefundDesk::start()
+void RefundWorker::start()
 {
     look();
 }
 
-void RefundDesk::wake()
+void RefundWorker::wake()
 {
     if (!m_woken.exchange(true))
         m_loop.post([this] {
@@ -100,7 +73,7 @@ void RefundDesk::wake()
         });
 }
 
-bool RefundDesk::drain(std::chrono::milliseconds within)
+bool RefundWorker::drain(std::chrono::milliseconds within)
 {
     m_stopped = true;
     const auto end = std::chrono::steady_clock::now() + within;
@@ -109,25 +82,25 @@ bool RefundDesk::drain(std::chrono::milliseconds within)
     return inHand().empty();
 }
 
-void RefundDesk::stop()
+void RefundWorker::stop()
 {
     m_stopped = true;
     m_lane.stop();
 }
 
-std::vector<Uuid> RefundDesk::inHand() const
+std::vector<Uuid> RefundWorker::inHand() const
 {
     const std::lock_guard lock(m_mutex);
     return {m_held.begin(), m_held.end()};
 }
 
-void RefundDesk::leave(const HeldPtr& held)
+void RefundWorker::leave(const HeldPtr& held)
 {
     const std::lock_guard lock(m_mutex);
     m_held.erase(held->id);
 }
 
-void RefundDesk::look()
+void RefundWorker::look()
 {
     if (m_stopped)
         return;
@@ -148,19 +121,19 @@ void RefundDesk::look()
         failed(Error{ErrorCode::Overloaded, "too much waits"});
 }
 
-void RefundDesk::lookAgain(std::chrono::milliseconds pause)
+void RefundWorker::lookAgain(std::chrono::milliseconds pause)
 {
     m_loop.after(pause, [this] { look(); });
 }
 
-Result<void> RefundDesk::take(db::Connection& connection)
+Result<void> RefundWorker::take(db::Connection& connection)
 {
     m_woken = false;
     const std::vector<Uuid> mine = inHand();
     if (m_stopped || m_pipeline.halted() || mine.size() >= kMostHeld)
         return {};
     db::Params params;
-    params.add(m_options.instance).add(intervalOf(m_options.lease)).add(mine).add(kMostHeld - mine.size());
+    params.add(m_options.instance).add(payments::milliseconds(m_options.lease)).add(mine).add(kMostHeld - mine.size());
     if (fault::at(fault::RefundTakeBefore))
         return fault::away();
     const auto rows = connection.run(sql::refunds::take, params);
@@ -173,82 +146,68 @@ Result<void> RefundDesk::take(db::Connection& connection)
     return {};
 }
 
-void RefundDesk::goOn(db::Connection& connection, const db::Rows& rows, int row)
+void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int row)
 {
     const auto state = paymentStateFromName(rows.text(row, Status));
     const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
     TEKIL_CHECK(state.has_value() && currency.ok());
+    const auto sender = m_providers.load(connection, rows.int64(row, Provider));
+    if (!sender) { // due again when its lease ends
+        spdlog::error("refund {} cannot be sent: {}", rows.text(row, Id), sender.error().detail);
+        return;
+    }
+    m_journal.remember(rows.uuid(row, Id), rows.text(row, Snapshot));
     const auto held = std::make_shared<Held>(Held{.id = rows.uuid(row, Id),
                                                   .epoch = rows.int64(row, Epoch),
                                                   .chargeId = rows.uuid(row, Payment),
-                                                  .providerId = rows.int64(row, Provider),
+                                                  .sender = *sender,
                                                   .amount = Money(rows.int64(row, Amount), *currency),
                                                   .body = std::string(rows.optionalText(row, RequestBody).value_or("")),
                                                   .sent = rows.int64(row, Sent),
                                                   .graceOver = rows.boolean(row, GraceOver)});
     const auto openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0));
-    Situation situation{.state = *state,
-                        .isAccepted = true,
-                        .hasOpenAttempt = openAttempt > 0,
-                        .sent = held->sent,
-                        .canIdempotent = rows.boolean(row, Idempotent),
-                        .canInquiry = rows.boolean(row, Inquiry),
-                        .mayNotBeSent = rows.boolean(row, WindowOver)};
+    recovery::Situation situation{.state = *state,
+                                  .isAccepted = true,
+                                  .hasOpenAttempt = openAttempt > 0,
+                                  .sent = held->sent,
+                                  .canIdempotent = rows.boolean(row, Idempotent),
+                                  .canInquiry = rows.boolean(row, Inquiry),
+                                  .mayNotBeSent = rows.boolean(row, WindowOver)};
     const NextStep step = nextStep(situation);
     situation.wasAsked = true;
-    held->canSendAgain = nextStep(situation) == NextStep::SendAgain;
+    held->asksFirst = step == NextStep::Send && situation.canInquiry && rows.boolean(row, Inherited);
+    held->sendIfNotFound = held->asksFirst || nextStep(situation) == NextStep::SendAgain;
     {
         const std::lock_guard lock(m_mutex);
         m_held.insert(held->id);
     }
-    switch (step) {
+    switch (held->asksFirst ? NextStep::Ask : step) {
     case NextStep::Accept:
     case NextStep::Send:
-    case NextStep::SendAgain: send(connection, held); return;
+    case NextStep::SendAgain: send(held); return;
     case NextStep::CloseAttempt: {
         Ending ending{.proof = "unknown", .attempt = openAttempt};
         ending.outcome.code = "sender_lost";
         toFinish(held, std::move(ending));
         return;
     }
-    case NextStep::Ask: ask(connection, held); return;
+    case NextStep::Ask: ask(held); return;
     case NextStep::Leave: toFinish(held, {.proof = "left"}); return;
     }
 }
 
-Result<std::shared_ptr<providers::Provider>> RefundDesk::provider(db::Connection& connection, std::int64_t id)
-{
-    auto row = providers::readProvider(connection, id);
-    if (!row)
-        return row.error();
-    auto& known = m_providers[id];
-    if (known && known->row() == *row)
-        return known;
-    auto made = providers::HttpProvider::create(m_loop, *std::move(row));
-    if (!made)
-        return made.error();
-    known = *std::move(made);
-    return known;
-}
-
-void RefundDesk::push(const HeldPtr& held, std::function<Result<void>(db::Connection&)> run,
-                      std::function<void(const Error&)> failed)
+void RefundWorker::push(const HeldPtr& held, std::function<Result<void>(db::Connection&)> run,
+                        std::function<void(const Error&)> failed)
 {
     if (!m_lane.push(payments::Chore{std::move(run), std::move(failed)}))
         leave(held); // this engine ends; its lease does too
 }
 
-void RefundDesk::send(db::Connection& connection, const HeldPtr& held)
+void RefundWorker::send(const HeldPtr& held)
 {
-    const auto known = provider(connection, held->providerId);
-    if (!known) {
-        spdlog::error("refund {} cannot be sent: {}", held->id.text(), known.error().detail);
-        leave(held);
-        return;
-    }
     if (held->body.empty())
-        held->body = (*known)->refundBody(held->id, held->chargeId, held->amount);
-    (*known)->acquire([this, held, row = (*known)->row()](Result<std::unique_ptr<providers::Slot>> slot) {
+        held->body = held->sender.provider().refundBody(held->id, held->chargeId, held->amount);
+    held->sender.acquire([this, held](Result<std::unique_ptr<providers::Slot>> slot) {
         if (!slot) {
             spdlog::warn("refund {} cannot be sent yet: {}", held->id.text(), slot.error().detail);
             // An end only where nothing was ever sent and the deadline is over: the rows say so.
@@ -257,7 +216,7 @@ void RefundDesk::send(db::Connection& connection, const HeldPtr& held)
         }
         const auto shared = std::make_shared<std::unique_ptr<providers::Slot>>(*std::move(slot));
         push(
-            held, [this, held, shared, row](db::Connection& own) { return openAttempt(own, held, *shared, row); },
+            held, [this, held, shared](db::Connection& own) { return openAttempt(own, held, *shared); },
             [this, held](const Error& error) {
                 spdlog::error("refund {} could not be sent: {}", held->id.text(), error.detail);
                 leave(held);
@@ -265,18 +224,18 @@ void RefundDesk::send(db::Connection& connection, const HeldPtr& held)
     });
 }
 
-Result<void> RefundDesk::openAttempt(db::Connection& connection, const HeldPtr& held,
-                                     std::unique_ptr<providers::Slot>& slot, const providers::ProviderRow& row)
+Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr& held,
+                                       std::unique_ptr<providers::Slot>& slot)
 {
     if (m_pipeline.halted()) {
         slot.reset();
         leave(held);
         return {};
     }
-    const auto lease = std::max<std::chrono::milliseconds>(m_options.lease, row.timeout + 2s);
+    const auto lease = std::max<std::chrono::milliseconds>(m_options.lease, held->sender.row().timeout + 2s);
     db::Params params;
     params.add(held->id).add(held->epoch).add(held->body).add(m_options.instance);
-    params.add(intervalOf(lease)).add(kSendMargin);
+    params.add(payments::milliseconds(lease)).add(providers::kSendMargin);
     // Read before the server counts what remains, so that our end is never later than the row's.
     const auto before = bootTime();
     if (fault::at(fault::RefundAttemptBefore))
@@ -296,42 +255,46 @@ Result<void> RefundDesk::openAttempt(db::Connection& connection, const HeldPtr& 
         return {};
     }
     const auto attempt = static_cast<int>(rows->int64(0, 0));
+    const auto sendBefore = before + std::chrono::microseconds(rows->int64(0, 2));
     providers::Charge refund{.call = providers::Call::Refund,
                              .operationId = held->id,
                              .amount = held->amount,
                              .body = held->body,
                              .sendBefore = std::string(rows->text(0, 1)),
-                             .sendBeforeBoot = before + std::chrono::microseconds(rows->int64(0, 2)),
+                             .sendBeforeBoot = sendBefore,
                              .firstAttempt = attempt == 1};
-    std::move(*ready).charge(std::move(refund), [this, held, attempt](providers::ChargeOutcome outcome) {
-        std::string proof = proofOf(outcome.proof);
-        toFinish(held, {.proof = std::move(proof), .outcome = std::move(outcome), .attempt = attempt});
-    });
+    const auto responded = [this, held, attempt, before, sendBefore](const providers::ChargeOutcome& outcome) {
+        Ending ending{.proof = proofOf(outcome.proof), .outcome = outcome, .attempt = attempt};
+        if (outcome.sentAt.count() > 0) {
+            ending.sentAfterUs = (outcome.sentAt - before) / 1us;
+            ending.sentLate = outcome.sentAt >= sendBefore;
+        }
+        toFinish(held, std::move(ending));
+    };
+    held->sender.send(std::move(ready), std::move(refund), responded);
     return {};
 }
 
-void RefundDesk::ask(db::Connection& connection, const HeldPtr& held)
+void RefundWorker::ask(const HeldPtr& held)
 {
-    const auto known = provider(connection, held->providerId);
-    if (!known) {
-        spdlog::error("refund {} cannot be asked for: {}", held->id.text(), known.error().detail);
-        leave(held);
-        return;
-    }
-    (*known)->inquire(providers::Call::Refund, held->id, held->amount,
-                      [this, held](providers::InquiryOutcome outcome) { answered(held, std::move(outcome)); });
+    held->sender.inquire(
+        {.call = providers::Call::Refund,
+         .operationId = held->id,
+         .amount = held->amount,
+         .isWanted = [this] { return !m_stopped; },
+         .onSkipped = [this, held] { toFinish(held, {.proof = "not_sent"}); },
+         .onOutcome = [this, held](providers::InquiryOutcome outcome) { answered(held, std::move(outcome)); }});
 }
 
-void RefundDesk::answered(const HeldPtr& held, providers::InquiryOutcome outcome)
+void RefundWorker::answered(const HeldPtr& held, providers::InquiryOutcome outcome)
 {
-    if (outcome.notFound && held->canSendAgain && !m_stopped) {
-        push(
-            held,
-            [this, held](db::Connection& connection) -> Result<void> {
-                send(connection, held);
-                return {};
-            },
-            [this, held](const Error&) { leave(held); });
+    if (outcome.notFound && held->sendIfNotFound && !m_stopped) {
+        send(held);
+        return;
+    }
+    if (held->asksFirst && (outcome.failed() || outcome.notFound)) {
+        toFinish(held,
+                 {.proof = "expired", .outcome = std::move(outcome.charge)}); // tried again until the send deadline
         return;
     }
     // By the time of asking: a refund may arrive between that and the booking of the answer.
@@ -340,8 +303,9 @@ void RefundDesk::answered(const HeldPtr& held, providers::InquiryOutcome outcome
     toFinish(held, {.proof = std::move(proof), .outcome = std::move(outcome.charge), .asked = true});
 }
 
-void RefundDesk::toFinish(const HeldPtr& held, Ending ending)
+void RefundWorker::toFinish(const HeldPtr& held, Ending ending)
 {
+    m_journal.recordOutcome(held->id, ending.outcome);
     const auto shared = std::make_shared<Ending>(std::move(ending));
     push(
         held, [this, held, shared](db::Connection& connection) { return finish(connection, held, *shared); },
@@ -360,13 +324,17 @@ void RefundDesk::toFinish(const HeldPtr& held, Ending ending)
         });
 }
 
-Result<void> RefundDesk::finish(db::Connection& connection, const HeldPtr& held, const Ending& ending)
+Result<void> RefundWorker::finish(db::Connection& connection, const HeldPtr& held, const Ending& ending)
 {
     db::Params params;
     params.add(held->id).add(held->epoch);
     params.add(ending.attempt > 0 ? std::optional<std::int64_t>(ending.attempt) : std::nullopt);
     params.add(ending.proof).add(ending.outcome.reference).add(ending.outcome.code).add(ending.outcome.httpStatus);
-    params.add(ending.outcome.answer).add(m_options.instance).add(ending.asked);
+    params.add(ending.outcome.answer)
+        .add(m_options.instance)
+        .add(ending.asked)
+        .add(ending.sentAfterUs)
+        .add(ending.sentLate);
     if (fault::at(fault::RefundFinishBefore))
         return fault::away();
     const auto rows = connection.run(sql::refunds::finish, params);
@@ -378,4 +346,4 @@ Result<void> RefundDesk::finish(db::Connection& connection, const HeldPtr& held,
     return {};
 }
 
-} // namespace tekil::recovery
+} // namespace tekil::refunds

@@ -1,4 +1,4 @@
-#include "core/payments/refund_door.h"
+#include "core/refunds/refund_door.h"
 
 #include "core/base/clock.h"
 #include "core/base/fault.h"
@@ -9,7 +9,9 @@
 
 #include <algorithm>
 
-namespace tekil::payments {
+namespace tekil::refunds {
+
+using namespace payments;
 
 namespace {
 
@@ -19,21 +21,6 @@ constexpr auto kPoll = 50ms; // one statement for all that wait
 constexpr auto kPatience = 2s;
 constexpr int kAskAgain = 1;        // seconds, of one under way
 constexpr int kAskAgainUnknown = 5; // of one whose end the provider is asked for
-
-Result<void> runAll(db::Connection& connection, std::vector<Chore>& chores)
-{
-    while (!chores.empty()) {
-        if (const auto done = chores.front().run(connection); !done) {
-            const ErrorCode code = done.error().code;
-            if (code == ErrorCode::DatabaseUnavailable || code == ErrorCode::CommitInDoubt
-                || code == ErrorCode::SerializationFailed)
-                return done;
-            chores.front().failed(done.error());
-        }
-        chores.erase(chores.begin());
-    }
-    return {};
-}
 
 bool isSame(std::string_view stored, const Sha256& hash)
 {
@@ -53,18 +40,17 @@ int askAgainAfter(std::string_view state)
 
 } // namespace
 
-RefundDoor::RefundDoor(http::Loop& loop, Pipeline& pipeline, std::string dsn, Uuid instance, int niceness)
-    : m_loop(loop), m_pipeline(pipeline), m_instance(instance),
+RefundDoor::RefundDoor(http::Loop& loop, Pipeline& pipeline, RefundJournal& journal, std::string dsn, Uuid instance,
+                       int niceness)
+    : m_loop(loop), m_pipeline(pipeline), m_journal(journal), m_instance(instance),
       m_lane({.name = "refund-door",
               .dsn = std::move(dsn),
               .niceness = niceness,
               .maxBatch = 16,
               .capacity = 2'000,
-              .patience = kPatience},
-             runAll, [](std::vector<Chore>& chores, const Error& error) {
-                 for (Chore& chore : chores)
-                     chore.failed(error);
-             })
+              .patience = kPatience,
+              .settle = [&pipeline](db::Connection& connection) { return pipeline.settle(connection); }},
+             Pipeline::runChores, Pipeline::failChores)
 {
 }
 
@@ -90,10 +76,6 @@ void RefundDoor::submit(RefundSubmission submission)
 {
     const auto asked = std::make_shared<Asked>(std::move(submission));
     asked->until = bootTime() + asked->submission.wait;
-    if (m_pipeline.halted()) {
-        refuse(asked, {ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"});
-        return;
-    }
     const auto failed = [this, asked](const Error& error) {
         const bool cannotBe = error.code == ErrorCode::ConstraintViolated;
         refuse(asked, cannotBe ? Error{ErrorCode::RequestInvalid, "the refund cannot be booked as it is"} : error);
@@ -104,12 +86,19 @@ void RefundDoor::submit(RefundSubmission submission)
 
 Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked)
 {
+    if (m_pipeline.halted()) {
+        refuse(asked, {ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"});
+        return {};
+    }
     const RefundSubmission& submission = asked->submission;
     const auto rows = connection.run(
-        sql::refunds::target, db::Params().add(submission.merchantId).add(submission.paymentId), db::Mode::Reads);
+        sql::refunds::target, db::Params().add(submission.merchantId).add(submission.paymentId).add(submission.key),
+        db::Mode::Reads);
     if (!rows)
         return rows.error();
-    if (rows->count() == 0 || !rows->boolean(0, 0)) {
+    // A key that was used gets its stored response, whatever has changed since.
+    const bool isUsedKey = rows->count() > 0 && rows->boolean(0, 3);
+    if (!isUsedKey && (rows->count() == 0 || !rows->boolean(0, 0))) {
         refuse(asked, {ErrorCode::Forbidden, "refunds of this merchant are asked for by its operators"});
         return {};
     }
@@ -126,6 +115,10 @@ Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked
     }
     asked->amountMinor = amount->minor();
     asked->hash = canonicalHash(submission.request, submission.paymentId.text(), *amount);
+    if (auto refusal = isUsedKey ? std::nullopt : m_pipeline.notTakenOn(rows->int64(0, 2))) {
+        finish(asked, *std::move(refusal));
+        return {};
+    }
     return start(connection, asked);
 }
 
@@ -149,6 +142,8 @@ Result<void> RefundDoor::start(db::Connection& connection, const AskedPtr& asked
         awaitEnd(asked);
     } else if (outcome == "declined" || outcome == "known") {
         return answerKnown(connection, asked);
+    } else if (outcome == "expired" || outcome == "mismatch") {
+        finish(asked, {.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch});
     } else if (outcome == "forbidden") {
         refuse(asked, {ErrorCode::Forbidden, "refunds of this merchant are asked for by its operators"});
     } else if (outcome == "not_completed") {
@@ -255,6 +250,7 @@ Result<void> RefundDoor::tellEnded(db::Connection& connection)
     const auto now = bootTime();
     for (int row = 0; row < rows->count(); ++row) {
         const std::string_view state = rows->text(row, 1);
+        m_journal.remember(rows->uuid(row, 0), rows->text(row, 3)); // before its client hears of it
         const bool ended = state == "Completed" || state == "Failed";
         AskedPtr asked;
         {
@@ -293,4 +289,4 @@ void RefundDoor::lookUp(RefundQuery query)
         failed(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
 }
 
-} // namespace tekil::payments
+} // namespace tekil::refunds

@@ -1,4 +1,4 @@
-#include "core/payments/merchant_api.h"
+#include "core/api/merchant_api.h"
 
 #include "core/base/fault.h"
 #include "core/base/json.h"
@@ -12,7 +12,9 @@
 
 #include <algorithm>
 
-namespace tekil::payments {
+namespace tekil::api {
+
+using namespace payments;
 
 namespace {
 
@@ -356,4 +358,4 @@ void MerchantApi::get(const http::Request& request, const Exchange& exchange, co
     m_pipeline.lookUp(std::move(query));
 }
 
-} // namespace tekil::payments
+} // namespace tekil::api

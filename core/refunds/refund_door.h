@@ -5,6 +5,7 @@
 #include "core/http/loop.h"
 #include "core/payments/operation.h"
 #include "core/payments/pipeline.h"
+#include "core/refunds/refund_journal.h"
 
 #include <atomic>
 #include <chrono>
@@ -14,15 +15,15 @@
 #include <optional>
 #include <string>
 
-namespace tekil::payments {
+namespace tekil::refunds {
 
 struct RefundSubmission {
     std::int64_t merchantId = 0;
     std::string key;
     Uuid paymentId;
-    RefundRequest request;
+    payments::RefundRequest request;
     std::chrono::milliseconds wait{10'000}; // for the end, before 202
-    OnAnswer onAnswer;
+    payments::OnAnswer onAnswer;
 };
 
 struct RefundQuery {
@@ -34,7 +35,8 @@ struct RefundQuery {
 
 class RefundDoor {
 public:
-    RefundDoor(http::Loop& loop, Pipeline& pipeline, std::string dsn, Uuid instance, int niceness);
+    RefundDoor(http::Loop& loop, payments::Pipeline& pipeline, RefundJournal& journal, std::string dsn, Uuid instance,
+               int niceness);
 
     // From any thread. The answer comes once, from any thread.
     void submit(RefundSubmission submission);
@@ -62,11 +64,12 @@ private:
     void awaitEnd(const AskedPtr& asked);
     void poll();
     Result<void> tellEnded(db::Connection& connection);
-    void finish(const AskedPtr& asked, Answer answer) const;
+    void finish(const AskedPtr& asked, payments::Answer answer) const;
     void refuse(const AskedPtr& asked, const Error& error) const;
 
     http::Loop& m_loop;
-    Pipeline& m_pipeline;
+    payments::Pipeline& m_pipeline;
+    RefundJournal& m_journal;
     const Uuid m_instance;
     std::function<void()> m_started = [] {};
     std::atomic<bool> m_draining = false;
@@ -74,7 +77,7 @@ private:
     std::mutex m_mutex;
     std::map<Uuid, AskedPtr> m_waiting; // for their end, by refund
     bool m_polls = false;
-    Lane<Chore> m_lane; // last: it uses all of the above
+    payments::Lane<payments::Chore> m_lane; // last: it uses all of the above
 };
 
-} // namespace tekil::payments
+} // namespace tekil::refunds

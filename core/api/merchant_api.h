@@ -3,17 +3,17 @@
 
 #include "core/http/server.h"
 #include "core/payments/merchant_directory.h"
-#include "core/payments/refund_door.h"
+#include "core/refunds/refund_door.h"
 
 #include <array>
 #include <atomic>
 #include <map>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 class MerchantApi {
 public:
-    MerchantApi(Pipeline& pipeline, RefundDoor& refunds)
+    MerchantApi(payments::Pipeline& pipeline, refunds::RefundDoor& refunds)
         : m_pipeline(pipeline), m_refunds(refunds), m_directory(pipeline)
     {
     }
@@ -36,19 +36,19 @@ private:
 
     void reply(const Exchange& exchange, http::Response response);
     void refuse(const Exchange& exchange, const Error& error);
-    void post(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
-    void get(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
-    void postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
+    void post(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant);
+    void get(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant);
+    void postRefund(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant,
                     std::string_view payment);
-    void getRefund(const Exchange& exchange, const Merchant& merchant, std::string_view payment,
+    void getRefund(const Exchange& exchange, const payments::Merchant& merchant, std::string_view payment,
                    std::string_view refund);
 
-    Pipeline& m_pipeline;
-    RefundDoor& m_refunds;
-    MerchantDirectory m_directory;
+    payments::Pipeline& m_pipeline;
+    refunds::RefundDoor& m_refunds;
+    payments::MerchantDirectory m_directory;
     std::atomic<bool> m_draining = false;
     std::atomic<std::uint64_t> m_requests = 0;
     std::array<std::atomic<std::uint64_t>, 600> m_answers{};
 };
 
-} // namespace tekil::payments
+} // namespace tekil::api

@@ -1,0 +1,4 @@
+-- How many of these payments and refunds do not exist.
+select count(*) from unnest($1::uuid[]) i (id)
+ where not exists (select from tekil.payment p where p.operation_id = i.id)
+   and not exists (select from tekil.refund r where r.refund_id = i.id)

@@ -1,0 +1,63 @@
+-- needs: bookings/case_movements ledger/account_balance
+-- What booking a case posts: one transaction of two entries per movement. An account is an id, or the purpose of a system
+-- account, which may not exist yet. Suspense stands in for an account that is closed or has too little.
+--   adjustment      clearing against suspense          reversal        collection to payer, as any refund
+--   chargeback      collection to clearing             refund_failure  the refund's entries, reversed
+create or replace function tekil.booking_effect(c tekil.reconciliation_case)
+    returns table (m tekil.movement, debit text, credit text)
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    paid tekil.payment;
+    refundable bigint;
+    in_suspense bigint;
+    debited jsonb := '{}'; -- so far, by account
+    total bigint;
+begin
+    select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
+    refundable := coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor - paid.refunded_minor - paid.charged_back_minor;
+    select coalesce(sum(b.amount_minor), 0) + tekil.resolved_excess(c.operation_id) into in_suspense
+      from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'adjustment' and b.currency = paid.currency;
+    for m in select * from tekil.case_movements(c) x where x.amount_minor <> 0 order by x.movement, x.currency loop
+        -- A refund of exactly the excess in suspense returns that excess, and is no refund of the payment.
+        if m.kind = 'reversal' and (m.currency = paid.currency and -m.amount_minor between 1 and refundable
+                                    and -m.amount_minor <> in_suspense) is not true then
+            m.kind := 'adjustment';
+            in_suspense := in_suspense + m.amount_minor;
+        end if;
+        debit := case when m.amount_minor > 0 then 'clearing' end;
+        credit := case when m.amount_minor < 0 then 'clearing' end;
+        if m.kind = 'reversal' then
+            refundable := refundable + m.amount_minor;
+            debit := paid.collection_account_id;
+            credit := paid.account_id;
+        elsif m.kind = 'refund_failure' then
+            select min(e.account_id) filter (where e.amount_minor > 0), min(e.account_id) filter (where e.amount_minor < 0)
+              into debit, credit from tekil.ledger_entry e where e.transaction_id = m.refund_id;
+        elsif m.kind = 'chargeback' and m.amount_minor < 0 and m.currency = paid.currency then
+            debit := paid.collection_account_id;
+        elsif m.kind = 'chargeback' and m.amount_minor > 0 then
+            select e.account_id into credit from tekil.case_booking b join tekil.ledger_entry e using (transaction_id, currency)
+             where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency
+               and b.amount_minor < 0 and e.amount_minor < 0 order by b.sequence desc limit 1;
+        end if;
+        if debit <> 'clearing' then
+            total := coalesce((debited ->> debit)::bigint, 0) + abs(m.amount_minor);
+            if exists (select from tekil.account a join tekil.account_balance b using (account_id)
+                        where a.account_id = debit::bigint and a.status = 'open' and (a.may_overdraw or b.available_minor >= total)) then
+                debited := debited || jsonb_build_object(debit, total);
+            else
+                debit := null;
+            end if;
+        end if;
+        if credit <> 'clearing' then
+            credit := (select a.account_id from tekil.account a where a.account_id = credit::bigint and a.status = 'open');
+        end if;
+        debit := coalesce(debit, 'suspense');
+        credit := coalesce(credit, 'suspense');
+        return next;
+    end loop;
+end
+$$;
+revoke all on function tekil.booking_effect(tekil.reconciliation_case) from public;

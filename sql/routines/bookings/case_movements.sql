@@ -1,0 +1,42 @@
+-- needs: bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements
+-- What the ledger lacks of the provider's movements in a case: each movement's total, less what was booked under its key.
+-- An amount of zero is fully booked. No row: the case has no difference, or its payment must be resolved first.
+create or replace function tekil.case_movements(c tekil.reconciliation_case) returns setof tekil.movement
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    paid tekil.payment;
+    movements tekil.movement[];
+    m tekil.movement;
+    booked bigint;
+begin
+    select * into paid from tekil.payment p where p.operation_id = c.operation_id;
+    if paid.status in ('Processing', 'Unknown') then
+        return;
+    elsif c.kind in ('refund_mismatch', 'refund_contradicted', 'missing_refund') then
+        movements := array(select tekil.refund_movements(c));
+    elsif c.kind <> 'unexpected_refund' then
+        movements := array(select tekil.charge_movements(c, paid));
+    -- The refund of a Failed payment only cancels its late capture, unless that was booked.
+    elsif paid.status is distinct from 'Failed' or exists (select from tekil.case_booking b where b.operation_id = c.operation_id) then
+        movements := array(select tekil.panel_refund_movements(c));
+    end if;
+    for m in select distinct on (x.movement, x.currency) * from unnest(movements) x
+              where x.amount_minor is not null and x.currency is not null order by x.movement, x.currency, x.line_id
+    loop
+        -- Two lines are two movements, even where a provider reuses a reference.
+        if exists (select from tekil.case_booking b
+                    where b.provider_id = c.provider_id and b.movement = m.movement and b.line_id <> m.line_id) then
+            m.movement := m.movement || ' line ' || m.line_id;
+        end if;
+        select sum(b.amount_minor) into booked from tekil.case_booking b
+         where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency;
+        if booked is not null or m.amount_minor <> 0 then
+            m.amount_minor := m.amount_minor - coalesce(booked, 0);
+            return next m;
+        end if;
+    end loop;
+end
+$$;
+revoke all on function tekil.case_movements(tekil.reconciliation_case) from public;

@@ -1,0 +1,79 @@
+-- needs: bookings/case_report bookings/resolved_excess settlement/told_elsewhere
+-- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
+create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    with report as (select * from tekil.case_report r where r.case_id = c.case_id),
+    line as (
+        select l.* from tekil.settlement_line l join tekil.settlement_file f on f.file_id = l.file_id
+         where l.payment_id = paid.operation_id and l.is_booked and f.consequences <> 'held'
+           and not exists (select from tekil.told_elsewhere(l))),
+    -- The payment's own charge. A second charge has a case of its own.
+    capture as (
+        select * from line l
+         where l.kind in ('sale', 'capture_reversal') and not exists (
+               select from tekil.case_report r
+                where r.kind = 'duplicate_charge' and r.subject = c.subject
+                  and (r.line_id = l.line_id or r.line_id is null and r.truth = l.provider_ref))),
+    mismatch (amount_minor, currency) as (
+        select l.amount_minor, l.currency from capture l
+        union all
+        (select r.amount_minor, r.currency from report r where not exists (select from capture) order by r.at desc limit 1)
+        union all
+        -- Instalments that are not due yet are no difference.
+        select -coalesce(paid.captured_minor, paid.amount_minor) * coalesce(i.due, 1) / coalesce(i.total, 1)
+                   - tekil.resolved_excess(paid.operation_id), paid.currency
+          from (select nullif(count(distinct l.instalment), 0) as due, max(l.instalments) as total
+                  from capture l where l.instalments > 1 and l.instalment > 0) i),
+    -- Charges beside the payment's own: booked earlier, or in this case and not returned by the provider.
+    extra as (
+        select * from tekil.case_report r
+         where r.kind = c.kind and r.subject = c.subject
+           and (exists (select from tekil.case_booking b where b.case_id = r.case_id)
+                or r.case_id = c.case_id and not exists (
+                       select from line l where l.kind = 'refund' and l.refund_id is null and l.amount_minor = -r.amount_minor
+                                            and r.reference in (l.provider_ref, l.original_ref))))
+    select 'amount ' || c.subject, 'adjustment', sum(m.amount_minor)::bigint, m.currency, null::uuid, null::text, null::bigint
+      from mismatch m
+     where c.kind = 'amount_mismatch' and paid.status = 'Completed' and not exists (select from mismatch x where x.amount_minor is null)
+     group by m.currency
+    union all
+    select 'decline ' || c.subject, 'adjustment', paid.refunded_minor - coalesce(paid.captured_minor, paid.amount_minor),
+           paid.currency, null, null, null
+     where c.kind = 'late_decline' and paid.refund_held_minor = 0
+    union all
+    -- A response and a line are the same charge if either lacks a reference.
+    select c.kind || ' ' || c.subject, 'adjustment', sum(coalesce(r.amount_minor, paid.amount_minor))::bigint, r.currency, null, null, null
+      from extra r
+     where c.kind in ('late_capture', 'duplicate_charge')
+       and (r.line_id is not null or not exists (
+               select from extra o where o.truth <> r.truth and (r.reference is null or o.line_id is not null and o.reference is null)))
+     group by r.currency
+    union all
+    select 'charge ' || r.truth || ' ' || r.amount_minor, 'adjustment', r.amount_minor, r.currency, null, r.truth, r.line_id
+      from report r
+     where c.kind = 'unexpected_charge' and not exists (select from tekil.payment p where p.operation_id = c.subject)
+    union all
+    select 'chargebacks ' || c.subject, 'chargeback', sum(l.amount_minor)::bigint, l.currency, null, null, null
+      from line l
+     where c.kind in ('chargeback', 'chargeback_reversed') and l.kind in ('chargeback', 'chargeback_reversal')
+     group by l.currency
+    union all
+    select 'chargebacks ' || c.subject, 'chargeback', (r.facts ->> 'amountMinor')::bigint, r.currency, null, r.reference, null
+      from report r where c.kind in ('chargeback', 'chargeback_reversed') and paid.operation_id is null
+    union all
+    select 'fees ' || c.subject, 'adjustment', (c.facts ->> 'expectedMinor')::bigint - (c.facts ->> 'amountMinor')::bigint,
+           c.currency, null, null, null
+     where c.kind = 'fee_variance'
+    union all
+    select 'correction ' || r.line_id, 'adjustment', sum((v.facts ->> 'amountMinor')::bigint * v.sign)::bigint,
+           v.facts ->> 'currency', null, null, null
+      from (select distinct on (x.line_id) * from report x order by x.line_id, x.at desc) r
+     cross join lateral (values (r.facts -> 'correction', 1), (r.facts, -1)) v (facts, sign)
+     where c.kind = 'corrected_line'
+       -- A line that was never posted has a case of its own, and its correction changes nothing in the ledger.
+       and exists (select from tekil.settlement_match m where m.line_id = r.line_id)
+     group by r.line_id, v.facts ->> 'currency'
+$$;
+revoke all on function tekil.charge_movements(tekil.reconciliation_case, tekil.payment) from public;

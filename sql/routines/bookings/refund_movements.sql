@@ -1,0 +1,45 @@
+-- needs: bookings/case_report
+-- The provider's movements behind a case about one of Tekil's own refunds. See tekil.case_movements.
+create or replace function tekil.refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    with report as (
+        select r.*, coalesce(c.kind = 'missing_refund' or r.facts ->> 'kind' = 'refund_reversal'
+                             or r.facts ->> 'proof' in ('declined', 'refused'), false) as is_failure
+          from tekil.case_report r where r.case_id = c.case_id),
+    named as (
+        -- The nth reversal line that names no refund means the nth refund of its amount, those known to have failed first.
+        select r.*, coalesce(r.refund_id, (
+                   select f.refund_id from tekil.refund f
+                    where f.operation_id = c.operation_id and f.status = 'Completed' and f.amount_minor = r.amount_minor
+                    order by f.reversed_at nulls last, exists (select from report o where o.refund_id = f.refund_id) desc, f.created_at
+                   offset (select count(*) from tekil.case_report o
+                            where o.kind = c.kind and o.subject = c.subject and o.refund_id is null
+                              and o.amount_minor = r.amount_minor and o.line_id < r.line_id) limit 1)) as about
+          from report r)
+    select distinct on (m.movement, m.currency) m.movement, m.kind, m.amount_minor, m.currency, m.refund_id, r.reference, null::bigint
+      from named r
+      left join tekil.refund f on f.refund_id = r.about
+     cross join lateral (select f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency))
+                                    as fails_whole) w
+     cross join lateral (
+           select 'failure of ' || f.refund_id, 'refund_failure', f.amount_minor, f.currency, f.refund_id
+            where r.is_failure and w.fails_whole
+           union all
+           select 'returned ' || r.truth, 'adjustment', r.amount_minor, r.currency, null
+            where r.is_failure and w.fails_whole is not true and coalesce(f.status, 'Completed') = 'Completed'
+           union all
+           select 'late refund ' || f.refund_id, 'reversal', -r.amount_minor, r.currency, null
+            where not r.is_failure and (f.status = 'Failed' or f.reversed_at is not null)
+           union all
+           select 'second ' || r.truth, 'reversal', -r.amount_minor, r.currency, null
+            where not r.is_failure and c.kind = 'refund_contradicted' and f.status = 'Completed' and f.reversed_at is null
+           union all
+           select 'amount ' || f.refund_id, 'adjustment', sum(d.amount_minor)::bigint, d.currency, null
+             from (values (f.amount_minor, f.currency), (-r.amount_minor, r.currency)) d (amount_minor, currency)
+            where c.kind = 'refund_mismatch' and f.status = 'Completed' and f.reversed_at is null
+            group by d.currency) m (movement, kind, amount_minor, currency, refund_id)
+     order by m.movement, m.currency, r.at desc, r.truth
+$$;
+revoke all on function tekil.refund_movements(tekil.reconciliation_case) from public;

@@ -1,0 +1,8 @@
+-- The excess over a payment's amount that its resolution as charged has posted to suspense.
+create or replace function tekil.resolved_excess(payment uuid) returns bigint
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select coalesce((select e.amount_minor from tekil.ledger_entry e where e.transaction_id = payment and e.line = 4), 0)
+$$;
+revoke all on function tekil.resolved_excess(uuid) from public;

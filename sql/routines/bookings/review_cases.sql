@@ -1,0 +1,31 @@
+-- needs: bookings/case_movements
+-- Sets the money at risk of open cases to their unbooked difference, and closes those that only repeat what is booked.
+create or replace function tekil.review_cases(case_ids bigint[]) returns void
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    c tekil.reconciliation_case;
+    at_risk numeric;
+    is_booked boolean;
+begin
+    for c in select x.* from tekil.reconciliation_case x join tekil.case_kind k on k.kind = x.kind
+              where x.case_id = any (case_ids) and x.state = 'open' and 'book_difference' = any (k.ends_by) order by x.case_id
+    loop
+        select sum(abs(m.amount_minor)) filter (where m.currency = c.currency), bool_and(m.amount_minor = 0)
+          into at_risk, is_booked from tekil.case_movements(c) m;
+        if is_booked then
+            update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
+        elsif at_risk <> c.at_risk_minor then
+            update tekil.reconciliation_case x set at_risk_minor = at_risk where x.case_id = c.case_id;
+        end if;
+    end loop;
+exception when numeric_value_out_of_range then
+    null; -- absurd amounts in a file must not keep its cases from opening
+end
+$$;
+revoke all on function tekil.review_cases(bigint[]) from public;
+grant execute on function tekil.review_cases(bigint[]) to tekil_engine;
+
+-- Earlier releases stored the whole payment as the money at risk.
+select tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c where c.state = 'open' and c.operation_id is not null));

@@ -1,0 +1,59 @@
+-- needs: cases/open_subject_cases bookings/reported_money people/uuid_of refunds/tell_refund_cases
+-- Applies a signed event whose operation id is no payment or refund of Tekil's: a capture or refund opens a case, unless its
+-- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
+create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+#variable_conflict use_variable
+declare
+    event constant tekil.provider_event := (select e from tekil.provider_event e where e.event_id = apply_unmatched_event.event_id);
+    body constant jsonb := event.body::jsonb;
+    status constant text := body ->> 'status';
+    id uuid := tekil.uuid_of(body ->> 'operationId');
+    reference text := nullif(left(body ->> 'providerReference', 200), '');
+    kind constant text := case status when 'captured' then 'unexpected_charge' when 'refunded' then 'unexpected_refund' end;
+    money record;
+    paid tekil.payment;
+    refund tekil.refund;
+    truth text;
+begin
+    select * into money from tekil.reported_money(event.body);
+    select * into paid from tekil.payment p
+     where p.operation_id in (id, tekil.uuid_of(body ->> 'originalOperationId')) and p.provider_id = event.provider_id
+       and kind = 'unexpected_refund';
+    id := nullif(id, paid.operation_id);
+    reference := nullif(reference, paid.provider_reference);
+    truth := coalesce(reference, id::text, 'event ' || event.event_id);
+    select * into refund from tekil.refund r where r.provider_id = event.provider_id and r.provider_reference = reference
+     order by r.created_at desc limit 1;
+    if found and status in ('refunded', 'declined') then
+        perform tekil.tell_refund_cases(refund, status, reference,
+            case when status = 'refunded' and money.amount_minor <> refund.amount_minor then 'amount_mismatch' end, event.body, instance);
+        return 'known';
+    end if;
+    if kind is null then
+        return null;
+    end if;
+    -- It was booked from a line that had no reference of its own.
+    update tekil.refund r set provider_reference = truth
+     where r.refund_id = (select x.refund_id from tekil.refund x join tekil.case_booking b on b.refund_id = x.refund_id
+                           where x.operation_id = paid.operation_id and b.line_id is not null and x.provider_reference is null
+                             and x.amount_minor = money.amount_minor order by x.created_at limit 1);
+    if found or status = 'captured' and exists (
+           select from tekil.payment_state_change s join tekil.payment p on p.operation_id = s.operation_id
+            where s.provider_reference = reference and p.provider_id = event.provider_id and p.status = 'Completed'
+              and p.amount_minor = money.amount_minor) then
+        return 'known';
+    end if;
+    perform tekil.open_subject_cases(array[kind], array[paid.operation_id],
+        array[coalesce(paid.operation_id, id, md5(event.provider_id || ' ' || truth)::uuid)], null, array[truth],
+        array[jsonb_strip_nulls(jsonb_build_object('eventId', event.event_id, 'providerId', event.provider_id,
+            'providerReference', reference, 'operationReference', id, 'merchantReference', left(body ->> 'merchantReference', 200),
+            'amountMinor', money.amount_minor * case status when 'refunded' then -1 else 1 end, 'atRiskMinor', money.amount_minor,
+            'currency', money.currency, 'answer', left(event.body, 2000)))], instance);
+    return kind;
+end
+$$;
+revoke all on function tekil.apply_unmatched_event(bigint, uuid) from public;
+grant execute on function tekil.apply_unmatched_event(bigint, uuid) to tekil_engine;

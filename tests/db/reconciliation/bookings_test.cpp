@@ -1,0 +1,316 @@
+// book_difference makes the ledger match the provider, once, whichever source reports the movement.
+#include "core/base/json.h"
+#include "tests/db/people/action_desk.h"
+#include "tests/db/reconciliation/bank_account.h"
+#include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace std::string_literals;
+
+// Each test starts with a Completed payment of 351.00 TRY, invoice "1", reference CAP-1.
+class BookingsTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<ActionDesk> m_desk;
+    int m_count = 0;
+
+    std::string openCases() const
+    {
+        return m_desk->sql("select string_agg(kind || ' ' || at_risk_minor, ', ' order by case_id) from "
+                           "tekil.reconciliation_case where state = 'open'");
+    }
+
+    // Books the oldest open case that can be booked. Returns the posted entries if they equal the preview.
+    std::string book()
+    {
+        const std::string id = m_desk->sql("select min(case_id) from tekil.reconciliation_case where "
+                                           "(tekil.preview_booking(case_id::text, null)).code is null");
+        if (id.empty())
+            return "nothing to book";
+        const std::string request
+            = m_desk
+                  ->approved({.kind = "book_difference", .object = id, .evidence = "{}", .reasonCode = "investigated"})
+                  .requestId;
+        m_desk->execute();
+        const std::string list = "select string_agg(replace(purpose, 'general', 'payer') || ' ' || amount, ', ' order "
+                                 "by amount, purpose) from ";
+        const std::string previewed = m_desk->sql(
+            list
+            + "(select e ->> 'purpose' as purpose, (e ->> 'amountMinor')::bigint as amount from tekil.action_request, "
+              "jsonb_array_elements(effect -> 'entries') e where request_id = '"
+            + request + "') x");
+        const std::string posted = m_desk->sql(list
+                                               + "(select purpose, amount_minor as amount from console.ledger_entry "
+                                                 "join tekil.account using (account_id) where posted_by = 'request "
+                                               + request + "') x");
+        return posted == previewed ? posted : "previewed " + previewed + ", posted " + posted;
+    }
+
+    BankLine line(const std::string& reference, std::int64_t amountMinor) const
+    {
+        return {.reference = reference, .operation = m_desk->paid.id.text(), .amountMinor = amountMinor};
+    }
+    void settle(const std::vector<BankLine>& lines)
+    {
+        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
+        must(SettlementBooks::importWith(importer, bankFile(lines),
+                                         {.provider = m_desk->sql("select name from tekil.provider")}));
+        apply();
+    }
+    void apply() { must(reconciliation::applyConsequences(m_desk->engine, m_desk->instance)); }
+
+    void event(const std::string& status, const std::string& reference, const std::string& amount)
+    {
+        const std::string body = JsonWriter()
+                                     .member("operationId", Uuid::next().text())
+                                     .member("originalOperationId", m_desk->paid.id.text())
+                                     .member("status", status)
+                                     .member("providerReference", reference)
+                                     .member("amount", amount)
+                                     .member("currency", "TRY")
+                                     .take();
+        const Sha256 hash = sha256(body);
+        must(m_desk->engine.run(sql::events::store,
+                                db::Params().add(m_desk->provider).add(std::span<const std::uint8_t>(hash)).add(body)));
+        must(m_desk->engine.run(
+            sql::events::unmatched,
+            db::Params().add(m_desk->sql("select max(event_id) from tekil.provider_event")).add(m_desk->instance)));
+    }
+
+private Q_SLOTS:
+    void init() { m_desk = std::make_unique<ActionDesk>("book" + std::to_string(++m_count), 35'100); }
+    void cleanup()
+    {
+        const std::string left = openCases() + m_desk->complaints();
+        m_desk.reset();
+        QCOMPARE(left, ""s);
+    }
+
+    void anExcessGoesToSuspenseUntilItIsReturned()
+    {
+        settle({line("CAP-1", 36'100)});
+        QCOMPARE(openCases(), "amount_mismatch 1000"s);
+        QCOMPARE(book(), "clearing -1000, suspense 1000"s);
+        event("refunded", "R-1", "10.00");
+        QCOMPARE(book(), "suspense -1000, clearing 1000"s);
+        QCOMPARE(m_desk->givenBack(), "0/0"s);
+    }
+
+    void aShortfallIsTheReverse()
+    {
+        settle({line("CAP-1", 34'100)});
+        QCOMPARE(openCases(), "amount_mismatch 1000"s);
+        QCOMPARE(book(), "suspense -1000, clearing 1000"s);
+    }
+
+    void anotherCurrencyIsBookedInBoth()
+    {
+        settle({{.reference = "CAP-1", .operation = m_desk->paid.id.text(), .amountMinor = 900, .currency = "USD"}});
+        QCOMPARE(book(), "suspense -35100, clearing -900, suspense 900, clearing 35100"s);
+    }
+
+    void anExcessPostedByAResolutionIsNotPostedAgain()
+    {
+        const Wanted payment = m_desk->unknown("2", 500);
+        m_desk->approved({.kind = "resolve_charged", .object = payment.id.text(), .amountMinor = 600});
+        m_desk->execute();
+        settle({{.reference = "CAP-2", .operation = payment.id.text(), .amountMinor = 630}});
+        QCOMPARE(book(), "clearing -30, suspense 30"s);
+    }
+
+    void aPanelRefundIsBookedOnce_data()
+    {
+        QTest::addColumn<QByteArray>("steps"); // event, file, book
+        QTest::addColumn<QByteArray>("reference");
+        QTest::addColumn<bool>("namesPayment");
+        for (const char* steps : {"ebf", "fbe", "efb", "feb"}) {
+            QTest::addRow("%s, own reference", steps) << QByteArray(steps) << "R-1"_ba << true;
+            QTest::addRow("%s, the charge's reference", steps) << QByteArray(steps) << "CAP-1"_ba << true;
+        }
+        for (const char* steps : {"ebf", "feb"})
+            QTest::addRow("%s, no payment named", steps) << QByteArray(steps) << "R-1"_ba << false;
+    }
+
+    void aPanelRefundIsBookedOnce()
+    {
+        QFETCH(QByteArray, steps);
+        QFETCH(QByteArray, reference);
+        QFETCH(bool, namesPayment);
+        for (const char step : steps) {
+            if (step == 'e')
+                event("refunded", "R-1", "50.00");
+            else if (step == 'f')
+                settle({{.reference = reference.toStdString(),
+                         .operation = namesPayment ? m_desk->paid.id.text() : "panel",
+                         .amountMinor = -5'000}});
+            else
+                QCOMPARE(book(), "collection -5000, payer 5000"s);
+        }
+        QCOMPARE(m_desk->givenBack(), "0/5000"s);
+        QCOMPARE(m_desk->sql("select count(*) from tekil.settlement_match m join tekil.refund r on r.refund_id = "
+                             "m.leg_id and r.status = 'Completed'"),
+                 "1"s);
+        QCOMPARE(m_desk->sql("select count(*) from tekil.refund_attempt"), "0"s);
+        QCOMPARE(m_desk->start(Uuid::next(), 30'101), "exceeds"s);
+    }
+
+    void refundsThatShareTheChargesReferenceAreEachBooked()
+    {
+        settle({line("CAP-1", -1'000), line("CAP-1", -2'000)});
+        QCOMPARE(openCases(), "unexpected_refund 3000"s);
+        QCOMPARE(book(), "collection -2000, collection -1000, payer 1000, payer 2000"s);
+    }
+
+    void aNewReportMakesTheRequestStale()
+    {
+        event("refunded", "R-1", "300.00");
+        m_desk->approved({.kind = "book_difference", .object = "1", .reasonCode = "other"});
+        event("refunded", "R-2", "60.00"); // more than is left
+        QCOMPARE(m_desk->execute(), "stale"s);
+        QCOMPARE(book(), "collection -30000, suspense -6000, clearing 6000, payer 30000"s);
+    }
+
+    void aRefundThatFailsAfterSuccessIsReversedOnce()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->sql(
+            "update tekil.merchant set refunds_allowed = true; select tekil.start_merchant_refund(merchant_id, 'K', '"
+            + id.text() + "', operation_id, 5000, null, 1::smallint, sha256(''), null) from tekil.payment");
+        m_desk->end(id, m_desk->send(id));
+        const std::string response = "select response_body from tekil.idempotency_record where kind = 'refund'";
+        const std::string stored = m_desk->sql(response);
+        m_desk->end(id, 0, {.proof = "declined"});
+        QCOMPARE(openCases(), "refund_contradicted 5000"s);
+        QCOMPARE(book(), "payer -5000, collection 5000"s);
+        QCOMPARE(m_desk->givenBack(), "0/0"s);
+        QCOMPARE(m_desk->sql(response), stored);
+        QCOMPARE(m_desk->sql("select kind from tekil.outbox_message where body ~ 'reversedAt'"), "RefundFailed"s);
+
+        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
+        must(SettlementBooks::importWith(importer, bankFile({line("CAP-1", 5'000)})));
+        m_desk->sql("update tekil.settlement_line set kind = 'refund_reversal'"); // a kind that this format lacks
+        apply();
+        QCOMPARE(m_desk->sql("select count(*) from tekil.reconciliation_case"), "2"s);
+        QCOMPARE(book(), "nothing to book"s);
+    }
+
+    void suspenseCoversAPayerWhoSpentTheRefund()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000);
+        m_desk->pay("2", std::stoll(m_desk->balance()));
+        m_desk->end(id, 0, {.proof = "declined"});
+        QCOMPARE(book(), "suspense -5000, collection 5000"s);
+    }
+
+    void aRefundThatSucceedsAfterFailureIsBooked()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000, {.proof = "declined"});
+        m_desk->end(id, 0);
+        QCOMPARE(book(), "collection -5000, payer 5000"s);
+        settle({{.reference = "OTHER", .operation = id.text(), .amountMinor = -5'000}});
+        QCOMPARE(m_desk->givenBack(), "0/5000"s);
+    }
+
+    void aRefundOfAnotherAmountIsResolvedFirst()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(
+            id, 5'000,
+            {.proof = "unknown", .code = "amount_mismatch", .body = R"({"amount":"52.00","currency":"TRY"})"});
+        QCOMPARE(book(), "nothing to book"s);
+        m_desk->approved({.kind = "resolve_refunded", .object = id.text(), .reasonCode = "other"});
+        m_desk->execute();
+        QCOMPARE(openCases(), "refund_mismatch 200"s);
+        QCOMPARE(book(), "suspense -200, clearing 200"s);
+    }
+
+    void aMissingRefundIsReversedUntilAFileListsIt()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000);
+        const std::int64_t nowUs = wallClockMs() * 1'000, weekUs = 604'800'000'000;
+        m_desk->sql("update tekil.provider set settlement_grace = '0'");
+        import(*m_desk, bankFile({line("CAP-1", 35'100)}, reconciliation::Interval{nowUs - weekUs, nowUs + 1'000}));
+        QCOMPARE(openCases(), "missing_refund 5000"s);
+        QCOMPARE(book(), "payer -5000, collection 5000"s);
+        settle({{.reference = "BNK-1", .operation = id.text(), .amountMinor = -5'000}});
+        QCOMPARE(book(), "collection -5000, payer 5000"s);
+    }
+
+    void aBookedDuplicateNeedsItsReturnBooked()
+    {
+        settle({line("CAP-1", 35'100), line("CAP-2", 35'100)});
+        QCOMPARE(book(), "clearing -35100, suspense 35100"s);
+        settle({line("CAP-2", -35'100)});
+        QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+    }
+
+    void aLateCaptureIsBookedOnce()
+    {
+        const Wanted failed = m_desk->sent("2", 700);
+        m_desk->finish({.id = failed.id, .proof = "declined"});
+        m_desk->finish({.id = failed.id, .proof = "captured"});
+        QCOMPARE(book(), "clearing -700, suspense 700"s);
+        settle({SettlementBooks::lineOf(failed, "CAP-2")});
+    }
+
+    void aLateDeclineIsAShortfall()
+    {
+        m_desk->finish({.id = m_desk->paid.id, .proof = "declined"});
+        QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+    }
+
+    void anUnknownCaptureIsBookedOnce()
+    {
+        event("captured", "X-1", "7.00");
+        QCOMPARE(openCases(), "unexpected_charge 700"s);
+        QCOMPARE(book(), "clearing -700, suspense 700"s);
+        settle({{.reference = "X-1", .operation = "panel", .amountMinor = 700}});
+    }
+
+    void aChargebackAndItsReversalAreBooked()
+    {
+        import(*m_desk, breakdownRow("Chargeback", "act_1", "1", "po_1", "-40.00"));
+        QCOMPARE(openCases(), "chargeback 4000"s);
+        QCOMPARE(book(), "collection -4000, clearing 4000"s);
+        import(*m_desk, breakdownRow("Chargeback Reversal", "act_2", "1", "po_1", "40.00"));
+        QCOMPARE(book(), "clearing -4000, collection 4000"s);
+    }
+
+    void aFeeVarianceIsBooked()
+    {
+        m_desk->sql("update tekil.provider set settlement_fee_percent = 2, settlement_fee_fixed = 0");
+        import(*m_desk, kBreakdownColumns
+                            + "Capture,CAP-1,act_1,1,po_1,351.00,-9.02,341.98,TRY,2026-03-05T10:00:00,2026-03-07\n"s);
+        QCOMPARE(book(), "suspense -200, clearing 200"s);
+    }
+
+    void aCorrectedLineIsBooked()
+    {
+        settle({line("CAP-1", 35'100)});
+        settle({line("CAP-1", 35'400)});
+        QCOMPARE(openCases(), "corrected_line 300"s);
+        QCOMPARE(book(), "clearing -300, suspense 300"s);
+    }
+
+    void verifyFindsAPostingWithoutApproval()
+    {
+        must(m_desk->owner.exec("begin; select tekil.post_transfer(gen_random_uuid(), 'adjustment', account_id, "
+                                "collection_account_id, 1, 'x') from tekil.payment"));
+        QCOMPARE(
+            must(m_desk->owner.exec("select from tekil.verify() where check_name = 'bookings' and problem is not null"))
+                .count(),
+            1);
+        must(m_desk->owner.exec("rollback"));
+    }
+};
+
+TEKIL_TEST(BookingsTest)
+
+#include "bookings_test.moc"

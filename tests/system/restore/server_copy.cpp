@@ -1,0 +1,82 @@
+#include "tests/system/restore/server_copy.h"
+
+#include "core/db/connection.h"
+
+#include <QTest>
+#include <unistd.h>
+
+#include <csignal>
+
+namespace tekil::test {
+
+namespace {
+
+const ProcessOptions kAsPostgres{.user = "postgres", .directory = "/"};
+
+std::string tool(const std::string& name)
+{
+    const char* const directory = std::getenv("TEKIL_PG_BIN");
+    return (directory ? directory : "/usr/lib/postgresql/15/bin") + ("/" + name);
+}
+
+void run(const std::vector<std::string>& command, const ProcessOptions& options = kAsPostgres)
+{
+    if (runToEnd(command, options).exitCode != 0)
+        qFatal("%s failed", command.front().c_str());
+}
+
+} // namespace
+
+ServerCopy::ServerCopy(const std::string& source, std::string database, Method method) : m_database(std::move(database))
+{
+    const std::string data = host() + "/data";
+    if (geteuid() == 0)
+        run({"/bin/chown", "postgres", host()}, {});
+    if (method == Method::Dump)
+        run({tool("initdb"), "-N", "-D", data, "-U", "postgres", "-A", "trust", "--locale=C.UTF-8"});
+    else
+        run({tool("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N"});
+    if (method == Method::NewTimeline)
+        run({"/usr/bin/touch", data + "/recovery.signal"});
+    m_server = std::make_unique<Process>(std::vector<std::string>{tool("postgres"), "-D", data, "-k", host(),
+                                                                  "--listen_addresses=", "--restore_command=false"},
+                                         kAsPostgres);
+    const std::string writable = "host=" + host() + " user=postgres dbname=postgres target_session_attrs=read-write";
+    if (!QTest::qWaitFor([&] { return db::Connection::open(writable).ok(); }, 60'000))
+        qFatal("the copy does not start");
+    if (method == Method::Dump) {
+        run({tool("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
+             host() + "/dump"});
+        run({tool("psql"), "-Xq", "-d", writable + " options=--synchronous_commit=off", "-f", host() + "/dump"});
+    }
+}
+
+std::string ServerCopy::dsn(const std::string& user) const
+{
+    return "host=" + host() + " dbname=" + m_database + " user=" + user;
+}
+
+std::string ServerCopy::sql(const std::string& text, const std::string& user) const
+{
+    auto connection = db::Connection::open(dsn(user));
+    const auto rows = connection ? connection->exec(text) : Result<db::Rows>(connection.error());
+    if (!rows)
+        qFatal("%s: %s", text.c_str(), rows.error().detail.c_str());
+    return std::string(rows->count() > 0 ? rows->optionalText(0, 0).value_or("") : "");
+}
+
+Ended ServerCopy::tekild(std::vector<std::string> arguments) const
+{
+    arguments.insert(arguments.begin(), {TEKIL_BIN_DIR "/tekild", "--dsn", dsn("tekil_owner")});
+    return runToEnd(arguments);
+}
+
+void ServerCopy::crash()
+{
+    if (!m_server->isRunning())
+        return;
+    m_server->send(SIGQUIT);
+    m_server->wait();
+}
+
+} // namespace tekil::test

@@ -1,0 +1,203 @@
+// Real restores and failovers of a PostgreSQL server, while the providers keep what they were sent.
+#include "tests/support/site.h"
+#include "tests/support/test_main.h"
+#include "tests/system/restore/server_copy.h"
+
+#include <QTest>
+
+using namespace tekil::test;
+using namespace std::string_literals;
+using Method = ServerCopy::Method;
+
+namespace {
+
+constexpr std::size_t kIdempotent = 2, kInquiry = 3, kNeither = 5; // in kProviderClasses
+constexpr int kWait = 60'000;
+const std::string kPayments = "select string_agg(status, ' ' order by created_at) from tekil.payment";
+const std::string kRefunds = "select string_agg(status, ' ' order by created_at) from tekil.refund";
+const std::string kRestoreAlarms = "select count(*) from console.active_alarms() where kind = 'restore'";
+
+Reply refund(const Engine& engine, std::size_t provider, const std::string& paymentId, const std::string& key)
+{
+    return exchange(engine.port(), "POST", "/payments/" + paymentId + "/refunds", Site::headers(provider, key),
+                    R"({"amount":4})");
+}
+
+} // namespace
+
+class ServerRestoreTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<Banks> m_banks;
+    std::unique_ptr<Site> m_site;
+
+    ServerCopy copy(Method method) const
+    {
+        return {TestCluster::instance().socketDirectory(), m_site->database().name(), method};
+    }
+
+    void leaveUnsent(std::size_t provider, const std::string& fault = "attempt.before:crash") const
+    {
+        const auto engine = m_site->start("api", fault);
+        QCOMPARE(Site::post(engine->port(), provider, payment("10.00"), freshKey()).status, 0);
+    }
+
+    void addOperator(const std::string& login, const std::string& role) const
+    {
+        m_site->sql("select tekil.make_operator('" + login + "', '" + role + "', 'SCRAM-SHA-256$4096:AAAA$BBBB:CCCC')");
+    }
+
+    void checkLedger(const ServerCopy& server) const
+    {
+        const Texts complaints = judgeBooks(server.dsn(), m_banks->charges(), m_banks->refunds());
+        QCOMPARE(complaints.empty() ? ""s : complaints.front(), ""s);
+        const Ended verified = server.tekild({"verify"});
+        QVERIFY2(verified.exitCode == 0, verified.output.c_str());
+    }
+
+private Q_SLOTS:
+    void initTestCase() { makeClusterDurable(); }
+    void init()
+    {
+        m_banks = std::make_unique<Banks>("");
+        m_site = std::make_unique<Site>(*m_banks);
+        m_site->sql("update tekil.merchant set refunds_allowed = true");
+    }
+    void cleanup() { m_site.reset(); }
+
+    void aRestoreSendsNothingTwice_data()
+    {
+        QTest::addColumn<Method>("method");
+        QTest::addColumn<bool>("isReported");
+        QTest::newRow("new timeline") << Method::NewTimeline << false;
+        QTest::newRow("dump") << Method::Dump << false;
+        QTest::newRow("snapshot, server restored") << Method::Snapshot << true;
+    }
+
+    void aRestoreSendsNothingTwice()
+    {
+        QFETCH(Method, method);
+        QFETCH(bool, isReported);
+        const std::string paid
+            = Site::post(m_site->start("api")->port(), kNeither, payment("10.00"), freshKey()).member("operationId");
+        m_site->sql("select tekil.start_refund(gen_random_uuid(), '" + paid + "', 400, null, 'test', null)");
+        for (const std::size_t provider : {kIdempotent, kInquiry, kNeither})
+            leaveUnsent(provider);
+        leaveUnsent(kNeither, "accept.before:crash");
+        const ServerCopy restored = copy(method);
+
+        // After an ordinary crash, all of them are sent.
+        TestCluster::instance().crashAndRestart();
+        auto engine = m_site->start();
+        QTRY_COMPARE_WITH_TIMEOUT(m_site->sql(kPayments), "Completed Completed Completed Completed Completed"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_site->sql(kRefunds), "Completed"s, kWait);
+        QCOMPARE(m_site->sql(kRestoreAlarms), "0"s);
+        engine.reset();
+
+        if (isReported)
+            QCOMPARE(restored.tekild({"server", "restored"}).exitCode, 0);
+        else
+            QVERIFY(restored.tekild({"verify"}).output.find("run tekild server restored") != std::string::npos);
+        engine = m_site->start({}, {}, restored.dsn());
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kPayments), "Completed Completed Completed Unknown Unknown"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kRefunds), "Unknown"s, kWait);
+        QCOMPARE(m_banks->charges().size(), 5U);
+        QCOMPARE(m_banks->refunds().size(), 1U);
+        QCOMPARE(restored.sql(kRestoreAlarms), isReported ? "0"s : "1"s);
+        checkLedger(restored);
+    }
+
+    void anUndetectedSnapshotIsCaughtByInquiry()
+    {
+        const std::string paid
+            = Site::post(m_site->start("api")->port(), kInquiry, payment("10.00"), freshKey()).member("operationId");
+        m_site->sql("select tekil.start_refund(gen_random_uuid(), '" + paid + "', 400, null, 'test', null)");
+        leaveUnsent(kInquiry);
+        leaveUnsent(kInquiry, "accept.before:crash");
+        const ServerCopy restored = copy(Method::Snapshot);
+        auto engine = m_site->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_banks->charges().size() == 3 && m_banks->refunds().size() == 1, kWait);
+        engine = m_site->start({}, {}, restored.dsn());
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kPayments), "Completed Completed Completed"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kRefunds), "Completed"s, kWait);
+        QCOMPARE(m_banks->charges().size(), 3U);
+        QCOMPARE(m_banks->refunds().size(), 1U);
+        checkLedger(restored);
+    }
+
+    void aFailedInquiryPastTheDeadlineIsUnknownAfterARestart()
+    {
+        leaveUnsent(kInquiry);
+        const std::string noInquiry = std::to_string(m_banks->portOf(kProviderClasses[kNeither]));
+        m_site->sql("update tekil.provider set send_deadline = '1 ms', base_url = 'http://127.0.0.1:" + noInquiry
+                    + "'");
+        TestCluster::instance().crashAndRestart();
+        const auto engine = m_site->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_site->sql(kPayments) != "Processing", kWait);
+        QCOMPARE(m_site->sql(kPayments), "Unknown"s);
+        QCOMPARE(m_site->judge(m_banks->charges()), ""s);
+    }
+
+    void aFailoverKeepsOperatorsAndRewritesALostRefund_data()
+    {
+        QTest::addColumn<bool>("keepsHeartbeats");
+        QTest::newRow("heartbeats lost") << false;
+        QTest::newRow("heartbeats kept") << true;
+    }
+
+    void aFailoverKeepsOperatorsAndRewritesALostRefund()
+    {
+        QFETCH(bool, keepsHeartbeats);
+        const std::string login = keepsHeartbeats ? "failover_a" : "failover_b";
+        addOperator(login, "finance");
+        ServerCopy primary = copy(Method::Snapshot);
+        const std::string standbyLink = primary.host() + "/standby";
+        const auto engine = m_site->start({}, {}, primary.dsn() + " host=" + primary.host() + "," + standbyLink);
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select beats > 0 from tekil.engine_instance"), "t"s, kWait);
+        const ServerCopy standby(primary.host(), m_site->database().name(), Method::NewTimeline);
+        std::filesystem::create_directory_symlink(standby.host(), standbyLink);
+        standby.sql(keepsHeartbeats
+                        ? "update tekil.engine_instance set beats = 9999, heartbeat_at = now() + interval '1 h'"
+                        : "update tekil.engine_instance set beats = 0");
+        const std::string paid
+            = Site::post(engine->port(), kNeither, payment("10.00"), freshKey()).member("operationId");
+        const Reply first = refund(*engine, kNeither, paid, "refund-key");
+        QCOMPARE(first.status, 201);
+
+        primary.crash();
+        Reply retry;
+        QTRY_VERIFY_WITH_TIMEOUT((retry = refund(*engine, kNeither, paid, "refund-key")).status != 503, kWait);
+        QCOMPARE(retry.status, 201);
+        QCOMPARE(retry.member("refundId"), first.member("refundId"));
+        QCOMPARE(m_banks->refunds().size(), 1U);
+        QCOMPARE(standby.sql("select role from console.session()", login), "finance"s);
+        QCOMPARE(Site::post(engine->port(), kNeither, payment("1.00"), freshKey()).status, 201);
+        checkLedger(standby);
+    }
+
+    void operatorsAreReboundAfterADump()
+    {
+        addOperator("dump_z", "finance");
+        addOperator("dump_a", "support");
+        addOperator("dump_gone", "auditor");
+        const ServerCopy restored = copy(Method::Dump);
+        restored.sql("drop role dump_gone");
+        QCOMPARE(restored.tekild({"verify"}).exitCode, 1);
+        const Ended done = restored.tekild({"server", "restored", "--json"});
+        QCOMPARE(done.exitCode, 0);
+        QVERIFY(done.output.find(R"({"login":"dump_gone","password":)") != std::string::npos);
+        for (const auto& [login, role] :
+             {std::pair("dump_z", "finance"s), {"dump_a", "support"s}, {"dump_gone", "auditor"s}})
+            QCOMPARE(restored.sql("select role from console.session()", login), role);
+        QCOMPARE(
+            restored.sql(
+                "select count(*) from tekil.audit_log where act = 'server.restored' and facts::text !~ 'password'"),
+            "1"s);
+        QCOMPARE(restored.tekild({"server", "restored"}).exitCode, 0);
+        QCOMPARE(restored.tekild({"verify"}).exitCode, 0);
+    }
+};
+
+TEKIL_TEST(ServerRestoreTest)
+
+#include "server_restore_test.moc"
