@@ -225,6 +225,18 @@
         <comment>entries, and when</comment>
         <translation>%1 denetlendi %2</translation>
     </message>
+    <message>
+        <source>adjustment</source>
+        <translation>düzeltme</translation>
+    </message>
+    <message>
+        <source>chargeback</source>
+        <translation>ters ibraz</translation>
+    </message>
+    <message>
+        <source>failed refund</source>
+        <translation>başarısız iade</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -742,6 +754,30 @@
         <source>Ask %1 to hand it over.</source>
         <translation>%1 kişisinden devretmesini isteyin.</translation>
     </message>
+    <message>
+        <source>The operator is not bound to its database login.</source>
+        <translation>Operatör, veritabanı kullanıcısına bağlı değil.</translation>
+    </message>
+    <message>
+        <source>Ask the administrator to run tekild server restored.</source>
+        <translation>Yöneticiden tekild server restored komutunu çalıştırmasını isteyin.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL refused to change the login&apos;s rights.</source>
+        <translation>PostgreSQL, kullanıcının yetkilerinin değiştirilmesine izin vermedi.</translation>
+    </message>
+    <message>
+        <source>Ask the administrator to run tekild server restored as a superuser.</source>
+        <translation>Yöneticiden tekild server restored komutunu süper kullanıcı olarak çalıştırmasını isteyin.</translation>
+    </message>
+    <message>
+        <source>A settlement file contradicts this.</source>
+        <translation>Bir mutabakat dosyası bununla çelişiyor.</translation>
+    </message>
+    <message>
+        <source>Apply or reject that file first.</source>
+        <translation>Önce o dosyayı uygulayın veya reddedin.</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -1157,6 +1193,50 @@
         <source>Change the threshold of the alarm “%1”.</source>
         <translation>“%1” alarmının eşiği değiştirilecek.</translation>
     </message>
+    <message>
+        <source>Mark as refunded</source>
+        <translation>İade edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark as not refunded</source>
+        <translation>İade edilmedi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Book the difference</source>
+        <translation>Farkı muhasebeleştir</translation>
+    </message>
+    <message>
+        <source>Mark the %1 refund of invoice %2 as refunded by %3, and post it.</source>
+        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmış sayılacak ve muhasebeleştirilecek.</translation>
+    </message>
+    <message>
+        <source>Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.</source>
+        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmamış sayılacak. Tutar yeniden iade edilebilir.</translation>
+    </message>
+    <message>
+        <source>Post %1 for case %2, so that the ledger matches the provider. The provider is not called.</source>
+        <translation>Defterin sağlayıcıyla tutması için %2 numaralı vakaya %1 kaydedilecek. Sağlayıcıya istek gönderilmez.</translation>
+    </message>
+    <message>
+        <source>The database was restored or promoted. Check with the provider before you request it again.</source>
+        <translation>Veritabanı geri yüklendi veya yedek sunucuya geçildi. Yeniden talep etmeden önce sağlayıcıdan teyit alın.</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s own evidence contradicts this request.</source>
+        <translation>Sağlayıcının kayıtları bu taleple çelişiyor.</translation>
+    </message>
+    <message>
+        <source>This payment may already be refunded at the provider. Check there first.</source>
+        <translation>Bu ödeme sağlayıcıda zaten iade edilmiş olabilir. Önce kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Suspense is used because the account is unknown, closed or short of funds.</source>
+        <translation>Hesap bilinmediği, kapalı olduğu veya bakiyesi yetmediği için askı hesabı kullanılıyor.</translation>
+    </message>
+    <message>
+        <source>Fewer than two finance approvers will remain.</source>
+        <translation>İkiden az finans onaycısı kalacak.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -1263,6 +1343,54 @@
         <source>Start an engine with the metrics role.</source>
         <translation>metrics rolünde bir motor başlatın.</translation>
     </message>
+    <message>
+        <source>Overdue Unknown refunds: %1</source>
+        <translation>Süresi geçen belirsiz iade: %1</translation>
+    </message>
+    <message>
+        <source>Unknown refunds: %1</source>
+        <translation>Belirsiz iade: %1</translation>
+    </message>
+    <message>
+        <source>The database was restored or promoted</source>
+        <translation>Veritabanı geri yüklendi veya yedek sunucuya geçildi</translation>
+    </message>
+    <message>
+        <source>Refund …%1 was resolved without approval</source>
+        <translation>…%1 iadesi onaysız sonuçlandırıldı</translation>
+    </message>
+    <message>
+        <source>Payment …%1 was resolved without approval</source>
+        <translation>…%1 ödemesi onaysız sonuçlandırıldı</translation>
+    </message>
+    <message>
+        <source>%1 rejects authentication</source>
+        <translation>%1 kimlik doğrulamayı reddediyor</translation>
+    </message>
+    <message>
+        <source>%1 is limiting requests</source>
+        <translation>%1 istekleri sınırlıyor</translation>
+    </message>
+    <message>
+        <source>Confirm the outcome with the provider, then resolve it on the Unknown page.</source>
+        <translation>Sonucu sağlayıcıdan teyit edin, ardından Belirsiz sayfasında sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>Review Unknown payments and import the latest settlement files.</source>
+        <translation>Belirsiz ödemeleri inceleyin ve son mutabakat dosyalarını içe aktarın.</translation>
+    </message>
+    <message>
+        <source>Review the audit entry with the database owner.</source>
+        <translation>Denetim kaydını veritabanı sahibiyle inceleyin.</translation>
+    </message>
+    <message>
+        <source>Check your access with the provider.</source>
+        <translation>Erişim yetkinizi sağlayıcıyla kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Sending resumes automatically. If this repeats, request a higher limit.</source>
+        <translation>Gönderim kendiliğinden devam eder. Tekrarlanırsa limit artışı isteyin.</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
@@ -1364,24 +1492,12 @@
         <translation>Çok geç gönderildi</translation>
     </message>
     <message>
-        <source>A charge was sent after the time to send it by.</source>
-        <translation>Bir tahsilat, gönderilmesi gereken andan sonra gönderildi.</translation>
-    </message>
-    <message>
-        <source>Ask the provider whether it was charged, and how often.</source>
-        <translation>Sağlayıcıya tahsil edilip edilmediğini ve kaç kez edildiğini sorun.</translation>
-    </message>
-    <message>
         <source>Another amount charged</source>
         <translation>Başka tutar tahsil edildi</translation>
     </message>
     <message>
         <source>The provider charged other money than was asked for.</source>
         <translation>Sağlayıcı istenenden başka bir tutar tahsil etti.</translation>
-    </message>
-    <message>
-        <source>Resolve the payment as charged with the amount that the provider took.</source>
-        <translation>Ödemeyi, sağlayıcının aldığı tutarla tahsil edildi olarak sonuçlandırın.</translation>
     </message>
     <message>
         <source>Charged after it had failed</source>
@@ -1398,10 +1514,6 @@
     <message>
         <source>The provider declined a payment that had completed here.</source>
         <translation>Sağlayıcı, burada tamamlanan bir ödemeyi reddetti.</translation>
-    </message>
-    <message>
-        <source>Ask the provider which is true; if it was not charged, reverse the payment.</source>
-        <translation>Hangisinin doğru olduğunu sağlayıcıya sorun; tahsil edilmediyse ödemeyi ters kaydedin.</translation>
     </message>
     <message>
         <source>Could not be booked</source>
@@ -1444,20 +1556,12 @@
         <translation>Sağlayıcı istenenden başka bir tutar iade etti.</translation>
     </message>
     <message>
-        <source>Ask the provider to correct it.</source>
-        <translation>Sağlayıcıdan düzeltmesini isteyin.</translation>
-    </message>
-    <message>
         <source>Refund contradicted</source>
         <translation>İade çelişkili</translation>
     </message>
     <message>
         <source>The provider tells of a refund the opposite of what was booked.</source>
         <translation>Sağlayıcı bir iade için deftere yazılanın tersini söylüyor.</translation>
-    </message>
-    <message>
-        <source>Ask the provider which is true.</source>
-        <translation>Hangisinin doğru olduğunu sağlayıcıya sorun.</translation>
     </message>
     <message>
         <source>Charge without a payment</source>
@@ -1478,10 +1582,6 @@
     <message>
         <source>The provider tells a refund that nobody asked for here.</source>
         <translation>Sağlayıcı, burada kimsenin istemediği bir iade bildiriyor.</translation>
-    </message>
-    <message>
-        <source>Ask the provider who had it given back.</source>
-        <translation>Kimin iade ettirdiğini sağlayıcıya sorun.</translation>
     </message>
     <message>
         <source>Missing at the provider</source>
@@ -1688,6 +1788,74 @@
         <source>its match was taken back</source>
         <translation>eşleştirmesi geri alındı</translation>
     </message>
+    <message>
+        <source>A charge or refund was sent after its deadline.</source>
+        <translation>Bir tahsilat veya iade, süresi geçtikten sonra gönderildi.</translation>
+    </message>
+    <message>
+        <source>Check with the provider whether it was processed, and how often.</source>
+        <translation>İşlemin yapılıp yapılmadığını ve kaç kez yapıldığını sağlayıcıdan teyit edin.</translation>
+    </message>
+    <message>
+        <source>If the payment is Unknown, resolve it with the charged amount. If it is Completed, book the difference.</source>
+        <translation>Ödeme belirsizse tahsil edilen tutarla sonuçlandırın. Tamamlandıysa farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider. If it was not charged, book the difference.</source>
+        <translation>Sağlayıcıdan teyit alın. Tahsil edilmediyse farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Resolve the refund if it is Unknown, then book the difference.</source>
+        <translation>İade belirsizse önce sonuçlandırın, ardından farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider, then book the difference.</source>
+        <translation>Sağlayıcıdan teyit alın, ardından farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Find out who made the refund in the provider&apos;s panel, then book the difference.</source>
+        <translation>İadeyi sağlayıcı panelinden kimin yaptığını öğrenin, ardından farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Request in doubt</source>
+        <translation>Şüpheli istek</translation>
+    </message>
+    <message>
+        <source>A request may have been charged before a restore, and cannot be accepted now.</source>
+        <translation>Bir istek geri yüklemeden önce tahsil edilmiş olabilir ve şu anda kabul edilemiyor.</translation>
+    </message>
+    <message>
+        <source>If the provider has the charge, refund it there. Closing the case lets the merchant retry.</source>
+        <translation>Tahsilat sağlayıcıda görünüyorsa oradan iade edin. Vaka kapanınca üye iş yeri yeniden deneyebilir.</translation>
+    </message>
+    <message>
+        <source>Pending, then not found</source>
+        <translation>Beklemedeydi, bulunamadı</translation>
+    </message>
+    <message>
+        <source>The provider reported it as pending and now cannot find it.</source>
+        <translation>Sağlayıcı işlemi beklemede olarak bildirmişti, şimdi bulamıyor.</translation>
+    </message>
+    <message>
+        <source>Get the outcome from the provider, then resolve it. Until then it stays Unknown.</source>
+        <translation>Sonucu sağlayıcıdan öğrenip işlemi sonuçlandırın. O zamana kadar belirsiz kalır.</translation>
+    </message>
+    <message>
+        <source>Chargeback reversed</source>
+        <translation>Ters ibraz iptali</translation>
+    </message>
+    <message>
+        <source>A chargeback that was posted has been reversed.</source>
+        <translation>Muhasebeleştirilmiş bir ters ibraz iptal edildi.</translation>
+    </message>
+    <message>
+        <source>Book the difference to return the money.</source>
+        <translation>Tutarı geri aktarmak için farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Book the difference…</source>
+        <translation>Farkı muhasebeleştir…</translation>
+    </message>
 </context>
 <context>
     <name>ChartLabels</name>
@@ -1859,6 +2027,10 @@
     <message>
         <source>Open Reconciliation</source>
         <translation>Mutabakat sayfasını aç</translation>
+    </message>
+    <message>
+        <source>Show Unknown refunds</source>
+        <translation>Belirsiz iadeleri göster</translation>
     </message>
 </context>
 <context>
@@ -2044,6 +2216,34 @@
     <message>
         <source>missing</source>
         <translation>eksik</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Refund made at the provider</source>
+        <translation>Sağlayıcıda yapılan iade</translation>
+    </message>
+    <message>
+        <source>Failed refund reversed</source>
+        <translation>Başarısız iadenin ters kaydı</translation>
+    </message>
+    <message>
+        <source>Chargeback reversed</source>
+        <translation>Ters ibraz iptali</translation>
+    </message>
+    <message>
+        <source>Chargeback</source>
+        <translation>Ters ibraz</translation>
+    </message>
+    <message>
+        <source>Excess at the provider</source>
+        <translation>Sağlayıcıdaki fazla</translation>
+    </message>
+    <message>
+        <source>Shortfall at the provider</source>
+        <translation>Sağlayıcıdaki eksik</translation>
     </message>
 </context>
 <context>
@@ -3396,10 +3596,6 @@
         <translation>mutabakat dosyasında burada ödemesi olmayan bir tahsilat var</translation>
     </message>
     <message>
-        <source>a settlement file tells a refund that is none here</source>
-        <translation>mutabakat dosyasında burada olmayan bir iade var</translation>
-    </message>
-    <message>
         <source>missing from complete settlement files</source>
         <translation>tam mutabakat dosyalarında yok</translation>
     </message>
@@ -3783,6 +3979,38 @@
         <source>Last retry at %1</source>
         <translation>Son deneme: %1</translation>
     </message>
+    <message>
+        <source>The status inquiry failed</source>
+        <translation>Durum sorgusu başarısız oldu</translation>
+    </message>
+    <message>
+        <source>It may have been sent before the database was restored</source>
+        <translation>Veritabanı geri yüklenmeden önce gönderilmiş olabilir</translation>
+    </message>
+    <message>
+        <source>Refund of %1 failed at the provider and was reversed</source>
+        <translation>%1 tutarındaki iade sağlayıcıda başarısız oldu; ters kaydı yapıldı</translation>
+    </message>
+    <message>
+        <source>Refund of %1, made at the provider, was booked</source>
+        <translation>Sağlayıcıda yapılan %1 tutarındaki iade muhasebeleştirildi</translation>
+    </message>
+    <message>
+        <source>the provider reports a refund that Tekil did not request</source>
+        <translation>sağlayıcı, Tekil&apos;in talep etmediği bir iade bildiriyor</translation>
+    </message>
+    <message>
+        <source>reported as pending, then not found</source>
+        <translation>beklemede bildirildi, sonra bulunamadı</translation>
+    </message>
+    <message>
+        <source>a posted chargeback was reversed</source>
+        <translation>muhasebeleştirilmiş ters ibraz iptal edildi</translation>
+    </message>
+    <message>
+        <source>possibly charged before a restore</source>
+        <translation>geri yüklemeden önce tahsil edilmiş olabilir</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -4092,6 +4320,25 @@
     </message>
 </context>
 <context>
+    <name>ProviderEvidence</name>
+    <message>
+        <source>The provider reported it as pending (reference %1).</source>
+        <translation>Sağlayıcı işlemi beklemede olarak bildirdi (referans %1).</translation>
+    </message>
+    <message>
+        <source>The provider reported a different amount (reference %1).</source>
+        <translation>Sağlayıcı farklı bir tutar bildirdi (referans %1).</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s response could not be posted (reference %1).</source>
+        <translation>Sağlayıcının yanıtı muhasebeleştirilemedi (referans %1).</translation>
+    </message>
+    <message>
+        <source>%1, line %2, lists %3 (reference %4).</source>
+        <translation>%1 dosyasının %2. satırında %3 görünüyor (referans %4).</translation>
+    </message>
+</context>
+<context>
     <name>Reasons</name>
     <message>
         <source>line %1: %2: the file says %3, its lines say %4</source>
@@ -4314,6 +4561,21 @@
     </message>
 </context>
 <context>
+    <name>RefundRequest</name>
+    <message>
+        <source>Refund %1 of invoice %2, sent to %3.</source>
+        <translation>Fatura %2, iade %1, sağlayıcı %3.</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>Onaya gönder</translation>
+    </message>
+    <message>
+        <source>refund of invoice %1</source>
+        <translation>%1 faturasının iadesi</translation>
+    </message>
+</context>
+<context>
     <name>ReservationColumns</name>
     <message>
         <source>State</source>
@@ -4469,6 +4731,18 @@
     <message>
         <source>This charge at %1 is not that of the payment it was matched to. Its case will be open again.</source>
         <translation>%1 sağlayıcısındaki bu tahsilat, eşleştirildiği ödemenin değildir. Vakası yeniden açılır.</translation>
+    </message>
+    <message>
+        <source>Book the difference</source>
+        <translation>Farkı muhasebeleştir</translation>
+    </message>
+    <message>
+        <source>The entries below make the ledger match %1. The provider is not called.</source>
+        <translation>Aşağıdaki kayıtlar defteri %1 ile eşitler. Sağlayıcıya istek gönderilmez.</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>Onaya gönder</translation>
     </message>
 </context>
 <context>
@@ -8482,6 +8756,85 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::recovery::RefundsPanel</name>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Sonraki adım</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>Üye iş yeri</translation>
+    </message>
+    <message>
+        <source>Refund ID</source>
+        <translation>İade no</translation>
+    </message>
+    <message>
+        <source>Contact the provider</source>
+        <translation>Sağlayıcıyla görüşün</translation>
+    </message>
+    <message>
+        <source>Resolution requested</source>
+        <translation>Onaya gönderildi</translation>
+    </message>
+    <message>
+        <source>Inquiry at %1</source>
+        <translation>Sorgu: %1</translation>
+    </message>
+    <message>
+        <source>Unknown refunds</source>
+        <translation>Belirsiz iadeler</translation>
+    </message>
+    <message>
+        <source>Refunds shown: %1 of %2</source>
+        <translation>Gösterilen iade: %1 / %2</translation>
+    </message>
+    <message>
+        <source>No Unknown refunds.</source>
+        <translation>Belirsiz iade yok.</translation>
+    </message>
+    <message>
+        <source>Every refund has a known outcome.</source>
+        <translation>Tüm iadelerin sonucu belli.</translation>
+    </message>
+    <message>
+        <source>Not connected to the database.</source>
+        <translation>Veritabanı bağlantısı yok.</translation>
+    </message>
+    <message>
+        <source>A request for this refund is already open.</source>
+        <translation>Bu iade için zaten açık bir talep var.</translation>
+    </message>
+    <message>
+        <source>Select a refund to resolve it.</source>
+        <translation>Sonuçlandırmak için bir iade seçin.</translation>
+    </message>
+    <message>
+        <source>Show request</source>
+        <translation>Talebi göster</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::recovery::RiskLine</name>
     <message numerus="yes">
         <source>%1: %n payments, %2</source>
@@ -8688,6 +9041,14 @@
     <message>
         <source>What was selected has left the list.</source>
         <translation>Seçtikleriniz listeden çıktı.</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>Ödemeler</translation>
+    </message>
+    <message>
+        <source>Refunds</source>
+        <translation>İadeler</translation>
     </message>
 </context>
 <context>

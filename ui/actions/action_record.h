@@ -59,6 +59,7 @@ struct RequestRecord {
     QJsonObject effect;  // as the request was made with it
     QJsonObject now;     // the answer of a preview of this moment; empty where it waits for nobody any more
     QString code;        // why it failed, is stale or is unknown
+    QJsonObject facts;   // the details of that
     int askedInADay = 1; // by its maker, in the day up to it, this one included
     bool engineExecutes = true;  // an engine runs that executes requests
     QVector<RequestHead> others; // for the same payment, the newest first

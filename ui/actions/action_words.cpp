@@ -51,7 +51,7 @@ QString invoiceOr(const RequestHead& head)
 bool isAboutCase(const RequestHead& head)
 {
     return (head.kind == u"force_match"_s || head.kind == u"write_off"_s || head.kind == u"return_charge"_s
-            || head.kind == u"close_case"_s || head.kind == u"undo_match"_s)
+            || head.kind == u"book_difference"_s || head.kind == u"close_case"_s || head.kind == u"undo_match"_s)
            && !head.objectId.isEmpty() && head.objectId.front().isDigit();
 }
 
@@ -63,6 +63,12 @@ QString kindWord(const QString& kind)
         return Words::tr("Resolve as charged");
     if (kind == u"resolve_not_charged"_s)
         return Words::tr("Resolve as not charged");
+    if (kind == u"resolve_refunded"_s)
+        return Words::tr("Mark as refunded");
+    if (kind == u"resolve_not_refunded"_s)
+        return Words::tr("Mark as not refunded");
+    if (kind == u"book_difference"_s)
+        return Words::tr("Book the difference");
     if (kind == u"apply_settlement"_s)
         return Words::tr("Apply a settlement file");
     if (kind == u"force_match"_s)
@@ -129,6 +135,15 @@ QString effectSentence(const RequestHead& head)
     if (head.kind == u"force_match"_s && head.invoice.isEmpty())
         return Words::tr("Take the %1 that came to the bank account as the payout of %2.", "an amount, a case")
             .arg(money, invoiceOr(head));
+    if (head.kind == u"resolve_refunded"_s)
+        return Words::tr("Mark the %1 refund of invoice %2 as refunded by %3, and post it.")
+            .arg(money, head.invoice, head.provider);
+    if (head.kind == u"resolve_not_refunded"_s)
+        return Words::tr("Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.")
+            .arg(money, head.invoice, head.provider);
+    if (head.kind == u"book_difference"_s)
+        return Words::tr("Post %1 for case %2, so that the ledger matches the provider. The provider is not called.")
+            .arg(money, head.objectId);
     if (head.kind == u"return_charge"_s)
         return Words::tr(
                    "Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.")
@@ -232,6 +247,9 @@ QString stateSentence(const RequestRecord& record)
     case RequestState::Rejected: return Words::tr("Nothing has moved.");
     case RequestState::Withdrawn: return Words::tr("Taken back by %1. Nothing has moved.").arg(head.maker);
     case RequestState::Stale:
+        if (record.facts.contains(u"restored"_s))
+            return Words::tr(
+                "The database was restored or promoted. Check with the provider before you request it again.");
         return Words::tr("What it was about had changed. Nothing has moved; ask again if it is still wanted.");
     case RequestState::Expired:
         return Words::tr("Nobody decided in time. Nothing has moved; ask again if it is still wanted.");
@@ -329,6 +347,14 @@ QString warningWords(const QString& code)
     if (code == u"send_under_way"_s)
         return Words::tr(
             "A request to the provider may still be under way: it can be approved, and waits until it cannot be.");
+    if (code == u"provider_has_it"_s)
+        return Words::tr("The provider's own evidence contradicts this request.");
+    if (code == u"possibly_refunded"_s)
+        return Words::tr("This payment may already be refunded at the provider. Check there first.");
+    if (code == u"uses_suspense"_s)
+        return Words::tr("Suspense is used because the account is unknown, closed or short of funds.");
+    if (code == u"few_deciders"_s)
+        return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)
         return Words::tr("The file says nothing of itself that could be checked.");
     if (code == u"insufficient"_s)

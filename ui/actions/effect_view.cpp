@@ -4,6 +4,7 @@
 
 #include "core/base/currency.h"
 #include "ui/actions/action_words.h"
+#include "ui/actions/provider_evidence.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/metric_text.h"
 
@@ -60,7 +61,7 @@ public:
                                    : Words::tr("on approval, by an engine");
         if (m_head.kind == u"reverse_payment"_s)
             reversalRows();
-        else if (m_head.kind == u"resolve_charged"_s || m_head.kind == u"resolve_not_charged"_s)
+        else if (m_head.kind.startsWith(u"resolve_"_s))
             resolutionRows();
         else if (m_head.kind == u"apply_settlement"_s)
             settlementRows();
@@ -72,11 +73,20 @@ public:
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
+        m_view.warnings << evidenceLines(m_effect);
         return m_view;
     }
 
 private:
     QString money(std::int64_t minor) const { return formatter().amount(minor, m_exponent); }
+
+    // A booking may have entries in a second currency.
+    QString money(std::int64_t minor, const QString& currency) const
+    {
+        return currency.isEmpty() || currency == m_currency
+                   ? money(minor)
+                   : moneyIn({{u"amountMinor"_s, qint64(minor)}, {u"currency"_s, currency}});
+    }
 
     void readEntries()
     {
@@ -93,12 +103,13 @@ private:
             account.debitNormal = purpose == u"clearing"_s || purpose == u"funding"_s || purpose == u"loss"_s;
             account.postedMinor += account.debitNormal ? -minor : minor;
             PostingLine line{id > 0 ? QString::number(id) : u"–"_s, account.name, {}, {}};
-            (minor < 0 ? line.debit : line.credit) = money(minor < 0 ? -minor : minor);
+            (minor < 0 ? line.debit : line.credit) = money(minor < 0 ? -minor : minor, currency);
             (minor < 0 ? sums[currency].first : sums[currency].second) += minor < 0 ? -minor : minor;
             m_view.postings << line;
         }
         for (const auto& [currency, sum] : sums) {
-            m_view.sums << PostingLine{sums.size() > 1 ? currency : QString(), {}, money(sum.first), money(sum.second)};
+            m_view.sums << PostingLine{
+                sums.size() > 1 ? currency : QString(), {}, money(sum.first, currency), money(sum.second, currency)};
             m_view.balanced = m_view.balanced && sum.first == sum.second;
         }
         const QJsonObject held = m_effect.value(u"reservation"_s).toObject();
@@ -151,7 +162,7 @@ private:
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
-        m_view.changes << ChangeRow{Words::tr("Payment"),
+        m_view.changes << ChangeRow{m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
                                     {stateWordOf(before.value(u"status"_s).toString()),
                                      stateWordOf(after.value(u"status"_s).toString())}}
                        << ChangeRow{Words::tr("Reservation"),
@@ -196,11 +207,26 @@ private:
                 Words::tr("and %n more", nullptr, static_cast<int>(ends.size() - kMostEnds)), {}, true};
     }
 
-    static QString moneyIn(const QJsonObject& of)
+    void bookingRows()
     {
-        const QString code = of.value(u"currency"_s).toString();
-        const auto currency = Currency::fromCode(code.toStdString());
-        return formatter().money(int64Of(of.value(u"amountMinor"_s)), currency ? currency->exponent() : 0, code);
+        const QJsonArray bookings = m_effect.value(u"bookings"_s).toArray();
+        for (const QJsonValue one : bookings) {
+            const QJsonObject booking = one.toObject();
+            const std::int64_t minor = int64Of(booking.value(u"amountMinor"_s));
+            m_view.changes << ChangeRow{bookingLabel(booking.value(u"kind"_s).toString(), minor > 0),
+                                        {u"–"_s, money(std::abs(minor), booking.value(u"currency"_s).toString())}};
+        }
+    }
+
+    static QString bookingLabel(const QString& kind, bool providerHoldsMore)
+    {
+        if (kind == u"reversal"_s)
+            return Words::tr("Refund made at the provider");
+        if (kind == u"refund_failure"_s)
+            return Words::tr("Failed refund reversed");
+        if (kind == u"chargeback"_s)
+            return providerHoldsMore ? Words::tr("Chargeback reversed") : Words::tr("Chargeback");
+        return providerHoldsMore ? Words::tr("Excess at the provider") : Words::tr("Shortfall at the provider");
     }
 
     static QString verdictWord(const QString& verdict)
@@ -248,6 +274,7 @@ private:
             m_view.changes << ChangeRow{plainWord(one.key()),
                                         {plainWord(before.value(one.key()).toVariant().toString()),
                                          plainWord(one.value().toVariant().toString())}};
+        bookingRows();
         if (m_head.kind == u"return_charge"_s)
             chargeRows();
         if (const std::int64_t difference = int64Of(m_effect.value(u"differenceMinor"_s)); difference != 0)

@@ -4,6 +4,7 @@
 #include "ui/actions/action_words.h"
 #include "ui/actions/effect_view.h"
 #include "ui/actions/evidence_file.h"
+#include "ui/actions/provider_evidence.h"
 #include "ui/actions/reason_dialog.h"
 #include "ui/actions/request_store.h"
 #include "ui/db/problem.h"
@@ -219,8 +220,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_expiry(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_sentence(wrapped({}, Face::Title, QFont::Bold)), m_marks(new QHBoxLayout),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_changed(new MessageBand(MessageBand::Kind::Warning)),
-      m_act(new MessageBand(MessageBand::Kind::Unknown)), m_changesTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_entriesTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_warnings(new MessageBand(MessageBand::Kind::Warning)), m_act(new MessageBand(MessageBand::Kind::Unknown)),
+      m_changesTitle(new Label({}, Face::Body, QFont::Bold)), m_entriesTitle(new Label({}, Face::Body, QFont::Bold)),
       m_entriesWhen(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_changes(new ChangeTable),
       m_postings(new PostingTable), m_side(new QVBoxLayout), m_openPayment(new Button({})), m_approve(new Button({})),
       m_sendBack(new Button({})), m_reject(new Button({})), m_withdraw(new Button({})),
@@ -253,7 +254,7 @@ void RequestDetail::build()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(buildHead());
-    for (MessageBand* band : {m_failure, m_changed}) {
+    for (MessageBand* band : {m_failure, m_changed, m_warnings}) {
         band->hide();
         column->addWidget(band);
     }
@@ -483,6 +484,13 @@ void RequestDetail::showEffect()
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
     const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
+    QStringList warnings = view.warnings + evidenceLines(m_record->facts) + evidenceLines(m_record->now)
+                           + evidenceLines(m_record->now.value(u"facts"_s).toObject());
+    if (m_record->code == u"needs_superuser"_s)
+        warnings << refusalWords(m_record->code, {}).sentence << refusalWords(m_record->code, {}).whatToDo;
+    warnings.removeDuplicates();
+    m_warnings->setText(warnings.value(0), warnings.mid(1).join(u' '));
+    m_warnings->setVisible(!warnings.isEmpty());
     m_changes->setSteps(view.steps);
     m_changes->setRows(view.changes);
     m_postings->setPostings(view.postings, view.sums, view.balanced);

@@ -39,6 +39,7 @@ public:
     Button* withdrawButton() const { return m_withdraw; }
     Button* openPaymentButton() const { return m_openPayment; }
     MessageBand* changedBand() const { return m_changed; }
+    MessageBand* warningBand() const { return m_warnings; }
     MessageBand* actBand() const { return m_act; }
     MessageBand* failureBand() const { return m_failure; }
     QString sentence() const { return m_sentence->text(); }
@@ -89,7 +90,7 @@ private:
     ShapeLabel* m_state;
     Label *m_number, *m_expiry, *m_sentence;
     QBoxLayout* m_marks;
-    MessageBand *m_failure, *m_changed, *m_act;
+    MessageBand *m_failure, *m_changed, *m_warnings, *m_act;
     Label *m_changesTitle, *m_entriesTitle, *m_entriesWhen;
     ChangeTable* m_changes;
     PostingTable* m_postings;

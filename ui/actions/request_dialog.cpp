@@ -5,6 +5,7 @@
 #include "ui/actions/action_words.h"
 #include "ui/actions/effect_view.h"
 #include "ui/actions/evidence_file.h"
+#include "ui/actions/provider_evidence.h"
 #include "ui/actions/reason_dialog.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/change_table.h"
@@ -113,7 +114,8 @@ void RequestDialog::build()
 bool RequestDialog::needsEvidence() const
 {
     return m_kind != u"reverse_payment"_s && m_kind != u"apply_settlement"_s && m_kind != u"undo_arrival"_s
-           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s && m_kind != u"change_limit"_s;
+           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s && m_kind != u"change_limit"_s
+           && m_kind != u"book_difference"_s;
 }
 
 void RequestDialog::retranslate()
@@ -322,7 +324,8 @@ void RequestDialog::takePreview(const Answer& got)
         if (answer.value(u"outcome"_s).toString() == u"refused"_s) {
             const RefusalWords words = refusalWords(code, answer.value(u"facts"_s).toObject());
             band()->setKind(MessageBand::Kind::Failed);
-            band()->setText(words.sentence, words.whatToDo);
+            band()->setText(words.sentence,
+                            (evidenceLines(answer.value(u"facts"_s).toObject()) << words.whatToDo).join(u' '));
             band()->show();
             m_previewFailed = true;
         } else {

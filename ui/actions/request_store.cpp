@@ -136,6 +136,7 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
     record.evidenceText = evidence.value(u"text"_s).toString();
     record.effect = objectOf(row.text(27));
     record.code = row.text(28);
+    record.facts = objectOf(row.text(31));
     record.askedInADay = static_cast<int>(row.int64(29));
     record.engineExecutes = row.boolean(30);
     for (const Row& event : answer.rows.at(1))

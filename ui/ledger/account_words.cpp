@@ -89,6 +89,12 @@ QString entryWord(const QString& kind)
         return Words::tr("resolution");
     if (kind == u"transfer"_s)
         return Words::tr("transfer");
+    if (kind == u"adjustment"_s)
+        return Words::tr("adjustment");
+    if (kind == u"chargeback"_s)
+        return Words::tr("chargeback");
+    if (kind == u"refund_failure"_s)
+        return Words::tr("failed refund");
     if (kind == u"write_off"_s)
         return Words::tr("write-off");
     return kind;

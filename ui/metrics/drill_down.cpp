@@ -67,6 +67,12 @@ DrillDown drillDownOf(const QString& metric, const charts::MetricHistory& histor
     if (metric == u"duplicate_ratio"_s || metric == u"unique_conflict_rate"_s)
         return {Text::tr("Show retried payments"), u"payments"_s,
                 term(u"retried"_s, from, until) + u' ' + term(u"created"_s, from - kRetryLookbackSeconds, until)};
+    const auto occurs = [&history](charts::Value value) {
+        return std::ranges::any_of(history.total, [value](const charts::Sample& sample) { return sample[value] > 0; });
+    };
+    if (metric == u"unknown_count"_s && occurs(charts::Value::UnknownRefunds)
+        && !occurs(charts::Value::UnknownPayments))
+        return {Text::tr("Show Unknown refunds"), u"unknown"_s, u"tab:refunds"_s};
     if (metric == u"reconcile_age"_s && ageIsNotFromPayments(history))
         return {Text::tr("Open Reconciliation"), u"reconciliation"_s};
     if (metric == u"unknown_count"_s || metric == u"reconcile_age"_s)

@@ -52,6 +52,10 @@ QString sentence(const QString& code)
         return Words::tr("The provider's answer could not be booked");
     if (code == u"sender_lost"_s)
         return Words::tr("The engine that sent it ended before an answer came");
+    if (code == u"inquiry_failed"_s)
+        return Words::tr("The status inquiry failed");
+    if (code == u"restored"_s)
+        return Words::tr("It may have been sent before the database was restored");
     if (code == u"not_found"_s)
         return Words::tr("The provider does not know it");
     if (code == u"duplicate-operation"_s)
@@ -127,6 +131,12 @@ QString refundSentence(const PaymentRecord& record, const KeyEvent& event)
     if (!facts.contains(u"amountMinor"_s))
         return Words::tr("Refund still %1", "a state").arg(word);
     const std::int64_t minor = facts.value(u"amountMinor"_s).toInteger();
+    if (facts.value(u"step"_s) == u"reversed"_s)
+        return Words::tr("Refund of %1 failed at the provider and was reversed")
+            .arg(formatter().money(minor, record.exponent, record.currency));
+    if (facts.value(u"step"_s) == u"booked"_s)
+        return Words::tr("Refund of %1, made at the provider, was booked")
+            .arg(formatter().money(minor, record.exponent, record.currency));
     return Words::tr("Refund of %1: %2", "money, a state")
         .arg(formatter().money(minor, record.exponent, record.currency), word);
 }
@@ -448,7 +458,13 @@ QString caseSentence(const Case& found)
     if (kind == u"unexpected_charge"_s)
         return Words::tr("a settlement file tells a charge that is no payment here");
     if (kind == u"unexpected_refund"_s)
-        return Words::tr("a settlement file tells a refund that is none here");
+        return Words::tr("the provider reports a refund that Tekil did not request");
+    if (kind == u"report_contradicted"_s)
+        return Words::tr("reported as pending, then not found");
+    if (kind == u"chargeback_reversed"_s)
+        return Words::tr("a posted chargeback was reversed");
+    if (kind == u"claim_in_doubt"_s)
+        return Words::tr("possibly charged before a restore");
     if (kind == u"missing_charge"_s)
         return Words::tr("missing from complete settlement files");
     if (kind == u"missing_refund"_s)

@@ -23,9 +23,10 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-const QStringList kEnds{u"force_match"_s,         u"return_charge"_s,   u"resolve_charged"_s,
-                        u"resolve_not_charged"_s, u"reverse_payment"_s, u"write_off"_s,
-                        u"undo_arrival"_s,        u"undo_match"_s,      u"close_case"_s};
+const QStringList kEnds{u"force_match"_s,          u"return_charge"_s,   u"resolve_charged"_s,
+                        u"resolve_not_charged"_s,  u"reverse_payment"_s, u"resolve_refunded"_s,
+                        u"resolve_not_refunded"_s, u"book_difference"_s, u"write_off"_s,
+                        u"undo_arrival"_s,         u"undo_match"_s,      u"close_case"_s};
 
 } // namespace
 

@@ -1,12 +1,15 @@
 // The database gives kinds and facts; what they mean for the person who looks is said here.
 #include "ui/reconciliation/case_words.h"
 
+#include "core/base/money.h"
 #include "core/base/payment_state.h"
+#include "ui/actions/refund_request.h"
 #include "ui/reconciliation/file_words.h"
 #include "ui/widgets/format.h"
 
 #include <QCoreApplication>
 #include <QDate>
+#include <QJsonDocument>
 
 #include <algorithm>
 #include <array>
@@ -29,13 +32,15 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 20> kKinds{{
+constexpr std::array<Kind, 23> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent too late"),
-     QT_TRANSLATE_NOOP("CaseWords", "A charge was sent after the time to send it by."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider whether it was charged, and how often.")},
+     QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
+     QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
     {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount charged"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider charged other money than was asked for."),
-     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment as charged with the amount that the provider took.")},
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, book the difference.")},
     {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after it had failed"),
      QT_TRANSLATE_NOOP("CaseWords",
                        "The provider charged a payment that had failed here. The customer is owed the money."),
@@ -44,7 +49,7 @@ constexpr std::array<Kind, 20> kKinds{{
          "Have the provider give the money back, and say so here; the merchant may ask for a new payment.")},
     {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completing"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that had completed here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which is true; if it was not charged, reverse the payment.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, book the difference.")},
     {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Could not be booked"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider answered, and the books refused to take it."),
      QT_TRANSLATE_NOOP("CaseWords", "Look at the accounts of the payment, then resolve it.")},
@@ -58,16 +63,16 @@ constexpr std::array<Kind, 20> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "Import the provider's files of those hours: they show what is missing.")},
     {"refund_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount refunded"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider gave back other money than was asked for."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider to correct it.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the refund if it is Unknown, then book the difference.")},
     {"refund_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Refund contradicted"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider tells of a refund the opposite of what was booked."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which is true.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then book the difference.")},
     {"unexpected_charge", QT_TRANSLATE_NOOP("CaseWords", "Charge without a payment"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider tells a charge that is no payment here."),
      QT_TRANSLATE_NOOP("CaseWords", "Match it to the payment that it belongs to, or have it given back.")},
     {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund without a request"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider tells a refund that nobody asked for here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider who had it given back.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Find out who made the refund in the provider's panel, then book the difference.")},
     {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
      QT_TRANSLATE_NOOP("CaseWords", "No charge in the provider's files is that of this completed payment."),
      QT_TRANSLATE_NOOP("CaseWords", "Ask the provider where the money is.")},
@@ -96,6 +101,17 @@ constexpr std::array<Kind, 20> kKinds{{
     {"fee_variance", QT_TRANSLATE_NOOP("CaseWords", "Other commission than agreed"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider kept other commissions of its charges than were agreed."),
      QT_TRANSLATE_NOOP("CaseWords", "Compare the contract with the file, and claim the difference.")},
+    {"claim_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Request in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "If the provider has the charge, refund it there. Closing the case lets the merchant retry.")},
+    {"report_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Pending, then not found"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reported it as pending and now cannot find it."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Get the outcome from the provider, then resolve it. Until then it stays Unknown.")},
+    {"chargeback_reversed", QT_TRANSLATE_NOOP("CaseWords", "Chargeback reversed"),
+     QT_TRANSLATE_NOOP("CaseWords", "A chargeback that was posted has been reversed."),
+     QT_TRANSLATE_NOOP("CaseWords", "Book the difference to return the money.")},
 }};
 
 QString translated(const char* text)
@@ -117,6 +133,11 @@ QString moneyOf(const Amount& amount)
 // Of a settlement line, as the case's facts keep it. All money of a case is of one currency's exponent.
 std::optional<Amount> toldAmount(const QJsonObject& facts, const CaseRecord& record)
 {
+    const QJsonObject response = QJsonDocument::fromJson(facts.value(u"answer"_s).toString().toUtf8()).object();
+    if (record.atRisk && response.value(u"currency"_s) == record.atRisk->currency)
+        if (const auto minor = minorFromDecimal(response.value(u"amount"_s).toString().toStdString(),
+                                                record.atRisk->exponent))
+            return Amount{*minor, record.atRisk->exponent, record.atRisk->currency};
     if (!facts.contains(u"amountMinor"_s) || !record.atRisk)
         return std::nullopt;
     const QString currency = facts.value(u"currency"_s).toString(record.atRisk->currency);
@@ -169,6 +190,10 @@ QString endWord(const QString& act, const QString& caseKind)
 {
     if (act == u"force_match"_s)
         return caseKind.startsWith(u"payout"_s) ? Words::tr("Match to a deposit…") : Words::tr("Match to a payment…");
+    if (act == u"book_difference"_s)
+        return Words::tr("Book the difference…");
+    if (act.endsWith(u"refunded"_s))
+        return actions::refundActionText(act);
     if (act == u"return_charge"_s)
         return Words::tr("It was given back…");
     if (act == u"write_off"_s)
@@ -197,7 +222,7 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     };
     const std::optional<Amount> amount = toldAmount(told, record);
     // Of a payout: what came to the bank account.
-    std::optional<Amount> here = record.paid;
+    std::optional<Amount> here = record.kind.contains(u"refund"_s) ? std::nullopt : record.paid;
     if (amount && told.contains(u"arrivedMinor"_s))
         here = Amount{told.value(u"arrivedMinor"_s).toInteger(), amount->exponent, amount->currency};
     else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
@@ -229,6 +254,10 @@ QString factLine(const CaseFact& fact, const CaseRecord& record)
         parts << moneyOf(*amount);
     if (const QString reference = fact.facts.value(u"providerReference"_s).toString(); !reference.isEmpty())
         parts << reference;
+    if (record.invoice.isEmpty() && file.isEmpty()) // nothing else names it
+        for (const QString& name : {u"merchantReference"_s, u"operationReference"_s})
+            if (fact.facts.contains(name))
+                parts << fact.facts.value(name).toString();
     if (fact.facts.value(u"takenBack"_s).toBool())
         parts << Words::tr("its match was taken back");
     return parts.join(u" · "_s);

@@ -1,7 +1,7 @@
 // A payment's form needs the payment as it is now, so that is read first.
 #include "ui/reconciliation/requests.h"
 
-#include "ui/actions/request_dialog.h"
+#include "ui/actions/refund_request.h"
 #include "ui/payments/payment_record.h"
 #include "ui/reconciliation/case_words.h"
 #include "ui/reconciliation/match_dialog.h"
@@ -77,7 +77,7 @@ void openMatch(Session* session, const QString& objectId, const QString& provide
 bool endsCase(const QString& act)
 {
     return act == u"write_off"_s || act == u"return_charge"_s || act == u"undo_arrival"_s || act == u"undo_match"_s
-           || act == u"close_case"_s;
+           || act == u"close_case"_s || act == u"book_difference"_s;
 }
 
 QString writeOffSentence(const CaseRecord& about, const QString& money)
@@ -105,6 +105,11 @@ RequestWords wordsOf(const QString& act, const CaseRecord& about)
     if (act == u"write_off"_s)
         return {Words::tr("Request a write-off"), writeOffSentence(about, money),
                 Words::tr("Request write-off of %1").arg(money), subject};
+    if (act == u"book_difference"_s)
+        return {
+            Words::tr("Book the difference"),
+            Words::tr("The entries below make the ledger match %1. The provider is not called.").arg(about.provider),
+            Words::tr("Request approval"), subject};
     if (act == u"return_charge"_s)
         return {Words::tr("Request: the charge was given back"),
                 Words::tr("%1 has given back the charge that this case is about. No payment here is changed.")
@@ -141,6 +146,9 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
 {
     if (act == u"force_match"_s)
         return requestMatch(session, about, over, then);
+    if (act.endsWith(u"refunded"_s))
+        return openForm(session, act, actions::refundSubject(act, {objectId, about.invoice, about.provider}), over,
+                        then);
     if (!endsCase(act))
         return requestOfPayment(session, act, objectId, over, then);
     RequestSubject subject;

@@ -6,11 +6,13 @@
 #include "ui/payments/payment_inspector.h"
 #include "ui/recovery/cause_list.h"
 #include "ui/recovery/list_bar.h"
+#include "ui/recovery/refunds_panel.h"
 #include "ui/recovery/risk_line.h"
 #include "ui/recovery/work_dialogs.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/action_bar.h"
 #include "ui/widgets/amount_sums.h"
+#include "ui/widgets/count_tabs.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/message_band.h"
 #include "ui/widgets/record_table.h"
@@ -29,19 +31,23 @@ namespace tekil::ui::recovery {
 
 using namespace Qt::Literals::StringLiterals;
 
+constexpr int kPaymentsTab = 0, kRefundsTab = 1;
+constexpr auto kRefundsFilter = "tab:refunds"_L1;
+
 UnknownPage::UnknownPage(Session* session, QWidget* parent)
     : DeskPage(parent), m_session(session), m_source(new UnknownSource(session, this)),
       m_inspector(new payments::PaymentInspector(session)), m_title(new Label({}, Face::Title, QFont::Bold)),
       m_scope(new Label({}, Face::Body, QFont::Normal, Ink::Second)), m_columns(new Button({})), m_risk(new RiskLine),
       m_causes(new CauseList), m_model(new KeysetModel(unknownColumns(), m_source, this)),
       m_table(new RecordTable(tr("Unknown payments"))), m_result(new MessageBand(MessageBand::Kind::Quiet)),
-      m_acts(new ActionBar)
+      m_acts(new ActionBar), m_tabs(new CountTabs), m_payments(new QWidget), m_refunds(new RefundsPanel(session))
 {
     makeTable();
     m_bar = new ListBar(session, m_table);
     build();
     addKeys();
     connectParts();
+    connectRefunds();
     retranslate();
     narrow();
     readAll();
@@ -61,11 +67,20 @@ void UnknownPage::build()
     head->setContentsMargins(px(16), px(12), px(16), px(12));
     head->setSpacing(px(12));
     head->addWidget(m_title);
+    m_tabs->add({});
+    m_tabs->add({});
+    head->addWidget(m_tabs);
     m_scope->setElided(true);
     head->addWidget(m_scope, 1);
     m_columns->setLineIcon(Icon::Columns);
     head->addWidget(m_columns);
     column->addLayout(head);
+    column->addWidget(m_payments, 1);
+    column->addWidget(m_refunds, 1);
+    m_refunds->hide();
+    column = new QVBoxLayout(m_payments);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
     column->addWidget(m_risk);
     column->addWidget(m_causes);
     column->addWidget(m_bar);
@@ -110,7 +125,7 @@ void UnknownPage::makeTable()
     m_table->setStateKey(u"unknown"_s);
     m_table->setSort(kByTime, Qt::AscendingOrder);
     connect(m_table, &RecordTable::currentChanged, this, [this](const QString& id) {
-        if (!id.isEmpty())
+        if (!id.isEmpty() && !showsRefunds())
             m_inspector->open(id);
     });
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
@@ -161,6 +176,34 @@ void UnknownPage::connectParts()
     m_inspector->installEventFilter(this);
 }
 
+void UnknownPage::connectRefunds()
+{
+    connect(m_tabs, &QTabBar::currentChanged, this, [this] {
+        m_payments->setVisible(!showsRefunds());
+        m_refunds->setVisible(showsRefunds());
+        showScope();
+        Q_EMIT inspectorWanted(false); // it shows a record of the other tab
+        Q_EMIT statusChanged();
+    });
+    connect(m_refunds, &RefundsPanel::refreshed, this, [this] {
+        showScope();
+        Q_EMIT statusChanged();
+    });
+    connect(m_refunds, &RefundsPanel::paymentSelected, this, [this](const QString& id, bool activated) {
+        if (showsRefunds())
+            m_inspector->open(id);
+        if (activated)
+            Q_EMIT inspectorWanted(true);
+    });
+    connect(m_refunds, &RefundsPanel::requestWanted, this,
+            [this](const QString& id) { Q_EMIT recordWanted(u"approvals"_s, id); });
+}
+
+bool UnknownPage::showsRefunds() const
+{
+    return m_tabs->currentIndex() == kRefundsTab;
+}
+
 QString UnknownPage::id() const
 {
     return u"unknown"_s;
@@ -178,12 +221,15 @@ QWidget* UnknownPage::inspector()
 
 void UnknownPage::focusFilter()
 {
+    m_tabs->setCurrentIndex(kPaymentsTab);
     m_bar->focusFilter();
 }
 
 void UnknownPage::showFiltered(const QString& filter)
 {
-    m_bar->showFiltered(filter);
+    m_tabs->setCurrentIndex(filter == kRefundsFilter ? kRefundsTab : kPaymentsTab);
+    if (!showsRefunds())
+        m_bar->showFiltered(filter);
 }
 
 bool UnknownPage::clearFilter()
@@ -196,18 +242,20 @@ bool UnknownPage::clearFilter()
 
 PagePlace UnknownPage::place() const
 {
+    if (showsRefunds())
+        return {kRefundsFilter, {}};
     return {m_bar->filter(), m_inspector->operationId()};
 }
 
 void UnknownPage::goTo(const PagePlace& place)
 {
-    m_bar->showFiltered(place.filter);
+    showFiltered(place.filter);
     DeskPage::goTo(place);
 }
 
 void UnknownPage::focusContent()
 {
-    m_table->setFocus(Qt::ShortcutFocusReason);
+    (showsRefunds() ? m_refunds->table() : m_table)->setFocus(Qt::ShortcutFocusReason);
 }
 
 void UnknownPage::refreshNow()
@@ -218,18 +266,21 @@ void UnknownPage::refreshNow()
 
 void UnknownPage::showColumns()
 {
-    m_table->columnMenu()->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
+    RecordTable* table = showsRefunds() ? m_refunds->table() : m_table;
+    table->columnMenu()->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
 }
 
 void UnknownPage::tick()
 {
     if (m_session->state().reads())
         m_model->setNow(m_session->serverNowUs());
+    m_refunds->tick();
     m_inspector->tick();
 }
 
 void UnknownPage::open(const QString& operationId)
 {
+    m_tabs->setCurrentIndex(kPaymentsTab);
     m_table->select(operationId);
     m_inspector->open(operationId);
     Q_EMIT inspectorWanted(true);
@@ -272,6 +323,7 @@ void UnknownPage::readAll()
     if (m_missed || !m_session->state().reads())
         return;
     m_model->refresh();
+    m_refunds->refresh();
     m_session->cancel(m_request);
     m_request = m_session->ask(Lane::Read, unknownQueries(), this, [this](const Answer& got) {
         if (got.failed())
@@ -309,7 +361,9 @@ void UnknownPage::narrow()
 
 void UnknownPage::showScope()
 {
-    m_scope->setText(m_reading.all.payments > 0
+    m_tabs->setCount(kPaymentsTab, m_reading.isRead ? static_cast<int>(m_reading.all.payments) : -1);
+    m_tabs->setCount(kRefundsTab, m_refunds->count());
+    m_scope->setText(m_reading.all.payments > 0 && !showsRefunds()
                          ? tr("%n payments wait for proof", nullptr, static_cast<int>(m_reading.all.payments))
                          : QString());
 }
@@ -509,6 +563,8 @@ void UnknownPage::onWork(Work work, const ActState& state)
 
 QStringList UnknownPage::statusParts() const
 {
+    if (showsRefunds())
+        return {m_refunds->status()};
     const Formatter& words = formatter();
     if (const QString notRead = notReadWords(*m_model); !notRead.isEmpty())
         return {notRead};
@@ -528,6 +584,9 @@ QStringList UnknownPage::statusParts() const
 void UnknownPage::retranslate()
 {
     m_title->setText(tr("Unknown"));
+    m_tabs->setAccessibleName(tr("Unknown"));
+    m_tabs->setTabText(kPaymentsTab, tr("Payments"));
+    m_tabs->setTabText(kRefundsTab, tr("Refunds"));
     m_table->mainView()->setAccessibleName(tr("Unknown payments"));
     m_columns->setText(tr("Columns"));
     m_acts->button(u"note"_s)->setText(tr("Add note…"));

@@ -13,6 +13,7 @@
 namespace tekil::ui {
 class ActionBar;
 class Button;
+class CountTabs;
 class Label;
 class RecordTable;
 namespace payments {
@@ -24,6 +25,7 @@ namespace tekil::ui::recovery {
 
 class CauseList;
 class ListBar;
+class RefundsPanel;
 class RiskLine;
 
 class UnknownPage : public DeskPage {
@@ -50,6 +52,7 @@ public:
 
     RecordTable* table() const { return m_table; }
     KeysetModel* model() const { return m_model; }
+    RefundsPanel* refunds() const { return m_refunds; }
     RiskLine* riskLine() const { return m_risk; }
     CauseList* causes() const { return m_causes; }
     ListBar* listBar() const { return m_bar; }
@@ -74,6 +77,8 @@ private:
     QString whyNotResolved(const Subjects& subjects) const;
     Narrowed chosen() const;
     void build();
+    void connectRefunds();
+    bool showsRefunds() const;
     void addKeys();
     void makeTable();
     void connectParts();
@@ -109,6 +114,9 @@ private:
     ListBar* m_bar = nullptr;
     MessageBand* m_result;
     ActionBar* m_acts;
+    CountTabs* m_tabs;
+    QWidget* m_payments;
+    RefundsPanel* m_refunds;
     quint64 m_request = 0;
     QString m_sent; // the last act from here
     QTimer m_soon;

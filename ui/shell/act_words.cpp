@@ -25,7 +25,7 @@ struct Refusal {
 };
 
 // In the order of tekil.action_code.
-constexpr std::array<Refusal, 54> kRefusals{{
+constexpr std::array<Refusal, 57> kRefusals{{
     {"id_missing", QT_TRANSLATE_NOOP("ActWords", "It came without an id of its own."),
      QT_TRANSLATE_NOOP("ActWords", "This is an error of the program: report it.")},
     {"other_content", QT_TRANSLATE_NOOP("ActWords", "Its id was used for something else."),
@@ -135,6 +135,12 @@ constexpr std::array<Refusal, 54> kRefusals{{
      QT_TRANSLATE_NOOP("ActWords", "Choose another name.")},
     {"brought_it", QT_TRANSLATE_NOOP("ActWords", "You brought the file; another person must decide."),
      QT_TRANSLATE_NOOP("ActWords", "Leave it to another decider.")},
+    {"login_unbound", QT_TRANSLATE_NOOP("ActWords", "The operator is not bound to its database login."),
+     QT_TRANSLATE_NOOP("ActWords", "Ask the administrator to run tekild server restored.")},
+    {"needs_superuser", QT_TRANSLATE_NOOP("ActWords", "PostgreSQL refused to change the login's rights."),
+     QT_TRANSLATE_NOOP("ActWords", "Ask the administrator to run tekild server restored as a superuser.")},
+    {"contrary_evidence", QT_TRANSLATE_NOOP("ActWords", "A settlement file contradicts this."),
+     QT_TRANSLATE_NOOP("ActWords", "Apply or reject that file first.")},
 }};
 
 const Refusal* refusalOf(const QString& code)

@@ -104,6 +104,19 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
     if (alarm.kind == u"case"_s)
         return alarm.subject == u"critical"_s ? Words::tr("%n critical cases", nullptr, items)
                                               : Words::tr("%n cases to look at", nullptr, items);
+    if (alarm.kind == u"refund"_s)
+        return alarm.subject == u"overdue"_s ? Words::tr("Overdue Unknown refunds: %1").arg(items)
+                                             : Words::tr("Unknown refunds: %1").arg(items);
+    if (alarm.kind == u"restore"_s)
+        return Words::tr("The database was restored or promoted");
+    if (alarm.kind == u"override"_s)
+        return (alarm.subject.startsWith(u"refund"_s) ? Words::tr("Refund …%1 was resolved without approval")
+                                                      : Words::tr("Payment …%1 was resolved without approval"))
+            .arg(alarm.subject.right(8));
+    if (alarm.kind == u"provider"_s && alarm.cause == u"unauthorized"_s)
+        return Words::tr("%1 rejects authentication").arg(alarm.subject);
+    if (alarm.kind == u"provider"_s && alarm.cause == u"rate_limited"_s)
+        return Words::tr("%1 is limiting requests").arg(alarm.subject);
     if (alarm.kind == u"provider"_s)
         return Words::tr("%1 does not answer", "a provider").arg(alarm.subject);
     if (alarm.kind == u"engine"_s)
@@ -132,6 +145,16 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Run tekild verify and escalate the rows that it lists.");
     if (alarm.kind == u"case"_s)
         return Words::tr("Review the cases on the Reconciliation page.");
+    if (alarm.kind == u"refund"_s)
+        return Words::tr("Confirm the outcome with the provider, then resolve it on the Unknown page.");
+    if (alarm.kind == u"restore"_s)
+        return Words::tr("Review Unknown payments and import the latest settlement files.");
+    if (alarm.kind == u"override"_s)
+        return Words::tr("Review the audit entry with the database owner.");
+    if (alarm.kind == u"provider"_s && alarm.cause == u"unauthorized"_s)
+        return Words::tr("Check your access with the provider.");
+    if (alarm.kind == u"provider"_s && alarm.cause == u"rate_limited"_s)
+        return Words::tr("Sending resumes automatically. If this repeats, request a higher limit.");
     if (alarm.kind == u"provider"_s)
         return Words::tr("Check the network and contact the provider.");
     if (alarm.kind == u"engine"_s)
@@ -156,7 +179,9 @@ QString standingWords(const Alarm& alarm, std::int64_t nowUs)
 
 AlarmPlace placeOf(const Alarm& alarm)
 {
-    if (alarm.kind == u"unknown"_s)
+    if (alarm.kind == u"refund"_s)
+        return {u"unknown"_s, u"tab:refunds"_s};
+    if (alarm.kind == u"unknown"_s || alarm.kind == u"restore"_s)
         return {u"unknown"_s, {}};
     if (alarm.kind == u"case"_s)
         return {u"reconciliation"_s, alarm.subject};

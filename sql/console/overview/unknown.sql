@@ -1,2 +1,3 @@
--- How many payments are unknown: the badge of the rail.
-select coalesce(sum(n.payments), 0)::bigint from console.payment_count n where n.status = 'Unknown'
+-- How many payments and refunds are unknown: the badge of the rail.
+select coalesce(sum(n.payments), 0)::bigint + (select count(*) from console.unknown_refund)
+  from console.payment_count n where n.status = 'Unknown'

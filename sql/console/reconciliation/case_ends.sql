@@ -11,7 +11,11 @@ select w.act, w.object_id, console.preview_action(w.act, w.object_id, null, '{}'
        select v.act, c.operation_id::text, v.place
          from (values ('resolve_charged', 'Unknown', 10), ('resolve_not_charged', 'Unknown', 11),
                       ('reverse_payment', 'Completed', 12)) v (act, status, place)
-        where v.status = c.payment_status and (v.act <> 'reverse_payment' or c.kind = 'late_decline')) w
+        where v.status = c.payment_status and (v.act <> 'reverse_payment' or c.kind = 'late_decline')
+       union all
+       select v.act, u.refund_id::text, v.place
+         from console.unknown_refund u, (values ('resolve_refunded', 13), ('resolve_not_refunded', 14)) v (act, place)
+        where u.operation_id = c.operation_id and u.refund_id::text = c.facts ->> 'refundId') w
  where c.case_id = :case_id::bigint and c.state = 'open'
 union all
 select 'undo_match', c.case_id::text, console.preview_action('undo_match', c.case_id::text, null, '{}') ->> 'code', 1

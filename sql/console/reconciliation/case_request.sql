@@ -1,7 +1,9 @@
 -- The request that is open for a case, or for its payment or its payout's arrival.
 select r.request_id::text, r.kind, r.requested_by, r.created_us, r.expires_us
   from console.action_request r
- where r.is_open and (r.kind in ('force_match', 'write_off', 'return_charge', 'close_case', 'undo_match') and r.object_id = :case_id::text
+ -- A refund request stays open while its refund is Unknown, and must not block the payment's cases.
+ where r.state in ('pending', 'approved', 'executing')
+                 and (r.kind in ('force_match', 'write_off', 'book_difference', 'return_charge', 'close_case', 'undo_match') and r.object_id = :case_id::text
                       or r.operation_id = (select c.operation_id from console.reconciliation_case c where c.case_id = :case_id::bigint)
                       or r.kind = 'undo_arrival' and r.object_id = (
                              select 'arrival-' || p.arrival_id

@@ -1,0 +1,98 @@
+// Unknown refunds, contrary evidence and bookings, as operators meet them in the console.
+#include "tests/support/settlement_seed.h"
+#include "tests/support/test_main.h"
+#include "tests/ui/pages/whole_console.h"
+#include "ui/actions/request_detail.h"
+#include "ui/actions/request_dialog.h"
+#include "ui/reconciliation/case_detail.h"
+#include "ui/recovery/refunds_panel.h"
+
+#include <QComboBox>
+#include <QPlainTextEdit>
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+using namespace std::string_literals;
+
+class ResolutionsTest : public QObject {
+    Q_OBJECT
+
+    // Fills in the form that the button opens, and has the request approved and executed.
+    static void requestAndApprove(WholeConsole& console, Button* button)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(button->isVisible() && button->isEnabled(), kWait);
+        button->click();
+        auto* form = button->window()->findChild<actions::RequestDialog*>();
+        QVERIFY(form);
+        QTRY_VERIFY_WITH_TIMEOUT(form->reasonCodeField()->count() > 1, kWait);
+        form->reasonCodeField()->setCurrentIndex(1);
+        form->reasonField()->setPlainText(u"Confirmed by the provider"_s);
+        form->evidenceKindField()->setCurrentIndex(form->evidenceKindField()->findData(u"provider_statement"_s));
+        form->evidenceField()->setPlainText(u"Ticket 7"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
+        form->actButton()->click();
+        const std::string pending = "select request_id from tekil.action_request where state = 'pending'";
+        QTRY_VERIFY_WITH_TIMEOUT(!console.sql(pending).empty(), kWait);
+        console.seed().approve("finance1", console.sql(pending));
+        QCOMPARE(console.seed().executeActions(), "executed"s);
+        console.seed().ringDoorbell();
+    }
+
+private Q_SLOTS:
+    void anUnknownRefundIsResolvedFromTheUnknownPage()
+    {
+        WholeConsole console;
+        PaymentSeed& seed = console.seed();
+        seed.approve("finance1",
+                     seed.request("operations2", "reverse_payment", seed.payment("Completed", "77"), 4'000));
+        seed.executeActions();
+        seed.endRefunds("unknown");
+        MainWindow* window = console.signIn(u"operations1"_s);
+        Alarm alarm;
+        alarm.kind = u"refund"_s;
+        const auto [page, filter] = placeOf(alarm);
+        window->showPage(page);
+        window->page()->showFiltered(filter);
+        recovery::RefundsPanel* refunds = WholeConsole::unknown(window)->refunds();
+        QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 1, kWait);
+        refunds->table()->select(QString::fromStdString(console.sql("select refund_id from tekil.refund")));
+        requestAndApprove(console, refunds->actionBar()->button(u"resolve_refunded"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 0, kWait);
+        QCOMPARE(console.sql("select status from tekil.refund"), "Completed"s);
+    }
+
+    void theApproverSeesTheContraryLine()
+    {
+        WholeConsole console;
+        const std::string payment = console.seed().payment("Unknown", "77");
+        const std::string request = console.seed().request("operations1", "resolve_not_charged", payment);
+        SettlementSeed(console.database()).file("friday.csv", {{"sale", payment, "BNK-9", 100'000}}, true);
+        MainWindow* window = console.signIn(u"finance1"_s);
+        window->showPage(u"approvals"_s);
+        window->page()->open(QString::fromStdString(request));
+        const actions::RequestDetail* detail = WholeConsole::approvals(window)->detail();
+        QTRY_VERIFY_WITH_TIMEOUT(detail->warningBand()->isVisible(), kWait);
+        QVERIFY(detail->warningBand()->sentence().contains(u"friday.csv"_s));
+        QVERIFY(detail->changedBand()->isVisible());
+    }
+
+    void aDifferenceIsBookedFromItsCase()
+    {
+        WholeConsole console;
+        const std::string payment = console.seed().payment("Completed", "77", 35'100);
+        SettlementSeed(console.database())
+            .file("friday.csv",
+                  {{"sale", payment, console.sql("select provider_reference from tekil.payment"), 36'100}});
+        MainWindow* window = console.signIn(u"operations1"_s);
+        window->showPage(u"reconciliation"_s);
+        window->page()->open(u"case/1"_s);
+        auto* detail = window->findChild<reconciliation::CaseDetail*>();
+        requestAndApprove(console, detail->acts()->button(u"book_difference"_s));
+        QCOMPARE(console.sql("select available_minor from tekil.account where purpose = 'suspense'"), "1000"s);
+    }
+};
+
+TEKIL_TEST(ResolutionsTest)
+
+#include "resolutions_test.moc"
