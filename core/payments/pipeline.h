@@ -211,6 +211,7 @@ private:
     static db::Params claimParams(const Batch& batch, const PipelineOptions& options,
                                   const std::vector<std::int64_t>& closed);
     Result<void> writeAgain(db::Connection& connection, Batch& batch);
+    Result<void> acceptAgain(db::Connection& connection, const Batch& batch);
     void goOnAfterLoss(const Operation& operation, std::int64_t epoch, int attempt);
     void tick();
     void renewLeases();

@@ -2,6 +2,7 @@
 // the same operation ids and by the same statements, so that the provider is asked for it and no retry charges it anew.
 #include "core/payments/pipeline.h"
 
+#include "core/base/clock.h"
 #include "core/payments/batch.h"
 #include "sql_queries.h"
 
@@ -13,7 +14,7 @@ namespace tekil::payments {
 
 namespace {
 
-constexpr std::size_t kBatch = 512;
+constexpr std::size_t kBatch = 32; // accepted one by one, within one statement timeout
 
 } // namespace
 
@@ -33,17 +34,35 @@ Result<std::vector<Uuid>> Pipeline::restoreLost(db::Connection& connection)
     return idsOf(all);
 }
 
+Result<void> Pipeline::acceptAgain(db::Connection& connection, const Batch& batch)
+{
+    std::vector<std::int64_t> agesMs;
+    std::vector<std::optional<std::string>> failures, references, codes;
+    {
+        const std::lock_guard lock(m_mutex);
+        for (const OperationPtr& operation : batch) {
+            const bool failed = !m_inFlight.contains(operation->id)
+                                && (operation->proof == "declined" || operation->proof == "refused");
+            agesMs.push_back((bootTime() - operation->started) / std::chrono::milliseconds(1));
+            failures.push_back(failed ? std::optional(operation->proof) : std::nullopt);
+            references.push_back(failed ? operation->outcome.reference : std::nullopt);
+            codes.push_back(failed ? operation->outcome.code : std::nullopt);
+        }
+    }
+    db::Params params;
+    params.add(idsOf(batch)).add(agesMs).add(failures).add(references).add(codes).add(m_options.instance);
+    const auto accepted = connection.run(sql::recovery::rewriteClaims, params);
+    return accepted ? Result<void>() : accepted.error();
+}
+
 // Each statement changes nothing where its rows are still there.
 Result<void> Pipeline::writeAgain(db::Connection& connection, Batch& batch)
 {
     const auto claimed = connection.run(sql::payments::claim, claimParams(batch, m_options, {}));
     if (!claimed)
         return claimed.error();
-    const std::vector<std::int64_t> first(batch.size(), 1);
-    const auto accepted = connection.run(sql::payments::accept,
-                                         db::Params().add(idsOf(batch)).add(first).add(m_options.instance));
-    if (!accepted)
-        return accepted.error();
+    if (auto accepted = acceptAgain(connection, batch); !accepted)
+        return accepted;
     std::vector<std::optional<std::string>> bodies;
     std::vector<bool> inHand;
     std::unordered_map<Uuid, OperationPtr> byId;
@@ -81,6 +100,7 @@ void Pipeline::goOnAfterLoss(const Operation& operation, std::int64_t epoch, int
                     .openAttempt = attempt,
                     .proof = operation.proof,
                     .outcome = operation.outcome};
+    resumed.outcome.sentAt = {}; // of the lost attempt, so it cannot be compared with the new one's deadline
     const bool isProven = resumed.proof == "captured" || resumed.proof == "declined" || resumed.proof == "refused";
     resume(std::move(resumed), isProven ? ResumeAt::Book : attempt > 0 ? ResumeAt::CloseAttempt : ResumeAt::Send);
 }

@@ -15,6 +15,7 @@ begin
     select coalesce(array_agg(l.operation_id), '{}') into held
       from (select r.operation_id from tekil.idempotency_record r
              where r.operation_id = any (operation_ids) and r.status in ('Processing', 'Unknown')
+               and exists (select from tekil.payment p where p.operation_id = r.operation_id)
              order by r.merchant_id, r.idempotency_key for no key update) l;
     moment := clock_timestamp();
 
@@ -22,7 +23,7 @@ begin
         state, why, started_at, ended_at)
     select p.operation_id, (select coalesce(max(a.attempt), 0) + 1 from tekil.provider_attempt a where a.operation_id = p.operation_id),
            p.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost',
-           moment, moment
+           p.created_at, moment
       from unnest(operation_ids, request_bodies) as i (operation_id, request_body)
       join tekil.payment p on p.operation_id = i.operation_id
       join tekil.idempotency_record r on r.operation_id = i.operation_id

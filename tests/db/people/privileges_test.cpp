@@ -41,7 +41,7 @@ granted as (
       from pg_default_acl d left join pg_namespace n on n.oid = d.defaclnamespace cross join lateral aclexplode(d.defaclacl) a
     union all
     select 'member', g.rolname::text, m.member, 'MEMBER', m.admin_option from pg_auth_members m join pg_roles g on g.oid = m.roleid
-     where not (m.member = 'tekil_login_maker'::regrole and g.rolcanlogin and not g.rolsuper and g.rolname !~ '^tekil_') -- its operators
+     where not (m.member = 'tekil_login_maker'::regrole and not g.rolsuper and g.rolname !~ '^(tekil|pg)_') -- its operators
     union all
     select 'attribute', attribute, r.oid, 'HAS', false
       from pg_roles r cross join lateral (values ('superuser', r.rolsuper), ('createrole', r.rolcreaterole), ('createdb', r.rolcreatedb),

@@ -47,9 +47,12 @@ class ServerRestoreTest : public QObject {
         m_site->sql("select tekil.make_operator('" + login + "', '" + role + "', 'SCRAM-SHA-256$4096:AAAA$BBBB:CCCC')");
     }
 
-    void checkLedger(const ServerCopy& server) const
+    void checkLedger(const ServerCopy& server, const std::string& inDoubt = {}) const
     {
-        const Texts complaints = judgeBooks(server.dsn(), m_banks->charges(), m_banks->refunds());
+        std::vector<BankCharge> charges = m_banks->charges();
+        QCOMPARE(std::erase_if(charges, [&](const BankCharge& charge) { return charge.operationId == inDoubt; }),
+                 inDoubt.empty() ? 0U : 1U);
+        const Texts complaints = judgeBooks(server.dsn(), charges, m_banks->refunds());
         QCOMPARE(complaints.empty() ? ""s : complaints.front(), ""s);
         const Ended verified = server.tekild({"verify"});
         QVERIFY2(verified.exitCode == 0, verified.output.c_str());
@@ -164,6 +167,14 @@ private Q_SLOTS:
         const Reply first = refund(*engine, kNeither, paid, "refund-key");
         QCOMPARE(first.status, 201);
 
+        const std::string invoice = payment("7.00"), large = payment("1000000001.00");
+        m_banks->setRules(R"({"do":"decline"})");
+        QCOMPARE(Site::post(engine->port(), kNeither, invoice, "declined").status, 402);
+        m_banks->setRules("");
+        const std::string second = Site::post(engine->port(), kNeither, invoice, "second").member("operationId");
+        primary.sql("select tekil.fund_account(gen_random_uuid(), 101, 100000, 'lost')");
+        const std::string unfunded = Site::post(engine->port(), kNeither, large, "unfunded").member("operationId");
+
         primary.crash();
         Reply retry;
         QTRY_VERIFY_WITH_TIMEOUT((retry = refund(*engine, kNeither, paid, "refund-key")).status != 503, kWait);
@@ -172,7 +183,11 @@ private Q_SLOTS:
         QCOMPARE(m_banks->refunds().size(), 1U);
         QCOMPARE(standby.sql("select role from console.session()", login), "finance"s);
         QCOMPARE(Site::post(engine->port(), kNeither, payment("1.00"), freshKey()).status, 201);
-        checkLedger(standby);
+        QCOMPARE(Site::post(engine->port(), kNeither, invoice, "second").member("operationId"), second);
+        QCOMPARE(Site::post(engine->port(), kNeither, large, "unfunded").status, 409);
+        QCOMPARE(standby.sql("select string_agg(kind, ' ' order by kind) from tekil.reconciliation_case"),
+                 "claim_in_doubt commits_lost"s);
+        checkLedger(standby, unfunded);
     }
 
     void operatorsAreReboundAfterADump()
