@@ -183,7 +183,7 @@ void FormDialog::setHeading(const QString& title, const QString& subtitle)
 int FormDialog::wantedHeight() const
 {
     const QWidget* over = parentWidget() ? parentWidget()->window() : nullptr;
-    const int most = (over ? over->height() : px(720)) - px(32);
+    const int most = std::min(over ? over->height() : px(720), screen()->availableGeometry().height()) - px(32);
     QLayout* body = m_scroll->widget()->layout();
     const int bodyHeight = body->hasHeightForWidth() ? body->heightForWidth(px(m_width)) : body->sizeHint().height();
     const int rest = sizeHint().height() - m_scroll->sizeHint().height();
@@ -192,8 +192,14 @@ int FormDialog::wantedHeight() const
 
 void FormDialog::grow()
 {
-    if (isVisible() && wantedHeight() > height())
+    if (!isVisible())
+        return;
+    if (wantedHeight() > height())
         resize(width(), wantedHeight());
+    // It grows downwards, and its buttons must stay on the screen.
+    const QRect available = screen()->availableGeometry();
+    if (const int overflow = geometry().bottom() - available.bottom(); overflow > 0)
+        move(x(), std::max(available.top(), y() - overflow));
 }
 
 void FormDialog::keyPressEvent(QKeyEvent* event)

@@ -115,10 +115,12 @@ private Q_SLOTS:
     {
         QCOMPARE(m_session->facts().role, u"support"_s);
         const QSignalSpy states(m_session.get(), &Session::stateChanged);
-        m_database.sql("update tekil.operator set role = 'finance' where login = 'support1'");
+        m_database.sql("select tekil.change_operator(operator_id, 'role', 'finance') from tekil.operator where login = "
+                       "'support1'");
         QTRY_COMPARE_WITH_TIMEOUT(m_session->facts().role, u"finance"_s, kWait);
         QCOMPARE(states.count(), 1); // every page looks again at what may be done
-        m_database.sql("update tekil.operator set role = 'support' where login = 'support1'");
+        m_database.sql("select tekil.change_operator(operator_id, 'role', 'support') from tekil.operator where login = "
+                       "'support1'");
     }
 
     void aPausedFeedRingsWhenItGoesOn()

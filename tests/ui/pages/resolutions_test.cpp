@@ -9,6 +9,7 @@
 
 #include <QComboBox>
 #include <QPlainTextEdit>
+#include <QScreen>
 
 using namespace tekil::test;
 using namespace tekil::ui;
@@ -31,6 +32,7 @@ class ResolutionsTest : public QObject {
         form->evidenceKindField()->setCurrentIndex(form->evidenceKindField()->findData(u"provider_statement"_s));
         form->evidenceField()->setPlainText(u"Ticket 7"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview(), kWait);
+        QVERIFY(form->geometry().bottom() <= form->screen()->availableGeometry().bottom());
         form->actButton()->click();
         const std::string pending = "select request_id from tekil.action_request where state = 'pending'";
         QTRY_VERIFY_WITH_TIMEOUT(!console.sql(pending).empty(), kWait);
