@@ -1237,6 +1237,10 @@
         <source>Fewer than two finance approvers will remain.</source>
         <translation>İkiden az finans onaycısı kalacak.</translation>
     </message>
+    <message>
+        <source>This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.</source>
+        <translation>Bu ödemede aynı tutarda bir iade veya fazla tahsilat var. Bu iadenin ayrı bir işlem olduğunu teyit edin.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -1813,10 +1817,6 @@
         <translation>Sağlayıcıdan teyit alın, ardından farkı muhasebeleştirin.</translation>
     </message>
     <message>
-        <source>Find out who made the refund in the provider&apos;s panel, then book the difference.</source>
-        <translation>İadeyi sağlayıcı panelinden kimin yaptığını öğrenin, ardından farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
         <source>Request in doubt</source>
         <translation>Şüpheli istek</translation>
     </message>
@@ -1855,6 +1855,10 @@
     <message>
         <source>Book the difference…</source>
         <translation>Farkı muhasebeleştir…</translation>
+    </message>
+    <message>
+        <source>Resolve the payment&apos;s other cases and Unknown refunds, then book the difference. If the refund failed or is already booked, close the case.</source>
+        <translation>Ödemenin diğer vakalarını ve belirsiz iadelerini sonuçlandırın, ardından farkı muhasebeleştirin. İade başarısız olduysa veya zaten kayıtlıysa vakayı kapatın.</translation>
     </message>
 </context>
 <context>

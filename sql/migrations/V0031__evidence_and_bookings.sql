@@ -48,7 +48,7 @@ select concat_ws('.', l.measure, n.kind, l.role, l.currency), l.measure, n.kind,
   from relative n join tekil.action_limit l on l.kind = n.model;
 
 insert into tekil.case_kind (kind, severity, meaning, due_days, ends_by) values
-    ('report_contradicted', 'critical', 'the provider reported an operation as pending, and later could not find it', 1, '{}'),
+    ('report_contradicted', 'critical', 'the provider reported an operation as pending, and later could not find it', 1, '{close_case}'),
     ('chargeback_reversed', 'warning', 'a chargeback that was posted has been reversed', 3, '{close_case}');
 update tekil.case_kind k set ends_by = array_remove(k.ends_by, 'close_case') || '{book_difference,close_case}'
  where k.kind in ('amount_mismatch', 'late_capture', 'late_decline', 'duplicate_charge', 'unexpected_charge', 'unexpected_refund',
@@ -99,3 +99,11 @@ grant select on tekil.case_booking to tekil_engine;
 -- kind is the ledger transaction's; the amount is signed as in tekil.case_booking.
 create type tekil.movement as (movement text, kind text, amount_minor bigint, currency text, refund_id uuid, reference text,
     line_id bigint);
+
+-- Of several refund lines with one reference, earlier releases kept only the first in the case. The others are applied again.
+update tekil.settlement_consequence x set state = 'pending', outcome = null, ended_at = null, next_at = clock_timestamp()
+  from tekil.reconciliation_case c join tekil.settlement_line l on l.payment_id = c.operation_id
+ where c.kind = 'unexpected_refund' and c.state = 'open' and x.file_id = l.file_id and x.line_id = l.line_id and x.outcome = c.kind
+   and not exists (select from tekil.reconciliation_case_fact f
+                    where f.kind = c.kind and f.subject = c.subject
+                      and f.facts @> jsonb_build_object('fileId', l.file_id, 'physicalLine', l.physical_line));

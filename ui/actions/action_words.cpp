@@ -247,6 +247,8 @@ QString stateSentence(const RequestRecord& record)
     case RequestState::Rejected: return Words::tr("Nothing has moved.");
     case RequestState::Withdrawn: return Words::tr("Taken back by %1. Nothing has moved.").arg(head.maker);
     case RequestState::Stale:
+        if (record.code == u"contrary_evidence"_s)
+            return refusalWords(record.code, {}).sentence + u' ' + refusalWords(record.code, {}).whatToDo;
         if (record.facts.contains(u"restored"_s))
             return Words::tr(
                 "The database was restored or promoted. Check with the provider before you request it again.");
@@ -351,6 +353,9 @@ QString warningWords(const QString& code)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
+    if (code == u"similar_movement"_s)
+        return Words::tr(
+            "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
     if (code == u"uses_suspense"_s)
         return Words::tr("Suspense is used because the account is unknown, closed or short of funds.");
     if (code == u"few_deciders"_s)

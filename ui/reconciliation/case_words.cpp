@@ -72,7 +72,8 @@ constexpr std::array<Kind, 23> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "Match it to the payment that it belongs to, or have it given back.")},
     {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund without a request"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider tells a refund that nobody asked for here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Find out who made the refund in the provider's panel, then book the difference.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment's other cases and Unknown refunds, then book the difference. "
+                                    "If the refund failed or is already booked, close the case.")},
     {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
      QT_TRANSLATE_NOOP("CaseWords", "No charge in the provider's files is that of this completed payment."),
      QT_TRANSLATE_NOOP("CaseWords", "Ask the provider where the money is.")},

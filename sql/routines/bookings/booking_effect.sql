@@ -18,7 +18,8 @@ begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
     refundable := coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor - paid.refunded_minor - paid.charged_back_minor;
     select coalesce(sum(b.amount_minor), 0) + tekil.resolved_excess(c.operation_id) into in_suspense
-      from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'adjustment' and b.currency = paid.currency;
+      from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'adjustment' and b.currency = paid.currency
+       and not (b.movement like 'refund %' and b.amount_minor > 0);
     for m in select * from tekil.case_movements(c) x where x.amount_minor <> 0 order by x.movement, x.currency loop
         -- A refund of exactly the excess in suspense returns that excess, and is no refund of the payment.
         if m.kind = 'reversal' and (m.currency = paid.currency and -m.amount_minor between 1 and refundable

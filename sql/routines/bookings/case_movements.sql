@@ -25,6 +25,13 @@ begin
     for m in select distinct on (x.movement, x.currency) * from unnest(movements) x
               where x.amount_minor is not null and x.currency is not null order by x.movement, x.currency, x.line_id
     loop
+        -- Cases of different kinds may report one refund.
+        if m.kind = 'reversal' then
+            m.movement := coalesce((
+                select b.movement from tekil.case_booking b
+                 where b.provider_id = c.provider_id and b.reference = m.reference and b.amount_minor < 0 and b.movement ~ 'refund '
+                   and b.operation_id = coalesce(c.operation_id, b.operation_id) order by b.movement limit 1), m.movement);
+        end if;
         -- Two lines are two movements, even where a provider reuses a reference.
         if exists (select from tekil.case_booking b
                     where b.provider_id = c.provider_id and b.movement = m.movement and b.line_id <> m.line_id) then

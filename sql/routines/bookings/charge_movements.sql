@@ -17,7 +17,11 @@ as $$
                 where r.kind = 'duplicate_charge' and r.subject = c.subject
                   and (r.line_id = l.line_id or r.line_id is null and r.truth = l.provider_ref))),
     mismatch (amount_minor, currency) as (
-        select l.amount_minor, l.currency from capture l
+        select coalesce((k.corrected ->> 'amountMinor')::bigint, l.amount_minor), coalesce(k.corrected ->> 'currency', l.currency)
+          from capture l
+          left join lateral (select r.facts -> 'correction' as corrected from tekil.case_report r
+                              where r.kind = 'corrected_line' and r.subject = c.subject and r.line_id = l.line_id
+                              order by r.at desc limit 1) k on true
         union all
         (select r.amount_minor, r.currency from report r where not exists (select from capture) order by r.at desc limit 1)
         union all
@@ -36,10 +40,15 @@ as $$
                                             and r.reference in (l.provider_ref, l.original_ref))))
     select 'amount ' || c.subject, 'adjustment', sum(m.amount_minor)::bigint, m.currency, null::uuid, null::text, null::bigint
       from mismatch m
-     where c.kind = 'amount_mismatch' and paid.status = 'Completed' and not exists (select from mismatch x where x.amount_minor is null)
+     where (c.kind = 'amount_mismatch' or c.kind = 'corrected_line' and exists (select from report r join capture l using (line_id)))
+       and paid.status = 'Completed' and not exists (select from mismatch x where x.amount_minor is null)
      group by m.currency
     union all
-    select 'decline ' || c.subject, 'adjustment', paid.refunded_minor - coalesce(paid.captured_minor, paid.amount_minor),
+    select 'decline ' || c.subject, 'adjustment',
+           -- A settlement after the decline shows that it was charged after all.
+           case when exists (select from tekil.settlement_match m join capture l using (line_id)
+                              where m.at > (select min(r.at) from tekil.case_report r where r.kind = c.kind and r.subject = c.subject))
+                then 0 else paid.refunded_minor - coalesce(paid.captured_minor, paid.amount_minor) end,
            paid.currency, null, null, null
      where c.kind = 'late_decline' and paid.refund_held_minor = 0
     union all
@@ -51,7 +60,11 @@ as $$
                select from extra o where o.truth <> r.truth and (r.reference is null or o.line_id is not null and o.reference is null)))
      group by r.currency
     union all
-    select 'charge ' || r.truth || ' ' || r.amount_minor, 'adjustment', r.amount_minor, r.currency, null, r.truth, r.line_id
+    select coalesce((select min(b.movement) from tekil.case_booking b join tekil.reconciliation_case o using (case_id, provider_id)
+                      where b.provider_id = c.provider_id and o.kind = c.kind
+                        and o.facts -> 'operationReference' = r.facts -> 'operationReference'
+                        and (r.reference is null or not o.facts ? 'providerReference')), 'charge ' || r.truth),
+           'adjustment', r.amount_minor, r.currency, null, r.truth, r.line_id
       from report r
      where c.kind = 'unexpected_charge' and not exists (select from tekil.payment p where p.operation_id = c.subject)
     union all
@@ -71,7 +84,7 @@ as $$
            v.facts ->> 'currency', null, null, null
       from (select distinct on (x.line_id) * from report x order by x.line_id, x.at desc) r
      cross join lateral (values (r.facts -> 'correction', 1), (r.facts, -1)) v (facts, sign)
-     where c.kind = 'corrected_line'
+     where c.kind = 'corrected_line' and not exists (select from capture l where l.line_id = r.line_id)
        -- A line that was never posted has a case of its own, and its correction changes nothing in the ledger.
        and exists (select from tekil.settlement_match m where m.line_id = r.line_id)
      group by r.line_id, v.facts ->> 'currency'

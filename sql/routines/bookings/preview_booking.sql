@@ -31,6 +31,13 @@ begin
     select sum(e.amount_minor), e.currency into look.amount_minor, look.currency
       from unnest(entries) e join tekil.currency u on u.code = e.currency where e.amount_minor > 0
      group by e.currency, u.exponent order by sum(e.amount_minor) / 10::numeric ^ u.exponent desc, e.currency limit 1;
+    if bookings @> '[{"kind":"reversal"}]' and (
+           exists (select from tekil.refund r where r.operation_id = c.operation_id and r.status = 'Completed' and r.reversed_at is null
+                      and bookings @> jsonb_build_array(jsonb_build_object('amountMinor', -r.amount_minor)))
+           or exists (select from tekil.reconciliation_case o
+                       where o.operation_id = c.operation_id and o.kind in ('duplicate_charge', 'amount_mismatch'))) then
+        look.warnings := look.warnings || '["similar_movement"]';
+    end if;
     look.code := case when entries is null then 'object_state' when preview_booking.amount_minor <> look.amount_minor then 'amount_invalid' end;
     look.effect := tekil.effect_json(entries) || jsonb_build_object('before', jsonb_build_object('case', 'open'),
         'after', jsonb_build_object('case', 'resolved'), 'caseKind', c.kind, 'bookings', bookings);

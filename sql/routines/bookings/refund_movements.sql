@@ -18,13 +18,17 @@ as $$
                             where o.kind = c.kind and o.subject = c.subject and o.refund_id is null
                               and o.amount_minor = r.amount_minor and o.line_id < r.line_id) limit 1)) as about
           from report r)
-    select distinct on (m.movement, m.currency) m.movement, m.kind, m.amount_minor, m.currency, m.refund_id, r.reference, null::bigint
+    select distinct on (m.movement, m.currency) m.movement, m.kind, m.amount_minor, m.currency, m.refund_id,
+           nullif(r.reference, (select p.provider_reference from tekil.payment p where p.operation_id = c.operation_id)), null::bigint
       from named r
       left join tekil.refund f on f.refund_id = r.about
      cross join lateral (select f.status = 'Completed' and (r.line_id is null or (r.amount_minor, r.currency) = (f.amount_minor, f.currency))
                                     as fails_whole) w
      cross join lateral (
            select 'failure of ' || f.refund_id, 'refund_failure', f.amount_minor, f.currency, f.refund_id
+            where r.is_failure and w.fails_whole
+           union all
+           select 'amount ' || f.refund_id, 'adjustment', 0, f.currency, null -- a difference booked for it fails with it
             where r.is_failure and w.fails_whole
            union all
            select 'returned ' || r.truth, 'adjustment', r.amount_minor, r.currency, null
@@ -40,6 +44,9 @@ as $$
              from (values (f.amount_minor, f.currency), (-r.amount_minor, r.currency)) d (amount_minor, currency)
             where c.kind = 'refund_mismatch' and f.status = 'Completed' and f.reversed_at is null
             group by d.currency) m (movement, kind, amount_minor, currency, refund_id)
+     -- A failure may concern a panel refund that has to be booked first.
+     where not exists (select from named n join tekil.reconciliation_case o on o.operation_id = c.operation_id
+                        where n.about is null and o.kind = 'unexpected_refund' and o.state = 'open')
      order by m.movement, m.currency, r.at desc, r.truth
 $$;
 revoke all on function tekil.refund_movements(tekil.reconciliation_case) from public;

@@ -12,8 +12,16 @@ begin
     for c in select x.* from tekil.reconciliation_case x join tekil.case_kind k on k.kind = x.kind
               where x.case_id = any (case_ids) and x.state = 'open' and 'book_difference' = any (k.ends_by) order by x.case_id
     loop
-        select sum(abs(m.amount_minor)) filter (where m.currency = c.currency), bool_and(m.amount_minor = 0)
+        select greatest(sum(greatest(m.amount_minor, 0)) filter (where m.currency = c.currency),
+                        sum(greatest(-m.amount_minor, 0)) filter (where m.currency = c.currency)),
+               bool_and(m.amount_minor = 0)
           into at_risk, is_booked from tekil.case_movements(c) m;
+        if at_risk is null and c.kind = 'unexpected_refund' then -- it cannot be booked yet
+            select sum(r.amount_minor) into at_risk
+              from (select distinct x.reference, x.amount_minor from tekil.case_report x
+                     where x.case_id = c.case_id and x.currency = c.currency) r
+             where exists (select from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed');
+        end if;
         if is_booked then
             update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
         elsif at_risk <> c.at_risk_minor then

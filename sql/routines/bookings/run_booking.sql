@@ -53,7 +53,7 @@ begin
     perform tekil.review_cases(array(
         select x.case_id from tekil.reconciliation_case x
          where x.state = 'open' and x.provider_id = c.provider_id
-           and (x.operation_id = c.operation_id
+           and (x.operation_id = c.operation_id or x.facts -> 'operationReference' = c.facts -> 'operationReference'
                 or x.facts ->> 'providerReference' in (select b.reference from tekil.case_booking b where b.case_id = c.case_id))));
     return row ('executed', null, '{}')::tekil.action_run;
 end

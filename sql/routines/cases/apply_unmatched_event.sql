@@ -24,7 +24,7 @@ begin
        and kind = 'unexpected_refund';
     id := nullif(id, paid.operation_id);
     reference := nullif(reference, paid.provider_reference);
-    truth := coalesce(reference, id::text, 'event ' || event.event_id);
+    truth := coalesce(reference, id::text, 'event of ' || coalesce(money.amount_minor, 0));
     select * into refund from tekil.refund r where r.provider_id = event.provider_id and r.provider_reference = reference
      order by r.created_at desc limit 1;
     if found and status in ('refunded', 'declined') then
@@ -33,7 +33,13 @@ begin
         return 'known';
     end if;
     if kind is null then
-        return null;
+        -- A panel refund that fails before it is booked.
+        perform tekil.open_subject_cases(array[c.kind], array[c.operation_id], array[c.subject], null, array[f.truth || ' declined'],
+                    array[f.facts || jsonb_build_object('cancels', f.truth, 'proof', status, 'answer', left(event.body, 2000))], instance)
+           from tekil.reconciliation_case_fact f join tekil.reconciliation_case c on c.case_id = f.case_id
+          where status = 'declined' and f.kind = 'unexpected_refund' and f.truth = truth and f.facts ? 'eventId'
+            and c.provider_id = event.provider_id and c.state = 'open';
+        return case when found then 'known' end;
     end if;
     -- It was booked from a line that had no reference of its own.
     update tekil.refund r set provider_reference = truth

@@ -55,6 +55,14 @@ begin
                join tekil.settlement_file f on f.file_id = l.file_id
               where c.provider_id = close_explained_cases.provider_id and c.written_off_minor <> 0) t
      having count(*) > 0;
+    -- A charge whose difference was booked has since been settled with its original amount.
+    perform tekil.open_subject_cases(array[c.kind], array[c.operation_id], array[c.subject], null, array['settled after case ' || c.case_id],
+                array[jsonb_build_object('kind', 'sale', 'amountMinor', m.amount_minor, 'currency', c.currency)], nobody)
+       from tekil.case_booking b
+       join tekil.reconciliation_case c on c.case_id = b.case_id and c.kind in ('amount_mismatch', 'late_decline')
+       join tekil.settlement_match m on m.leg_id = c.subject and m.at > c.resolved_at
+      where b.provider_id = close_explained_cases.provider_id
+        and exists (select from tekil.case_movements(c) x where x.amount_minor <> 0);
     -- A refund that was reversed because reports lacked it is in a file after all.
     perform tekil.open_subject_cases('{refund_contradicted}', array[r.operation_id], array[r.operation_id], null,
                 array['refund ' || r.refund_id || ' found'],

@@ -13,6 +13,18 @@ declare
     opened int;
     moment timestamptz := clock_timestamp();
 begin
+    -- A line is news beside a response or event with the same reference if its money differs. For a refund it always is,
+    -- because the event alone may not have been enough to book it.
+    if kinds && array['amount_mismatch', 'refund_mismatch', 'unexpected_refund'] then
+        truths := array(
+            select i.truth || case when i.facts ? 'lineId' and exists (
+                       select from tekil.reconciliation_case_fact f, tekil.reported_money(f.facts ->> 'answer') m
+                        where f.kind = i.kind and f.subject = i.subject and f.truth = i.truth
+                          and (i.kind = 'unexpected_refund' or i.kind in ('amount_mismatch', 'refund_mismatch')
+                               and (m.amount_minor, m.currency) <> (abs((i.facts ->> 'amountMinor')::bigint), i.facts ->> 'currency')))
+                   then ' settled' else '' end
+              from unnest(kinds, subjects, truths, told) with ordinality as i (kind, subject, truth, facts, place) order by i.place);
+    end if;
     insert into tekil.reconciliation_case (kind, severity, operation_id, subject, line_id, instance_id, provider_id,
         at_risk_minor, currency, facts, opened_at)
     select i.kind, k.severity, i.operation_id, i.subject, i.line_id, instance,
@@ -46,7 +58,8 @@ begin
     perform tekil.review_cases(array(
         select c.case_id from unnest(kinds, subjects, truths) as i (kind, subject, truth)
           join tekil.reconciliation_case c on c.kind = i.kind and c.state = 'open' and c.subject = i.subject
-         where c.operation_id is not null or exists (select from tekil.case_booking b where b.reference = i.truth)));
+         where c.operation_id is not null or c.facts ? 'eventId'
+            or exists (select from tekil.case_booking b where b.reference in (i.truth, c.facts ->> 'operationReference'))));
     return opened;
 end
 $$;

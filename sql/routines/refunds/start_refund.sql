@@ -35,7 +35,11 @@ begin
     end if;
     if start_refund.amount_minor is null or start_refund.amount_minor <= 0
        or start_refund.amount_minor > coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor
-                                      - paid.refunded_minor - paid.charged_back_minor then
+                                      - paid.refunded_minor - paid.charged_back_minor
+          -- A merchant cannot see a panel refund that awaits booking. Operators get a warning instead.
+          - coalesce((select c.at_risk_minor from tekil.reconciliation_case c
+                       where start_refund.merchant_key is not null and c.kind = 'unexpected_refund' and c.state = 'open'
+                         and c.subject = paid.operation_id), 0) then
         return 'exceeds';
     end if;
     if not tekil.hold_refund(start_refund.refund_id, paid.collection_account_id, start_refund.amount_minor, paid.currency,

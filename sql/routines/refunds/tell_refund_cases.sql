@@ -11,7 +11,7 @@ declare
         when code = 'amount_mismatch' then case when known.status = 'Failed' then 'refund_contradicted' else 'refund_mismatch' end
         when code = 'posting_failed' then 'cannot_post'
         when known.status = 'Failed' and proof = 'refunded' then 'refund_contradicted'
-        when known.reversed_at is not null then null
+        when known.reversed_at is not null and proof <> 'refunded' then null
         when known.status = 'Completed' and proof in ('declined', 'refused') then 'refund_contradicted'
         when known.status = 'Completed' and proof = 'refunded' and reference <> known.provider_reference
             then 'refund_contradicted' end;

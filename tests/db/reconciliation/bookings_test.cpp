@@ -63,11 +63,24 @@ class BookingsTest : public QObject {
     }
     void apply() { must(reconciliation::applyConsequences(m_desk->engine, m_desk->instance)); }
 
-    void event(const std::string& status, const std::string& reference, const std::string& amount)
+    void closeCase()
+    {
+        m_desk->approved({.kind = "close_case",
+                          .object = m_desk->sql("select case_id from tekil.reconciliation_case where state = 'open'"),
+                          .reasonCode = "other"});
+        m_desk->execute();
+    }
+
+    enum class Names { Both, Itself, Payment };
+    void event(const std::string& status, const std::string& reference, const std::string& amount,
+               Names names = Names::Both)
     {
         const std::string body = JsonWriter()
-                                     .member("operationId", Uuid::next().text())
-                                     .member("originalOperationId", m_desk->paid.id.text())
+                                     .member("operationId",
+                                             (names == Names::Payment ? m_desk->paid.id : Uuid::next()).text())
+                                     .member("sent", Uuid::next().text())
+                                     .member("originalOperationId",
+                                             names == Names::Itself ? "" : m_desk->paid.id.text())
                                      .member("status", status)
                                      .member("providerReference", reference)
                                      .member("amount", amount)
@@ -163,6 +176,93 @@ private Q_SLOTS:
         settle({line("CAP-1", -1'000), line("CAP-1", -2'000)});
         QCOMPARE(openCases(), "unexpected_refund 3000"s);
         QCOMPARE(book(), "collection -2000, collection -1000, payer 1000, payer 2000"s);
+    }
+
+    void casesOfTwoKindsBookOneRefundOnce()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000, {.proof = "declined"});
+        settle({line("RF", -5'000)});
+        m_desk->end(id, 0, {.reference = "RF"});
+        QCOMPARE(openCases(), "unexpected_refund 5000, refund_contradicted 5000"s);
+        QCOMPARE(book(), "collection -5000, payer 5000"s);
+    }
+
+    void aPossibleEchoNeedsItsOwnLine()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000, {.reference = {}});
+        event("refunded", "RF", "50.00", Names::Payment);
+        QCOMPARE(book(), "nothing to book"s);
+        settle({{.reference = "OWN", .operation = id.text(), .amountMinor = -5'000}, line("RF", -5'000)});
+        QCOMPARE(m_desk->sql("select (tekil.preview_booking('1', null)).warnings ->> 0"), "similar_movement"s);
+        QCOMPARE(book(), "collection -5000, payer 5000"s);
+    }
+
+    void aRedeliveredEventWithoutAReferenceCountsOnce()
+    {
+        event("refunded", "CAP-1", "50.00", Names::Payment);
+        event("refunded", "CAP-1", "50.00", Names::Payment);
+        QCOMPARE(book(), "collection -5000, payer 5000"s);
+    }
+
+    void aReturnedDuplicateWaitsForTheDuplicate()
+    {
+        event("refunded", "RF", "351.00");
+        settle({line("CAP-1", 35'100), line("CAP-2", 35'100)});
+        QCOMPARE(book(), "clearing -35100, suspense 35100"s);
+        QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+    }
+
+    void aRefundLeavesSuspenseOnceItsPaymentIsKnown()
+    {
+        event("refunded", "RF", "50.00", Names::Itself);
+        QCOMPARE(book(), "suspense -5000, clearing 5000"s);
+        settle({line("RF", -5'000)});
+        QCOMPARE(book(), "clearing -5000, collection -5000, payer 5000, suspense 5000"s);
+    }
+
+    void aCaseWaitsWholeForAnUnknownRefund()
+    {
+        const Uuid id = Uuid::next();
+        m_desk->refundWhole(id, 5'000, {.proof = "unknown", .reference = {}});
+        event("refunded", "R-1", "50.00");
+        event("refunded", "R-2", "20.00");
+        QCOMPARE(book(), "nothing to book"s);
+        m_desk->end(id, 0, {.proof = "declined"});
+        QCOMPARE(book(), "collection -5000, collection -2000, payer 2000, payer 5000"s);
+    }
+
+    void aLinesAmountReplacesAnEvents()
+    {
+        event("refunded", "RF", "50.00");
+        settle({line("RF", -5'200)});
+        QCOMPARE(book(), "collection -5200, payer 5200"s);
+    }
+
+    void aPanelRefundThatFailsIsNotBooked()
+    {
+        event("refunded", "RF", "50.00");
+        event("declined", "RF", "50.00");
+        QCOMPARE(book(), "nothing to book"s);
+        closeCase();
+    }
+
+    void aMerchantCannotRepeatAnUnbookedPanelRefund()
+    {
+        event("refunded", "RF", "351.00");
+        QCOMPARE(m_desk->sql("select tekil.start_refund(gen_random_uuid(), operation_id, 1, null, 'merchant', 'K') "
+                             "from tekil.payment"),
+                 "exceeds"s);
+        book();
+    }
+
+    void aCorrectionUndoesABookedExcess()
+    {
+        settle({line("CAP-1", 36'100)});
+        book();
+        settle({line("CAP-1", 35'100)});
+        QCOMPARE(book(), "suspense -1000, clearing 1000"s);
     }
 
     void aNewReportMakesTheRequestStale()
@@ -264,6 +364,8 @@ private Q_SLOTS:
     {
         m_desk->finish({.id = m_desk->paid.id, .proof = "declined"});
         QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+        settle({line("CAP-1", 35'100)});
+        QCOMPARE(book(), "clearing -35100, suspense 35100"s);
     }
 
     void anUnknownCaptureIsBookedOnce()
