@@ -72,8 +72,8 @@ class BookingsTest : public QObject {
     }
 
     enum class Names { Both, Itself, Payment };
-    void event(const std::string& status, const std::string& reference, const std::string& amount,
-               Names names = Names::Both)
+    void push(const std::string& status, const std::string& reference, const std::string& amount,
+              Names names = Names::Both)
     {
         const std::string body = JsonWriter()
                                      .member("operationId",
@@ -108,7 +108,7 @@ private Q_SLOTS:
         settle({line("CAP-1", 36'100)});
         QCOMPARE(openCases(), "amount_mismatch 1000"s);
         QCOMPARE(book(), "clearing -1000, suspense 1000"s);
-        event("refunded", "R-1", "10.00");
+        push("refunded", "R-1", "10.00");
         QCOMPARE(book(), "suspense -1000, clearing 1000"s);
         QCOMPARE(m_desk->givenBack(), "0/0"s);
     }
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QFETCH(bool, namesPayment);
         for (const char step : steps) {
             if (step == 'e')
-                event("refunded", "R-1", "50.00");
+                push("refunded", "R-1", "50.00");
             else if (step == 'f')
                 settle({{.reference = reference.toStdString(),
                          .operation = namesPayment ? m_desk->paid.id.text() : "panel",
@@ -192,7 +192,7 @@ private Q_SLOTS:
     {
         const Uuid id = Uuid::next();
         m_desk->refundWhole(id, 5'000, {.reference = {}});
-        event("refunded", "RF", "50.00", Names::Payment);
+        push("refunded", "RF", "50.00", Names::Payment);
         QCOMPARE(book(), "nothing to book"s);
         settle({{.reference = "OWN", .operation = id.text(), .amountMinor = -5'000}, line("RF", -5'000)});
         QCOMPARE(m_desk->sql("select (tekil.preview_booking('1', null)).warnings ->> 0"), "similar_movement"s);
@@ -201,14 +201,14 @@ private Q_SLOTS:
 
     void aRedeliveredEventWithoutAReferenceCountsOnce()
     {
-        event("refunded", "CAP-1", "50.00", Names::Payment);
-        event("refunded", "CAP-1", "50.00", Names::Payment);
+        push("refunded", "CAP-1", "50.00", Names::Payment);
+        push("refunded", "CAP-1", "50.00", Names::Payment);
         QCOMPARE(book(), "collection -5000, payer 5000"s);
     }
 
     void aReturnedDuplicateWaitsForTheDuplicate()
     {
-        event("refunded", "RF", "351.00");
+        push("refunded", "RF", "351.00");
         settle({line("CAP-1", 35'100), line("CAP-2", 35'100)});
         QCOMPARE(book(), "clearing -35100, suspense 35100"s);
         QCOMPARE(book(), "suspense -35100, clearing 35100"s);
@@ -216,7 +216,7 @@ private Q_SLOTS:
 
     void aRefundLeavesSuspenseOnceItsPaymentIsKnown()
     {
-        event("refunded", "RF", "50.00", Names::Itself);
+        push("refunded", "RF", "50.00", Names::Itself);
         QCOMPARE(book(), "suspense -5000, clearing 5000"s);
         settle({line("RF", -5'000)});
         QCOMPARE(book(), "clearing -5000, collection -5000, payer 5000, suspense 5000"s);
@@ -226,8 +226,8 @@ private Q_SLOTS:
     {
         const Uuid id = Uuid::next();
         m_desk->refundWhole(id, 5'000, {.proof = "unknown", .reference = {}});
-        event("refunded", "R-1", "50.00");
-        event("refunded", "R-2", "20.00");
+        push("refunded", "R-1", "50.00");
+        push("refunded", "R-2", "20.00");
         QCOMPARE(book(), "nothing to book"s);
         m_desk->end(id, 0, {.proof = "declined"});
         QCOMPARE(book(), "collection -5000, collection -2000, payer 2000, payer 5000"s);
@@ -235,22 +235,22 @@ private Q_SLOTS:
 
     void aLinesAmountReplacesAnEvents()
     {
-        event("refunded", "RF", "50.00");
+        push("refunded", "RF", "50.00");
         settle({line("RF", -5'200)});
         QCOMPARE(book(), "collection -5200, payer 5200"s);
     }
 
     void aPanelRefundThatFailsIsNotBooked()
     {
-        event("refunded", "RF", "50.00");
-        event("declined", "RF", "50.00");
+        push("refunded", "RF", "50.00");
+        push("declined", "RF", "50.00");
         QCOMPARE(book(), "nothing to book"s);
         closeCase();
     }
 
     void aMerchantCannotRepeatAnUnbookedPanelRefund()
     {
-        event("refunded", "RF", "351.00");
+        push("refunded", "RF", "351.00");
         QCOMPARE(m_desk->sql("select tekil.start_refund(gen_random_uuid(), operation_id, 1, null, 'merchant', 'K') "
                              "from tekil.payment"),
                  "exceeds"s);
@@ -267,9 +267,9 @@ private Q_SLOTS:
 
     void aNewReportMakesTheRequestStale()
     {
-        event("refunded", "R-1", "300.00");
+        push("refunded", "R-1", "300.00");
         m_desk->approved({.kind = "book_difference", .object = "1", .reasonCode = "other"});
-        event("refunded", "R-2", "60.00"); // more than is left
+        push("refunded", "R-2", "60.00"); // more than is left
         QCOMPARE(m_desk->execute(), "stale"s);
         QCOMPARE(book(), "collection -30000, suspense -6000, clearing 6000, payer 30000"s);
     }
@@ -370,7 +370,7 @@ private Q_SLOTS:
 
     void anUnknownCaptureIsBookedOnce()
     {
-        event("captured", "X-1", "7.00");
+        push("captured", "X-1", "7.00");
         QCOMPARE(openCases(), "unexpected_charge 700"s);
         QCOMPARE(book(), "clearing -700, suspense 700"s);
         settle({{.reference = "X-1", .operation = "panel", .amountMinor = 700}});

@@ -176,8 +176,8 @@ private Q_SLOTS:
         const std::string unfunded = Site::post(engine->port(), kNeither, large, "unfunded").member("operationId");
 
         primary.crash();
-        Reply retry;
-        QTRY_VERIFY_WITH_TIMEOUT((retry = refund(*engine, kNeither, paid, "refund-key")).status != 503, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(refund(*engine, kNeither, paid, "refund-key").status != 503, kWait);
+        const Reply retry = refund(*engine, kNeither, paid, "refund-key");
         QCOMPARE(retry.status, 201);
         QCOMPARE(retry.member("refundId"), first.member("refundId"));
         QCOMPARE(m_banks->refunds().size(), 1U);
