@@ -118,12 +118,17 @@ void LeaseTest::nothingIsSentThatASynchronousStandbyDoesNotHave()
 {
     const std::uint16_t port = freePort();
     EngineLab lab({.providerPort = port});
+    // A first payment opens the connections; a new one would wait for the standby before it reached the attempt.
+    auto bank = startBank(port);
+    QCOMPARE(lab.post(payment("1.00"), freshKey()).status, 201);
+    const BankCharge first = chargesAt(lab, port).at(0);
+    bank.reset();
     const std::string body = payment("10.00");
     const std::string key = freshKey();
     QCOMPARE(lab.post(body, key, {"Prefer: respond-async"}).status, 202);
     setStandby(lab, "nobody");
     QVERIFY(lab.becomes("show synchronous_standby_names", "nobody"));
-    const auto bank = startBank(port);
+    bank = startBank(port);
     QVERIFY(bank != nullptr);
     QVERIFY(lab.becomes("select (count(*) > 0)::text from pg_stat_activity where wait_event = 'SyncRep' and query like "
                         "'%open_attempts%'",
@@ -134,9 +139,9 @@ void LeaseTest::nothingIsSentThatASynchronousStandbyDoesNotHave()
         std::this_thread::sleep_for(100ms);
     }
     setStandby(lab, "");
-    QVERIFY(lab.becomes("select status from tekil.payment", "Completed", 60s));
+    QVERIFY(lab.becomes("select count(*) from tekil.payment where status = 'Completed'", "2", 60s));
     QCOMPARE(chargesAt(lab, port).size(), std::size_t(1));
-    QCOMPARE(lab.judge(chargesAt(lab, port)), std::string());
+    QCOMPARE(lab.judge(std::vector{first, chargesAt(lab, port).at(0)}), std::string());
 }
 
 // B44, B52: the provider said "not found" with authority, and books it all the same.
