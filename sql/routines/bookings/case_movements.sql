@@ -4,6 +4,9 @@
 create or replace function tekil.case_movements(c tekil.reconciliation_case) returns setof tekil.movement
     language plpgsql stable
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan -- one import may open hundreds of cases in a statement
+    set enable_seqscan = off
+    set jit = off
 as $$
 declare
     paid tekil.payment;

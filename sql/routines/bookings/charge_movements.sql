@@ -1,9 +1,11 @@
 -- needs: bookings/case_report bookings/resolved_excess settlement/told_elsewhere
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+begin
+    return query
     with report as (select * from tekil.case_report r where r.case_id = c.case_id),
     line as (
         select l.* from tekil.settlement_line l join tekil.settlement_file f on f.file_id = l.file_id
@@ -87,6 +89,7 @@ as $$
      where c.kind = 'corrected_line' and not exists (select from capture l where l.line_id = r.line_id)
        -- A line that was never posted has a case of its own, and its correction changes nothing in the ledger.
        and exists (select from tekil.settlement_match m where m.line_id = r.line_id)
-     group by r.line_id, v.facts ->> 'currency'
+     group by r.line_id, v.facts ->> 'currency';
+end
 $$;
 revoke all on function tekil.charge_movements(tekil.reconciliation_case, tekil.payment) from public;

@@ -2,9 +2,11 @@
 -- The refunds that a provider made without a request from Tekil. An event and a line are one refund if their references are
 -- equal; where one has no reference of its own, they are paired by amount. See tekil.case_movements.
 create or replace function tekil.panel_refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+begin
+    return query
     with fact as (
         select r.truth, r.facts, r.amount_minor, r.currency, r.line_id, tekil.uuid_of(r.facts ->> 'operationReference') as refund_id,
                case when l.line_id is null then r.reference else tekil.refund_reference(l) end as reference,
@@ -51,6 +53,7 @@ as $$
       from refund r
     union all
     -- It was booked to suspense before its payment was known.
-    select r.movement, 'adjustment', 0, r.currency, null, null, r.line_id from refund r where c.operation_id is not null
+    select r.movement, 'adjustment', 0, r.currency, null, null, r.line_id from refund r where c.operation_id is not null;
+end
 $$;
 revoke all on function tekil.panel_refund_movements(tekil.reconciliation_case) from public;

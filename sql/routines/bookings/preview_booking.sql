@@ -3,6 +3,7 @@
 create or replace function tekil.preview_booking(object_id text, amount_minor bigint) returns tekil.action_look
     language plpgsql stable
     set search_path = pg_catalog
+    set jit = off
 as $$
 declare
     look tekil.action_look;

@@ -1,9 +1,11 @@
 -- needs: bookings/case_report
 -- The provider's movements behind a case about one of Tekil's own refunds. See tekil.case_movements.
 create or replace function tekil.refund_movements(c tekil.reconciliation_case) returns setof tekil.movement
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+begin
+    return query
     with report as (
         select r.*, coalesce(c.kind = 'missing_refund' or r.facts ->> 'kind' = 'refund_reversal'
                              or r.facts ->> 'proof' in ('declined', 'refused'), false) as is_failure
@@ -47,6 +49,7 @@ as $$
      -- A failure may concern a panel refund that has to be booked first.
      where not exists (select from named n join tekil.reconciliation_case o on o.operation_id = c.operation_id
                         where n.about is null and o.kind = 'unexpected_refund' and o.state = 'open')
-     order by m.movement, m.currency, r.at desc, r.truth
+     order by m.movement, m.currency, r.at desc, r.truth;
+end
 $$;
 revoke all on function tekil.refund_movements(tekil.reconciliation_case) from public;

@@ -1,6 +1,6 @@
 -- The amount in a provider's JSON object, in minor units. No row if the object has no exact, positive amount.
 create or replace function tekil.reported_money(body text) returns table (amount_minor bigint, currency text)
-    language plpgsql stable
+    language plpgsql stable strict rows 1
     set search_path = pg_catalog
 as $$
 begin

@@ -3,6 +3,7 @@
 create or replace function tekil.review_cases(case_ids bigint[]) returns void
     language plpgsql security definer
     set search_path = pg_catalog
+    set jit = off
 as $$
 declare
     c tekil.reconciliation_case;
