@@ -14,7 +14,7 @@ set(fuzz_sources
   core/base/money.cpp core/base/uuid.cpp core/base/clock.cpp core/base/digest_stream.cpp
   core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
   core/payments/content_type.cpp core/payments/idempotency_key.cpp core/payments/prefer.cpp core/payments/request.cpp
-  core/providers/answer_rules.cpp)
+  core/providers/answer_rules.cpp core/providers/backoff_rules.cpp)
 file(GLOB settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp" "${CMAKE_SOURCE_DIR}/core/reconciliation/readers/*.cpp")
 list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|upload_jobs") # what needs a database
