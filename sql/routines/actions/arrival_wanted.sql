@@ -1,4 +1,4 @@
--- needs: settlement/payout_fit actions/payouts_about
+-- needs: settlement/payouts/payout_fit actions/payouts_about
 -- Which payouts an act would match to which deposit: a proposal says both; of the case of one that has not arrived, or not whole, the
 -- evidence names the deposit's line: {"deposit":"812"}. Null where the act is about no payout that is still expected.
 create or replace function tekil.arrival_wanted(object_id text, evidence jsonb) returns tekil.payout_fit

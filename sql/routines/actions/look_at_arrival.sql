@@ -1,4 +1,4 @@
--- needs: actions/effect_json actions/arrival_wanted settlement/open_deposit settlement/open_payout
+-- needs: actions/effect_json actions/arrival_wanted settlement/payouts/open_deposit settlement/payouts/open_payout
 -- What matching payouts, or what is missing of them, to a deposit by hand would do; no object where the act is about no payout. Nothing is posted: what
 -- came less or more becomes a case, which is written off or not.
 create or replace function tekil.look_at_arrival(object_id text, evidence jsonb) returns tekil.action_look

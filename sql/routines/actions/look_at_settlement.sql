@@ -1,4 +1,4 @@
--- needs: settlement/judge_lines settlement/judge_absences
+-- needs: settlement/consequences/judge_lines settlement/consequences/judge_absences
 -- What releasing a held settlement file would do: every payment and refund that it would end, their totals, and the cases it
 -- would open; of payouts and bank accounts, what would be looked for and where. The amount that limits are held to is the largest total of
 -- one currency that is ended.

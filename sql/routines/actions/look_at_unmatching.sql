@@ -1,4 +1,4 @@
--- needs: actions/effect_json settlement/charge_window settlement/charge_lines settlement/is_given_back settlement/settlement_cover
+-- needs: actions/effect_json settlement/matching/charge_window settlement/matching/charge_lines settlement/matching/is_given_back settlement/files/settlement_cover
 -- What taking back a match by hand would do. Its charge is nobody's again, and the charge's case is open. The payment stays what it
 -- is, since nothing that was posted goes by a word: its charge is then that of another line, or is still expected, or is missing.
 create or replace function tekil.look_at_unmatching(object_id text) returns tekil.action_look

@@ -1,4 +1,4 @@
--- needs: actions/action_run actions/arrival_wanted settlement/book_arrivals
+-- needs: actions/action_run actions/arrival_wanted settlement/payouts/book_arrivals
 -- Matches payouts to the deposit that two people say they are.
 create or replace function tekil.run_arrival(held tekil.action_request) returns tekil.action_run
     language plpgsql

@@ -1,4 +1,4 @@
--- needs: actions/action_run actions/run_arrival recovery/end_unknown_payment settlement/name_by_match settlement/follow_chargebacks
+-- needs: actions/action_run actions/run_arrival recovery/end_unknown_payment settlement/matching/name_by_match settlement/consequences/follow_chargebacks
 -- Matches the case's line to the payment, completes that where it is Unknown, and ends the case, and the one that the payment had
 -- for want of a line. Without a payment the request is about payouts.
 create or replace function tekil.run_match(held tekil.action_request, posted_by text) returns tekil.action_run

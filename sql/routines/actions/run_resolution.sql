@@ -1,4 +1,4 @@
--- needs: actions/action_run recovery/end_unknown_payment settlement/charge_lines settlement/match_lines
+-- needs: actions/action_run recovery/end_unknown_payment settlement/matching/charge_lines settlement/matching/match_lines
 -- Ends the Unknown payment as people have proved it, and with it the cases that waited for that.
 create or replace function tekil.run_resolution(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql

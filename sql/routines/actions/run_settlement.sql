@@ -1,4 +1,4 @@
--- needs: actions/action_run settlement/check_fees settlement/count_deposits settlement/grow_payouts settlement/look_for_payouts settlement/review_chargebacks cases/close_explained_cases
+-- needs: actions/action_run settlement/consequences/check_fees settlement/payouts/count_deposits settlement/payouts/grow_payouts settlement/payouts/look_for_payouts settlement/consequences/review_chargebacks cases/close_explained_cases
 -- Releases what waits of a held settlement file; engines with the role reconcile apply it.
 create or replace function tekil.run_settlement(held tekil.action_request) returns tekil.action_run
     language plpgsql

@@ -1,4 +1,4 @@
--- needs: actions/action_run people/uuid_of settlement/reverse_arrival
+-- needs: actions/action_run people/uuid_of settlement/payouts/reverse_arrival
 -- Takes an arrival back and keeps it as a reversal. Its payouts are looked for at once, and the rules never bring these together again.
 create or replace function tekil.run_undoing(held tekil.action_request) returns tekil.action_run
     language plpgsql

@@ -1,4 +1,4 @@
--- needs: actions/action_run cases/open_subject_cases settlement/charge_lines settlement/reverse_matches settlement/match_lines settlement/match_rest settlement/follow_chargebacks
+-- needs: actions/action_run cases/open_subject_cases settlement/matching/charge_lines settlement/matching/reverse_matches settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/follow_chargebacks
 -- Takes back a match by hand and keeps it as a reversal. The charge's case is open again, and that payment is never proposed for it again.
 -- What else spoke of that charge goes with it. What other lines tell of the payment is looked at anew; where none has its charge, that is a case, unless it was written off.
 create or replace function tekil.run_unmatching(held tekil.action_request) returns tekil.action_run

@@ -1,4 +1,4 @@
--- needs: actions/action_run ledger/write_off_effect ledger/system_account ledger/post_effects settlement/payout_standing
+-- needs: actions/action_run ledger/write_off_effect ledger/system_account ledger/post_effects settlement/payouts/payout_standing
 -- Posts what will not come as a loss, or takes a loss back that was none, and ends its case. What has not arrived is looked for further
 -- on: what comes yet is more than is expected then.
 create or replace function tekil.run_write_off(held tekil.action_request, posted_by text) returns tekil.action_run

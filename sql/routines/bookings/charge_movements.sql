@@ -1,4 +1,4 @@
--- needs: bookings/case_report bookings/resolved_excess settlement/told_elsewhere
+-- needs: bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
     language plpgsql stable

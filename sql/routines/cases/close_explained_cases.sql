@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases settlement/is_refund_told
+-- needs: cases/open_subject_cases settlement/matching/is_refund_told
 -- Looks at a provider's cases again once one of its files has told more. What has explained itself is over: a missing charge that a line
 -- tells, an answer that the books refused once and have taken since, a chargeback that was reversed. A charge that was written off and
 -- is told after all is a case: its loss is none. What a held file tells explains nothing yet. It runs as the owner: an engine opens cases, and

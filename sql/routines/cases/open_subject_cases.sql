@@ -1,4 +1,4 @@
--- needs: settlement/payout_standing bookings/review_cases
+-- needs: settlement/payouts/payout_standing bookings/review_cases
 -- Opens cases, in the transaction of what they are about: of a payment, or of what has its own subject, such as a settlement
 -- line that names none, or a payout, of which what did not come is at risk. The same truth told again, even of a resolved case, changes nothing; another truth of an open case is
 -- added to it. Returns how many were opened.

@@ -1,4 +1,4 @@
--- needs: ledger/effect_preview settlement/payout_standing settlement/charge_lines
+-- needs: ledger/effect_preview settlement/payouts/payout_standing settlement/matching/charge_lines
 -- What writing a case off posts, decided from rows alone: the difference between what was written off of its payout or charge so far and
 -- what is missing now. What will not come is a loss, and the provider owes that much less; what came beyond what is known is owed to
 -- somebody yet unknown, as with a charge's excess. So what comes after it was written off takes its loss back. The transaction's id is made of

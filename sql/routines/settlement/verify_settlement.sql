@@ -1,4 +1,4 @@
--- needs: settlement/payout_standing settlement/charged_back
+-- needs: settlement/payouts/payout_standing settlement/consequences/charged_back
 -- Each line settles one leg and each leg is settled once, for its own money; what a match says of a payment is what the payment
 -- is, or follows still; what chargebacks took is counted; what came to bank accounts is what arrived of payouts; and a file's counts are its lines. A row names what does not hold.
 create or replace function tekil.verify_settlement() returns table (subject text, problem text)

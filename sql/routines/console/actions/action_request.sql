@@ -1,0 +1,46 @@
+-- needs: console/people/reads_customers people/bound_operator
+-- What was asked for and how far it is, by (created_at, request_id). The words and the evidence are masked for support, except
+-- to whoever wrote them. may_decide: this person, as things stand; the database decides again.
+-- A volatile function among the columns would keep the planner from the list's index: hence statement_timestamp().
+create view console.action_request as
+select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.version, r.object_version, r.effect_hash,
+       case when console.reads_customers() or jsonb_typeof(r.effect -> 'entries') is distinct from 'array' then r.effect
+            else jsonb_set(r.effect, '{entries}', (
+                select coalesce(jsonb_agg(case when a.kind = 'customer'
+                           then e.one || jsonb_build_object('accountName', '•••' || right(a.owner_name, 2)) else e.one end
+                           order by e.number), '[]')
+                  from jsonb_array_elements(r.effect -> 'entries') with ordinality e (one, number)
+                  left join tekil.account a on a.account_id = (e.one ->> 'accountId')::bigint)) end as effect,
+       r.amount_minor, r.currency, c.exponent, r.reason_code,
+       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+            then r.reason end as reason,
+       case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+            then r.evidence else r.evidence - 'text' - 'files' end as evidence,
+       q.login as requested_by, q.disabled as requester_disabled,
+       r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user) as is_mine,
+       r.state = 'pending' and r.expires_at > statement_timestamp()
+           and r.requested_by <> (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+           and exists (select from tekil.operator i join tekil.action_right t on t.kind = r.kind and t.role = i.role and t.may_decide
+                        where i.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+                          and not i.disabled)
+           and not exists (select from tekil.action_decision d where d.request_id = r.request_id
+                              and d.decided_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user))
+           and not exists (select from tekil.settlement_job j join tekil.settlement_upload u on u.upload_id = j.upload_id
+                            where j.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end
+                              and (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+                                  in (j.requested_by, u.operator_id))
+           and not exists (select from tekil.settlement_file f join tekil.settlement_profile w on (w.name, w.version) = (f.profile, f.profile_version)
+                            where f.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end
+                              and w.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)) as may_decide,
+       r.deciders_needed, r.approvals, r.code, r.facts, r.refund_id,
+       p.invoice_id, n.name as merchant, v.name as provider, p.account_id, p.collection_account_id, p.amount_minor as payment_minor,
+       p.status as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,
+       (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us
+  from tekil.action_request r
+  join tekil.action_state s on s.state = r.state
+  join tekil.operator q on q.operator_id = r.requested_by
+  left join tekil.currency c on c.code = r.currency
+  left join tekil.payment p on p.operation_id = r.operation_id
+  left join tekil.merchant n on n.merchant_id = p.merchant_id
+  left join tekil.provider v on v.provider_id = p.provider_id;
+grant select on console.action_request to tekil_support, tekil_auditor, tekil_admin;

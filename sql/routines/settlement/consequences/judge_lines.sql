@@ -1,0 +1,118 @@
+-- needs: settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference
+-- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
+-- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
+create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
+    language sql stable
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+    select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, k.own_key),
+           case when v.verdict = 'corrected_line' then l.line_key || ' ' || (c.facts ->> 'hash')
+                when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
+                -- Several refunds of one payment may all carry the charge's reference.
+                when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)
+                when v.verdict = 'chargeback_reversed' then k.own_key::text
+                else coalesce(l.provider_ref, k.own_key::text) end,
+           l.provider_ref, l.amount_minor, l.currency,
+           jsonb_strip_nulls(jsonb_build_object('fileId', l.file_id, 'file', f.name, 'physicalLine', l.physical_line,
+               'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
+               'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
+               'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id,
+               'correction', case when c.is_corrected then c.facts - 'hash' end))
+      from tekil.settlement_consequence c
+      join tekil.settlement_line l on l.line_id = c.line_id
+      join tekil.settlement_file f on f.file_id = l.file_id
+      left join tekil.payment p on p.operation_id = l.payment_id
+      left join tekil.refund r on r.refund_id = l.refund_id
+      left join lateral (select x.line_id, x.rule from tekil.settlement_match x where x.line_id = l.line_id offset 0) m on true
+      -- Equal lines are as many charges.
+      cross join lateral (select case l.occurrence when 1 then l.line_key
+                                     else md5(l.line_key || ' ' || l.occurrence)::uuid end as own_key) k
+      cross join lateral (select
+          coalesce(p.captured_minor, p.amount_minor) as money,
+          (select min(o.part) from tekil.settlement_match o where o.leg_id = coalesce(l.refund_id, l.payment_id)) is not null
+              as is_taken,
+          l.provider_ref <> p.provider_reference as is_other,
+          -- Its own place among the instalments is free, and others are taken.
+          m.line_id is null and l.instalments > 1
+              and (select bool_and(o.part not in (0, l.instalment)) from tekil.settlement_match o where o.leg_id = l.payment_id) is true
+              as is_wrong_part,
+          exists (select from tekil.settlement_line o join tekil.settlement_file h on h.file_id = o.file_id
+                   where o.payment_id = l.payment_id and o.kind = 'void' and o.refund_id is null and (h.consequences <> 'held' or h.file_id = l.file_id))
+              as is_voided,
+          m.line_id is null and exists (select from tekil.told_elsewhere(l)) as is_told_again,
+          -- What the provider took of a charge of which it then left a part: null where it left nothing.
+          (select case when bool_or(o.kind = 'capture_reversal') then sum(o.amount_minor) end
+             from tekil.settlement_line o join tekil.settlement_file h on h.file_id = o.file_id
+            where exists (select from tekil.settlement_line k where k.payment_id = l.payment_id and k.kind = 'capture_reversal')
+              and not exists (select from tekil.told_elsewhere(o))
+              and o.payment_id = l.payment_id and o.kind in ('sale', 'capture_reversal') and o.provider_ref = l.provider_ref
+              and o.currency = l.currency and (h.consequences <> 'held' or o.file_id = l.file_id)) as taken,
+          m.line_id is null and tekil.is_told_in_parts(l) as is_told_otherwise,
+          -- All instalments are there, and are together another sum.
+          m.rule = 'R7' and (
+              select count(*) = l.instalments and sum(i.minor) <> coalesce(p.captured_minor, p.amount_minor)
+                from (select max(o.amount_minor) as minor from tekil.settlement_line o join tekil.settlement_file h on h.file_id = o.file_id
+                       where o.payment_id = l.payment_id and o.kind = 'sale' and o.is_booked and o.instalments = l.instalments
+                         and o.currency = l.currency and (h.consequences <> 'held' or o.file_id = l.file_id)
+                       group by o.instalment) i) as is_other_sum,
+          -- A part that only a held file tells completes nothing.
+          m.rule = 'R8' and exists (
+              select from tekil.settlement_match o join tekil.settlement_line x on x.line_id = o.line_id
+                join tekil.settlement_file h on h.file_id = x.file_id
+               where o.leg_id = l.payment_id and h.consequences = 'held' and h.file_id <> c.file_id) as needs_held) s
+      cross join lateral (select case
+          when c.is_corrected then 'corrected_line'
+          when s.is_told_again then 'settled'
+          when l.kind = 'chargeback' then 'chargeback'
+          when l.kind = 'chargeback_reversal' then case when exists (
+              select from tekil.case_booking b
+               where b.kind = 'chargeback' and b.provider_id = l.provider_id
+                 and (b.operation_id = l.payment_id or b.reference in (l.provider_ref, l.original_ref)))
+              then 'chargeback_reversed' else 'settled' end
+          -- What the bank takes back is one deposit, or was taken back already.
+          when l.kind = 'entry' then (
+              select case when count(*) > 0 and count(*) filter (where d.taken_back_by is null) <= 1 then 'settled' else 'unexpected_refund' end
+                from tekil.reversed_deposits(l) d)
+          when l.kind = 'void' and l.refund_id is null and coalesce(p.status, 'Failed') = 'Failed' then 'settled'
+          when l.kind = 'refund_reversal' then case when p.operation_id is null then 'settled' else 'refund_contradicted' end
+          when l.kind in ('refund', 'void') then case
+              -- One of several equal ones: which of them, their ends will tell.
+              when r.refund_id is null then case when exists (
+                  select from tekil.refund o
+                   where o.operation_id = l.payment_id and o.status not in ('Completed', 'Failed') and o.currency = l.currency
+                     and -o.amount_minor = l.amount_minor
+                     and (select min(x.part) from tekil.settlement_match x where x.leg_id = o.refund_id) is null)
+                  then 'wait' else 'unexpected_refund' end
+              when r.status = 'Failed' then 'refund_contradicted'
+              when m.line_id is null and s.is_taken then 'refund_contradicted'
+              when (r.currency, -r.amount_minor) <> (l.currency, l.amount_minor) then 'refund_mismatch'
+              when r.status = 'Completed' and m.line_id is not null then 'settled'
+              when r.status = 'Unknown' and m.line_id is not null then 'refunded'
+              -- Known by another reference: it is not the one that we asked for.
+              when r.status = 'Completed' and c.tries > 0 then 'unexpected_refund'
+              else 'wait' end
+          -- Its charge's own line tells the rest.
+          when l.kind = 'capture_reversal' and coalesce(p.status, 'Failed') = 'Failed' then 'settled'
+          when p.operation_id is null then 'unexpected_charge'
+          -- The provider charged it and took it back by itself: that has a case, and people end the payment.
+          when s.is_voided and p.status <> 'Completed' then case p.status when 'Failed' then 'settled' else 'wait' end
+          when p.status = 'Failed' then 'late_capture'
+          when s.taken is not null then case when (l.currency, s.taken) is distinct from (p.currency, s.money) then 'amount_mismatch'
+                                             when p.status = 'Completed' then 'settled' when p.status = 'Unknown' then 'charged' else 'wait' end
+          when m.line_id is not null then case p.status when 'Completed' then case when s.is_other_sum then 'amount_mismatch' else 'settled' end when 'Unknown' then case when s.needs_held then 'wait' when s.is_other_sum then 'amount_mismatch' else 'charged' end
+                                                       else 'wait' end
+          when s.is_told_otherwise then 'settled'
+          when s.is_wrong_part then 'amount_mismatch'
+          when s.is_taken or p.status = 'Completed' and s.is_other then 'duplicate_charge'
+          -- One of several captures: the others may be in a later file.
+          when l.currency = p.currency and l.amount_minor < s.money and f.imported_at > clock_timestamp() - interval '3 days'
+               and (l.instalments > 1 or l.other_refs ? 'modification') then 'wait'
+          when (l.currency, l.amount_minor) is distinct from (p.currency, s.money) then 'amount_mismatch'
+          else 'wait' end as verdict) v
+     where c.consequence_id = any (consequence_ids) and c.line_id is not null
+$$;
+revoke all on function tekil.judge_lines(bigint[]) from public;
+grant execute on function tekil.judge_lines(bigint[]) to tekil_engine;

@@ -1,0 +1,144 @@
+-- needs: settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
+-- Stores one batch of a file's lines, each with the payment or refund that its references name by key, matches them, and
+-- notes what is open. A line that is known, by its key and occurrence, is not stored again; where it says something else
+-- than it did, that is noted and nothing is overwritten. Returns what it came to, in numbers; of known lines, which files told
+-- them first; and a row "held" where the import is to be refused (tekil.give_way).
+create or replace function tekil.add_settlement_lines(file_id bigint, provider_id bigint, line_keys uuid[], occurrences int[],
+    line_hashes uuid[], records bigint[], physical_lines bigint[], kinds text[], provider_types text[], booked boolean[],
+    amounts bigint[], currencies text[], settled bigint[], settled_currencies text[], computed boolean[], fees bigint[],
+    fee_currencies text[], nets bigint[], net_currencies text[], operation_ids uuid[], operation_refs text[], merchant_refs text[], provider_refs text[],
+    original_refs text[], other_refs text[], instalment_numbers int[], instalment_counts int[], events_us bigint[],
+    booking_dates text[], value_dates text[], texts text[]) returns setof tekil.settlement_count
+    language plpgsql
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set enable_seqscan = off
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    file constant bigint := add_settlement_lines.file_id;
+    provider constant bigint := add_settlement_lines.provider_id;
+    added bigint[];
+    loose bigint[]; -- those that settle nothing yet
+    -- Held files that this one may meet; mostly none.
+    waiting constant bigint[] := array(
+        select h.file_id from tekil.settlement_file h
+         where h.provider_id = provider and h.file_id <> file and h.consequences = 'held' and h.state = 'imported');
+begin
+    if cardinality(waiting) > 0 then
+        return query select * from tekil.give_way(file, array(
+            select distinct l.file_id
+              from unnest(line_keys, occurrences) as g (line_key, occurrence)
+              cross join lateral (select x.file_id from tekil.settlement_line x where x.provider_id = provider
+                                     and x.line_key = g.line_key and x.occurrence = g.occurrence offset 0) l
+             where l.file_id = any (waiting)));
+        if found then
+            return;
+        end if;
+    end if;
+    with given as materialized (
+        select g.*, own.operation_id as own_id, back.refund_id, coalesce(own.operation_id, back.operation_id, told.operation_id) as payment_id,
+               case when own.operation_id is not null or back.refund_id is not null then 'operation'
+                    when told.operation_id is not null then 'merchant' end as named_by,
+               g.kind = 'sale' and g.is_booked and own.status = 'Completed' and (own.currency, own.money) = (g.currency, g.amount)
+                   and coalesce(g.provider_ref = own.provider_reference, true) as is_settled
+          from unnest(line_keys, occurrences, line_hashes, records, physical_lines, kinds, provider_types, booked, amounts,
+                   currencies, settled, settled_currencies, computed, fees, fee_currencies, nets, net_currencies, operation_ids, operation_refs,
+                   merchant_refs, provider_refs, original_refs, other_refs, instalment_numbers, instalment_counts, events_us,
+                   booking_dates, value_dates) with ordinality
+               as g (line_key, occurrence, line_hash, record_no, physical_line, kind, provider_type, is_booked, amount, currency,
+                     settled, settled_currency, is_computed, fee, fee_currency, net, net_currency, operation_id, operation_ref, merchant_ref, provider_ref,
+                     original_ref, other_refs, instalment, instalments, event_us, booking_date, value_date, place)
+          left join lateral (select p.operation_id, p.status, p.currency, coalesce(p.captured_minor, p.amount_minor) as money,
+                                    p.provider_reference
+                               from tekil.payment p
+                              where p.operation_id = g.operation_id and p.provider_id = provider offset 0) own on true
+          left join lateral (select r.refund_id, r.operation_id from tekil.refund r
+                              where own.operation_id is null and r.refund_id = g.operation_id and r.provider_id = provider
+                             offset 0) back on true
+          left join lateral (select m.operation_id
+                               from (select case when g.kind = 'sale' or g.provider_ref in (
+                                                          select b.ref from unnest(kinds, provider_refs) as b (kind, ref) where b.kind = 'sale')
+                                                 then g.provider_ref else g.original_ref end as charge_ref offset 0) c
+                               cross join lateral tekil.payment_of_reference(provider, g.merchant_ref, c.charge_ref,
+                                              case when g.kind <> 'sale' then g.provider_ref end, g.amount, g.currency) as m (operation_id)
+                              where own.operation_id is null and back.refund_id is null and g.merchant_ref is not null
+                                -- A charge under an operation's id that is not this provider's is no other payment of the order.
+                                and (g.operation_id is null or g.kind <> 'sale')
+                                and g.kind in ('sale', 'capture_reversal', 'refund', 'refund_reversal', 'chargeback',
+                                               'chargeback_reversal', 'void') offset 0) told on true),
+    stored as (
+        insert into tekil.settlement_line (provider_id, line_key, occurrence, line_hash, file_id, record_no, physical_line, kind,
+            provider_type, is_booked, amount_minor, currency, settled_minor, settled_currency, is_computed, fee_minor, fee_currency,
+            net_minor, net_currency, operation_ref, merchant_ref, provider_ref, original_ref, other_refs, instalment, instalments,
+            event_at, booking_date, value_date, payment_id, refund_id, named_by)
+        select provider, g.line_key, g.occurrence, g.line_hash, file, g.record_no, g.physical_line, g.kind, g.provider_type,
+               g.is_booked, g.amount, g.currency, g.settled, g.settled_currency, g.is_computed, g.fee, g.fee_currency, g.net, g.net_currency,
+               case when g.own_id is null and g.refund_id is null then g.operation_ref end,
+               g.merchant_ref, g.provider_ref, g.original_ref, g.other_refs::jsonb, g.instalment, g.instalments,
+               timestamptz 'epoch' + g.event_us * interval '1 microsecond', g.booking_date::date, g.value_date::date,
+               g.payment_id, g.refund_id, g.named_by
+          from given g order by g.place
+        on conflict (provider_id, line_key, occurrence) do nothing
+        returning line_id, line_key, occurrence),
+    -- Nearly every line is the whole of a Completed payment: it is matched while that is at hand, as tekil.match_lines would.
+    matched as (
+        insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at)
+        select s.line_id, g.own_id, g.own_id, 0, 'R3', g.amount, clock_timestamp()
+          from stored s join given g on g.line_key = s.line_key and g.occurrence = s.occurrence
+         where g.is_settled
+           and (select bool_and(m.part = 0) from tekil.settlement_match m where m.leg_id = g.own_id) is not false
+         order by s.line_id
+        on conflict do nothing
+        returning line_id)
+    select array(select s.line_id from stored s order by s.line_id),
+           array(select s.line_id from stored s where s.line_id not in (select m.line_id from matched m) order by s.line_id)
+      into added, loose;
+    if cardinality(added) >= 5000 and not exists (select from tekil.settlement_line l where l.file_id = file and l.line_id < added[1]) then
+        perform tekil.learn_sizes();
+    end if;
+    return next row ('line', 'inserted', cardinality(added))::tekil.settlement_count;
+    return query select 'match', 'R3', (cardinality(added) - cardinality(loose))::bigint where cardinality(added) > cardinality(loose);
+
+    if cardinality(waiting) > 0 then
+        return query select * from tekil.give_way(file, tekil.held_beside(added));
+        if found then
+            return;
+        end if;
+    end if;
+    if cardinality(loose) > 0 then
+        return query select * from tekil.match_lines(loose, true);
+        loose := array(select l from unnest(loose) with ordinality x (l, place)
+                        where (select m.line_id from tekil.settlement_match m where m.line_id = l) is null order by place);
+        return query select * from tekil.match_lines(loose, false);
+        perform tekil.note_open_lines(loose);
+    end if;
+    if 'entry' = any (kinds) then
+        perform tekil.note_deposits(added, records, texts);
+    end if;
+    if cardinality(added) < cardinality(line_keys) then
+        -- A new statement: what another import stored while this one waited for it is seen.
+        return query
+        with known as materialized (
+            select l.line_id, l.payment_id, l.file_id, l.line_hash, g.line_hash as hash, g.physical_line, g.kind, g.amount, g.currency
+              from unnest(line_keys, occurrences, line_hashes, physical_lines, kinds, amounts, currencies)
+                   as g (line_key, occurrence, line_hash, physical_line, kind, amount, currency)
+              cross join lateral (select * from tekil.settlement_line x where x.provider_id = provider and x.line_key = g.line_key
+                                     and x.occurrence = g.occurrence offset 0) l
+             where l.file_id <> file),
+        corrected as (
+            insert into tekil.settlement_consequence (file_id, line_id, payment_id, is_corrected, facts, state, next_at)
+            select file, k.line_id, k.payment_id, true, jsonb_strip_nulls(jsonb_build_object('physicalLine', k.physical_line,
+                       'hash', k.hash, 'kind', k.kind, 'amountMinor', k.amount, 'currency', k.currency)),
+                   case f.consequences when 'held' then 'held' else 'pending' end, clock_timestamp()
+              from known k join tekil.settlement_file f on f.file_id = file
+             where k.line_hash <> k.hash)
+        select 'known', f.name || ', ' || tekil.utc_text(f.imported_at), k.times
+          from (select k.file_id, count(*) as times from known k group by k.file_id) k
+          join tekil.settlement_file f on f.file_id = k.file_id;
+    end if;
+end
+$$;
+revoke all on function tekil.add_settlement_lines from public;
+grant execute on function tekil.add_settlement_lines to tekil_engine;

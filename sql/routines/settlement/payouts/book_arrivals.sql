@@ -1,0 +1,32 @@
+-- needs: settlement/payouts/payout_fit settlement/payouts/open_payout settlement/payouts/follow_payouts settlement/payouts/open_payout_cases
+-- Writes that payouts, or the rest of them, have arrived with deposits. The money goes to the payouts in their order, what is left over to
+-- the last; where that is not what was paid out, it is a case. What is whole now is explained. The caller has locked the payouts.
+-- Returns what each came to: payout_arrived, payout_short or payout_over.
+create or replace function tekil.book_arrivals(fits tekil.payout_fit[], made_by text, instance uuid) returns text[]
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    moment constant timestamptz := clock_timestamp();
+    ids constant uuid[] := array(select p.id from unnest(fits) f cross join lateral unnest(f.payouts) p (id));
+begin
+    with made as materialized (select f.payouts, f.deposits, f.rule, gen_random_uuid() as arrival_id from unnest(fits) f),
+    used as (
+        insert into tekil.deposit_arrival (line_id, arrival_id)
+        select d.line_id, m.arrival_id from made m cross join lateral unnest(m.deposits) d (line_id)),
+    shared as (
+        select m.arrival_id, m.rule, p.payout_id, p.amount_minor,
+               (select sum(d.amount_minor) from tekil.deposit d where d.line_id = any (m.deposits))
+                   - sum(p.amount_minor) over (partition by m.arrival_id order by p.payout_id) + p.amount_minor as left_over,
+               row_number() over (partition by m.arrival_id order by p.payout_id desc) = 1 as is_last
+          from made m join tekil.open_payout p on p.payout_id = any (m.payouts))
+    insert into tekil.payout_arrival (payout_id, part, arrival_id, arrived_minor, rule, made_by, at)
+    select s.payout_id, (select coalesce(max(a.part), 0) + 1 from tekil.payout_arrival a where a.payout_id = s.payout_id), s.arrival_id,
+           greatest(0, case when s.is_last then s.left_over else least(s.left_over, s.amount_minor) end), s.rule,
+           book_arrivals.made_by, moment
+      from shared s;
+    perform tekil.follow_payouts(ids);
+    return tekil.open_payout_cases(ids, instance);
+end
+$$;
+revoke all on function tekil.book_arrivals(tekil.payout_fit[], text, uuid) from public;

@@ -1,0 +1,46 @@
+-- needs: settlement/payouts/look_for_payouts settlement/files/note_span settlement/payouts/payout_sums settlement/payouts/grow_payouts
+-- Notes what should come to a bank account by a provider's file: the payouts that it tells; where a settlement tells none,
+-- what its lines come to. After a bank's statement, what is expected is looked for at once.
+create or replace function tekil.note_payouts(file_id bigint) returns void
+    language plpgsql
+    set search_path = pg_catalog
+    set plan_cache_mode = force_custom_plan
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    moment constant timestamptz := clock_timestamp();
+    file tekil.settlement_file;
+begin
+    select * into file from tekil.settlement_file f where f.file_id = note_payouts.file_id;
+    if file.kind = 'statement' then
+        perform tekil.note_span(file.file_id);
+        perform tekil.look_for_payouts(file.file_id);
+        return;
+    end if;
+    insert into tekil.payout (payout_id, provider_id, file_id, line_id, names, merchant_no, amount_minor, currency, pays_on, next_at)
+    select gen_random_uuid(), file.provider_id, file.file_id, l.line_id,
+           array(select n.name from unnest(array[l.other_refs ->> 'payout', l.provider_ref, l.other_refs ->> 'modification',
+                                                 l.other_refs ->> 'bank', l.other_refs ->> 'endToEnd']) with ordinality n (name, place)
+                  where n.name !~ '^20[0-9]{6}$' order by n.place), -- a day names every payout of that day
+           l.other_refs ->> 'acquirerMerchant', -m.moved, coalesce(l.net_currency, l.currency), m.pays_on,
+           greatest(moment, m.pays_on::timestamptz)
+      from tekil.settlement_line l
+      join tekil.provider v on v.provider_id = l.provider_id
+      cross join lateral (select coalesce(l.net_minor, l.amount_minor) as moved,
+                                 coalesce(l.value_date, l.booking_date,
+                                          (l.event_at at time zone coalesce(v.settlement_zone, 'Europe/Istanbul'))::date) as pays_on) m
+     where l.file_id = file.file_id and l.kind = 'payout' and l.is_booked and m.moved < 0 and m.pays_on is not null;
+    if found or file.kind <> 'settlement' then
+        return;
+    end if;
+    insert into tekil.payout (payout_id, provider_id, file_id, names, merchant_no, card_scheme, amount_minor, currency, pays_on, next_at)
+    select gen_random_uuid(), file.provider_id, file.file_id, array_remove(array[s.reference], null), s.merchant_no, s.card_scheme,
+           s.total_minor, s.currency, s.pays_on, greatest(moment, s.pays_on::timestamptz)
+      from tekil.payout_sums(file.file_id) s
+     where s.total_minor > 0 and (s.known_id is null or file.consequences = 'held');
+    perform tekil.grow_payouts(file.file_id);
+end
+$$;
+revoke all on function tekil.note_payouts(bigint) from public;
+grant execute on function tekil.note_payouts(bigint) to tekil_engine;
