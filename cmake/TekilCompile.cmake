@@ -30,9 +30,9 @@ if(TEKIL_SANITIZE)
   endif()
 endif()
 
-# tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it belongs to it.
+# tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it and below it belongs to it.
 function(tekil_room target folder)
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
   add_library(${target} STATIC ${sources})
   target_link_libraries(${target} PUBLIC tekil_options ${ARGN})
 endfunction()

@@ -12,8 +12,6 @@ tekil_room(tekil_payments core/payments tekil_metrics tekil_providers tekil_http
 tekil_room(tekil_ledger core/ledger tekil_db)
 tekil_room(tekil_people core/people tekil_db)
 tekil_room(tekil_reconciliation core/reconciliation tekil_db Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP)
-file(GLOB readers CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/reconciliation/readers/*.cpp")
-target_sources(tekil_reconciliation PRIVATE ${readers})
 tekil_embed_profiles(tekil_reconciliation)
 tekil_room(tekil_recovery core/recovery tekil_payments)
 tekil_room(tekil_refunds core/refunds tekil_recovery)

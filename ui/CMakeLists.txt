@@ -1,38 +1,29 @@
 # The console's rooms. They know core/base and Qt, never the rest of the core: the link proves it.
 set(CMAKE_AUTOMOC ON)
 
-# tekil_ui_room(<target> <folder> [libraries…]): as tekil_room, and a folder without sources is a target all the same.
-function(tekil_ui_room target folder)
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
-  if(sources)
-    tekil_room(${target} ${folder} ${ARGN})
-  else()
-    add_library(${target} INTERFACE)
-    target_link_libraries(${target} INTERFACE tekil_options ${ARGN})
-  endif()
-endfunction()
-
-tekil_ui_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
-tekil_ui_room(tekil_ui_db ui/db tekil_widgets Qt6::Sql PostgreSQL::PostgreSQL)
+tekil_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
+tekil_room(tekil_ui_db ui/db tekil_widgets Qt6::Sql PostgreSQL::PostgreSQL)
 tekil_embed_sql(tekil_ui_db console)
-tekil_ui_room(tekil_shell ui/shell tekil_ui_db)
-tekil_ui_room(tekil_ui_actions ui/actions tekil_shell)
-tekil_ui_room(tekil_ui_payments ui/payments tekil_ui_actions)
-tekil_ui_room(tekil_ui_recovery ui/recovery tekil_ui_payments)
-tekil_ui_room(tekil_ui_charts ui/charts tekil_shell)
+tekil_room(tekil_shell ui/shell tekil_ui_db)
+tekil_room(tekil_ui_lists ui/lists tekil_shell)
+tekil_room(tekil_ui_records ui/records tekil_ui_lists)
+tekil_room(tekil_ui_charts ui/charts tekil_shell)
 target_link_libraries(tekil_ui_charts PRIVATE Qt6::Charts)
-tekil_ui_room(tekil_ui_metrics ui/metrics tekil_ui_charts tekil_ui_actions)
-tekil_ui_room(tekil_ui_engine ui/engine tekil_shell)
-target_link_libraries(tekil_ui_engine PRIVATE Qt6::Network)
-tekil_ui_room(tekil_ui_overview ui/overview tekil_ui_charts)
-tekil_ui_room(tekil_ui_ledger ui/ledger tekil_ui_payments tekil_ui_overview)
-tekil_ui_room(tekil_ui_reconciliation ui/reconciliation tekil_ui_recovery)
-tekil_ui_room(tekil_ui_pages ui/pages tekil_ui_metrics tekil_ui_engine tekil_ui_ledger tekil_ui_overview tekil_ui_reconciliation tekil_ui_recovery tekil_ui_payments tekil_ui_actions)
-tekil_ui_room(tekil_ui_bench ui/bench tekil_ui_pages)
 
-add_library(tekil_ui INTERFACE)
-target_link_libraries(tekil_ui INTERFACE tekil_ui_pages tekil_ui_ledger tekil_ui_overview tekil_ui_reconciliation tekil_ui_recovery tekil_ui_payments tekil_ui_actions
-                      tekil_shell tekil_ui_db tekil_widgets)
+# The pages. None links another; tests/lint/layers.py checks that.
+tekil_room(tekil_ui_overview ui/overview tekil_ui_records tekil_ui_charts)
+tekil_room(tekil_ui_recovery ui/recovery tekil_ui_records)
+tekil_room(tekil_ui_actions ui/actions tekil_ui_records)
+tekil_room(tekil_ui_reconciliation ui/reconciliation tekil_ui_records)
+tekil_room(tekil_ui_payments ui/payments tekil_ui_records)
+tekil_room(tekil_ui_ledger ui/ledger tekil_ui_records)
+tekil_room(tekil_ui_engine ui/engine tekil_shell)
+target_link_libraries(tekil_ui_engine PRIVATE Qt6::Network)
+tekil_room(tekil_ui_metrics ui/metrics tekil_ui_records tekil_ui_charts)
+
+tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_recovery tekil_ui_actions tekil_ui_reconciliation
+  tekil_ui_payments tekil_ui_ledger tekil_ui_engine tekil_ui_metrics)
+tekil_room(tekil_ui_bench ui/bench tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.
 find_package(Qt6 REQUIRED COMPONENTS LinguistTools)

@@ -95,9 +95,12 @@ def check_links() -> None:
 
 
 problems = []
-all_rooms = rooms("core/CMakeLists.txt", "tekil_room") | rooms("ui/CMakeLists.txt", "tekil_ui_room")
+all_rooms = rooms("core/CMakeLists.txt", "tekil_room") | rooms("ui/CMakeLists.txt", "tekil_room")
 all_rooms |= {"tekil_base": all_rooms.get("tekil_base", ("core/base", []))}
 may_include = reach(all_rooms)
+pages = {all_rooms[page][0] for page in all_rooms.get("tekil_ui", ("", []))[1]}
+problems += [("ui/CMakeLists.txt", 1, "pages", "%s links the page %s; move what they share to ui/records" % (page, other))
+             for page in pages for other in may_include[page] & pages - {page}]
 beast = []
 for name in files(".cpp", ".h", under=("app", "core", "ui", "tests")):
     content = read(name)

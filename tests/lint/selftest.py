@@ -10,7 +10,7 @@ tekil_room(tekil_db core/db tekil_base)
 tekil_room(tekil_http core/http tekil_base)
 tekil_room(tekil_payments core/payments tekil_db tekil_http)
 """
-UI = "tekil_ui_room(tekil_widgets ui/widgets tekil_base)\ntekil_ui_room(tekil_shell ui/shell tekil_widgets)\n"
+UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui/shell tekil_widgets)\n"
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
 # script, rule, the breach as {path: text}
@@ -24,6 +24,7 @@ BREACHES = [
     ("layers", "arrows", {"tests/ui/shell/a.cpp": '#include "core/db/b.h"\n'}),
     ("layers", "arrows", {"tests/db/x/a.cpp": '#include "ui/widgets/b.h"\n'}),
     ("layers", "arrows", {"core/CMakeLists.txt": CORE.replace("core/db tekil_base", "core/db tekil_payments")}),
+    ("layers", "pages", {"ui/CMakeLists.txt": UI + "tekil_room(tekil_ui ui/pages tekil_widgets tekil_shell)\n"}),
     ("layers", "root", {"core/db/a.cpp": '#include "b.h"\n'}),
     ("layers", "light-headers", {"core/http/a.h": "#include <boost/asio/io_context.hpp>\n"}),
     ("layers", "light-headers", {"ui/shell/a.h": "#include <QtWidgets>\n"}),

@@ -3,15 +3,15 @@
 
 #include "core/base/uuid.h"
 #include "sql_console.h"
-#include "ui/actions/action_words.h"
 #include "ui/actions/request_detail.h"
 #include "ui/actions/request_list.h"
-#include "ui/actions/request_store.h"
 #include "ui/db/list_query.h"
 #include "ui/db/problem.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/records/actions/request_store.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/count_tabs.h"
-#include "ui/widgets/format.h"
+#include "ui/widgets/inputs/count_tabs.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>

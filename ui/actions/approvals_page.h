@@ -1,7 +1,7 @@
 // The page "Approvals": requests for me, mine, decided and expired; and the one that is chosen.
 #pragma once
 
-#include "ui/actions/action_record.h"
+#include "ui/records/actions/action_record.h"
 #include "ui/shell/desk_page.h"
 
 namespace tekil::ui {

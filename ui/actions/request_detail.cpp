@@ -1,19 +1,19 @@
 // Keeps what it shows until the next answer is there. What the footer allows, the database decides again.
 #include "ui/actions/request_detail.h"
 
-#include "ui/actions/action_words.h"
-#include "ui/actions/effect_view.h"
-#include "ui/actions/evidence_file.h"
-#include "ui/actions/provider_evidence.h"
-#include "ui/actions/reason_dialog.h"
-#include "ui/actions/request_store.h"
 #include "ui/db/problem.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/records/actions/effect_view.h"
+#include "ui/records/actions/evidence_file.h"
+#include "ui/records/actions/provider_evidence.h"
+#include "ui/records/actions/reason_dialog.h"
+#include "ui/records/actions/request_store.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/change_table.h"
-#include "ui/widgets/facts_list.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/message_band.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/panels/facts_list.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/tables/change_table.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QBoxLayout>
 #include <QEvent>

@@ -2,10 +2,10 @@
 // decision, which is always in sight.
 #pragma once
 
-#include "ui/actions/action_record.h"
 #include "ui/db/acts.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/records/actions/action_record.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/theme/state_shape.h"
 
 class QBoxLayout;
 class QStackedWidget;

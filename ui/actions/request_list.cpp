@@ -1,9 +1,9 @@
 // The entries' looks, and a merge that keeps what is selected.
 #include "ui/actions/request_list.h"
 
-#include "ui/actions/action_words.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/icons.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/icons.h"
 
 #include <QFontMetrics>
 #include <QKeyEvent>

@@ -1,7 +1,7 @@
 // Requests as entries of three lines: what and how much, about what, by whom and how long it is open.
 #pragma once
 
-#include "ui/actions/action_record.h"
+#include "ui/records/actions/action_record.h"
 
 #include <QAbstractListModel>
 #include <QListView>

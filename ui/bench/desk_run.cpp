@@ -3,11 +3,11 @@
 
 #include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
-#include "ui/payments/payment_inspector.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/payments/payment_inspector.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/field.h"
+#include "ui/widgets/inputs/field.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

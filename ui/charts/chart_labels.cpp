@@ -1,8 +1,8 @@
 #include "ui/charts/chart_labels.h"
 
-#include "ui/widgets/format.h"
-#include "ui/widgets/metric_text.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QPainter>
 

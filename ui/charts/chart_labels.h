@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/charts/plot.h"
-#include "ui/widgets/theme.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QCoreApplication>
 #include <QPen>

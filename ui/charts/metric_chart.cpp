@@ -1,6 +1,6 @@
 #include "ui/charts/metric_chart.h"
 
-#include "ui/widgets/metric_text.h"
+#include "ui/widgets/text/metric_text.h"
 
 #include <QApplication>
 #include <QChart>

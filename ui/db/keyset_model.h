@@ -1,7 +1,7 @@
 // A window of at most 10,000 rows over a table of any size, read page by page behind cursors, without blocking.
 #pragma once
 
-#include "ui/widgets/record_model.h"
+#include "ui/widgets/tables/record_model.h"
 
 #include <QHash>
 #include <QObject>

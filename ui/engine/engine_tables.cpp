@@ -1,8 +1,8 @@
 #include "ui/engine/engine_tables.h"
 
-#include "ui/widgets/format.h"
-#include "ui/widgets/metric_text.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
 

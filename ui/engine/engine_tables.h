@@ -3,7 +3,7 @@
 
 #include "ui/db/connection.h"
 #include "ui/engine/readiness_probe.h"
-#include "ui/widgets/snapshot_model.h"
+#include "ui/widgets/tables/snapshot_model.h"
 
 namespace tekil::ui::engine {
 

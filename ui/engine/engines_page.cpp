@@ -2,7 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QBoxLayout>
 

@@ -3,7 +3,7 @@
 
 #include "ui/engine/engine_tables.h"
 #include "ui/shell/polled_page.h"
-#include "ui/widgets/record_table.h"
+#include "ui/widgets/tables/record_table.h"
 
 namespace tekil::ui::engine {
 

@@ -8,13 +8,13 @@
 #include "ui/ledger/balance_block.h"
 #include "ui/ledger/entry_source.h"
 #include "ui/ledger/reservation_model.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/entries_block.h"
-#include "ui/widgets/field.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/message_band.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/inputs/field.h"
+#include "ui/widgets/panels/entries_block.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>

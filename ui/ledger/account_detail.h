@@ -3,7 +3,7 @@
 
 #include "ui/db/session.h"
 #include "ui/ledger/account_record.h"
-#include "ui/widgets/record_model.h"
+#include "ui/widgets/tables/record_model.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -1,11 +1,11 @@
 // Every code that rows can hold has words; one that is not known is shown as it is written.
 #include "ui/ledger/account_words.h"
 
-#include "ui/overview/overview_words.h"
-#include "ui/payments/payment_words.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/moment.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/records/overview/overview_words.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QCoreApplication>
 

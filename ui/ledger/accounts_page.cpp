@@ -6,14 +6,14 @@
 #include "ui/db/problem.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/ledger/account_words.h"
-#include "ui/overview/books_line.h"
-#include "ui/shell/saved_views.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/field.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
-#include "ui/widgets/term_completer.h"
+#include "ui/lists/saved_views.h"
+#include "ui/records/overview/books_line.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/inputs/field.h"
+#include "ui/widgets/inputs/term_completer.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>

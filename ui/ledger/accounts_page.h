@@ -3,7 +3,7 @@
 
 #include "ui/db/session.h"
 #include "ui/ledger/account_source.h"
-#include "ui/overview/overview_reading.h"
+#include "ui/records/overview/overview_reading.h"
 #include "ui/shell/desk_page.h"
 
 class QSplitter;

@@ -1,10 +1,10 @@
 // The largest face in which the whole sum has room: digits are never cut.
 #include "ui/ledger/balance_block.h"
 
-#include "ui/overview/overview_words.h"
-#include "ui/widgets/figures.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/theme.h"
+#include "ui/records/overview/overview_words.h"
+#include "ui/widgets/text/figures.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QEvent>
 #include <QFontMetricsF>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/ledger/account_record.h"
-#include "ui/widgets/record_model.h"
+#include "ui/widgets/tables/record_model.h"
 
 namespace tekil::ui::ledger {
 

@@ -2,8 +2,8 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 namespace tekil::ui::metrics {
 

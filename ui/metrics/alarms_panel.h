@@ -4,8 +4,8 @@
 #include "ui/charts/metric_history.h"
 #include "ui/metrics/panel_footer.h"
 #include "ui/shell/alarms.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/snapshot_model.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/snapshot_model.h"
 
 namespace tekil::ui::metrics {
 

@@ -1,8 +1,8 @@
 #include "ui/metrics/chart_export.h"
 
 #include "core/base/money.h"
-#include "ui/widgets/metric_text.h"
-#include "ui/widgets/theme.h"
+#include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QBuffer>
 #include <QDateTime>

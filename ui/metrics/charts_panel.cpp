@@ -1,6 +1,6 @@
 #include "ui/metrics/charts_panel.h"
 
-#include "ui/widgets/metric_text.h"
+#include "ui/widgets/text/metric_text.h"
 
 namespace tekil::ui::metrics {
 

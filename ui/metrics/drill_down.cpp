@@ -1,6 +1,6 @@
 #include "ui/metrics/drill_down.h"
 
-#include "ui/widgets/format.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

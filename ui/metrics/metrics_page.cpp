@@ -1,9 +1,9 @@
 #include "ui/metrics/metrics_page.h"
 
 #include "ui/metrics/chart_export.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/metric_text.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
 
 #include <QFileDialog>
 #include <QMenu>

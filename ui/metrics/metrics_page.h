@@ -6,7 +6,7 @@
 #include "ui/metrics/charts_panel.h"
 #include "ui/metrics/thresholds_panel.h"
 #include "ui/shell/polled_page.h"
-#include "ui/widgets/count_tabs.h"
+#include "ui/widgets/inputs/count_tabs.h"
 
 class QStackedWidget;
 

@@ -1,7 +1,7 @@
 // The bar below a tab of the Metrics page: a line about the selection, and the action for it.
 #pragma once
 
-#include "ui/widgets/controls.h"
+#include "ui/widgets/inputs/controls.h"
 
 #include <QBoxLayout>
 

@@ -1,7 +1,7 @@
 #include "ui/metrics/threshold_dialog.h"
 
-#include "ui/widgets/amount_reading.h"
-#include "ui/widgets/metric_text.h"
+#include "ui/widgets/text/amount_reading.h"
+#include "ui/widgets/text/metric_text.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

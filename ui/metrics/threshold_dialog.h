@@ -1,7 +1,7 @@
 // Takes the new value of an alarm threshold.
 #pragma once
 
-#include "ui/widgets/form_dialog.h"
+#include "ui/widgets/inputs/form_dialog.h"
 
 #include <optional>
 

@@ -1,10 +1,10 @@
 #include "ui/metrics/thresholds_panel.h"
 
 #include "sql_console.h"
-#include "ui/actions/request_dialog.h"
 #include "ui/db/list_query.h"
 #include "ui/metrics/threshold_dialog.h"
-#include "ui/widgets/metric_text.h"
+#include "ui/records/actions/request_dialog.h"
+#include "ui/widgets/text/metric_text.h"
 
 namespace tekil::ui::metrics {
 

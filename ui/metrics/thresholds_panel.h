@@ -3,8 +3,8 @@
 
 #include "ui/db/session.h"
 #include "ui/metrics/panel_footer.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/snapshot_model.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/snapshot_model.h"
 
 namespace tekil::ui::metrics {
 

@@ -1,8 +1,8 @@
 // Two lines an engine; what has no room is told by number.
 #include "ui/overview/engine_list.h"
 
-#include "ui/widgets/format.h"
-#include "ui/widgets/icons.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/icons.h"
 
 #include <QPainter>
 

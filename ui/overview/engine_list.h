@@ -1,7 +1,7 @@
 // The engines: which run, which drain, which fell silent, and how old each one's last sign of life is.
 #pragma once
 
-#include "ui/overview/overview_words.h"
+#include "ui/records/overview/overview_words.h"
 
 #include <QWidget>
 

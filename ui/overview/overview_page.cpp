@@ -2,12 +2,12 @@
 #include "ui/overview/overview_page.h"
 
 #include "core/base/clock.h"
-#include "ui/overview/books_line.h"
 #include "ui/overview/engine_list.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/hatch.h"
-#include "ui/widgets/message_band.h"
+#include "ui/records/overview/books_line.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/hatch.h"
 
 #include <QBoxLayout>
 #include <QEvent>

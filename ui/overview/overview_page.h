@@ -4,7 +4,7 @@
 #include "ui/charts/metric_chart.h"
 #include "ui/charts/range_box.h"
 #include "ui/db/session.h"
-#include "ui/overview/overview_words.h"
+#include "ui/records/overview/overview_words.h"
 #include "ui/shell/desk_page.h"
 
 #include <QTimer>

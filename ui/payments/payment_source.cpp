@@ -2,9 +2,9 @@
 #include "ui/payments/payment_source.h"
 
 #include "sql_console.h"
-#include "ui/payments/payment_filter.h"
-#include "ui/payments/payment_words.h"
-#include "ui/widgets/format.h"
+#include "ui/records/payments/payment_filter.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -3,16 +3,16 @@
 
 #include "core/base/uuid.h"
 #include "sql_console.h"
-#include "ui/payments/payment_filter.h"
-#include "ui/payments/payment_inspector.h"
-#include "ui/payments/payment_words.h"
-#include "ui/shell/saved_views.h"
-#include "ui/widgets/amount_sums.h"
-#include "ui/widgets/field.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
-#include "ui/widgets/term_completer.h"
+#include "ui/lists/saved_views.h"
+#include "ui/records/payments/payment_filter.h"
+#include "ui/records/payments/payment_inspector.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/widgets/inputs/field.h"
+#include "ui/widgets/inputs/term_completer.h"
+#include "ui/widgets/tables/amount_sums.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QCompleter>

@@ -1,11 +1,11 @@
 // A payment's form needs the payment as it is now, so that is read first.
 #include "ui/reconciliation/requests.h"
 
-#include "ui/actions/refund_request.h"
-#include "ui/payments/payment_record.h"
-#include "ui/reconciliation/case_words.h"
-#include "ui/reconciliation/match_dialog.h"
-#include "ui/widgets/format.h"
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/reconciliation/cases/match_dialog.h"
+#include "ui/records/actions/refund_request.h"
+#include "ui/records/payments/payment_record.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -2,10 +2,10 @@
 // and the release of what a file proves.
 #pragma once
 
-#include "ui/reconciliation/case_record.h"
-#include "ui/reconciliation/file_record.h"
-#include "ui/reconciliation/payout_record.h"
-#include "ui/reconciliation/proposal_record.h"
+#include "ui/reconciliation/cases/case_record.h"
+#include "ui/reconciliation/files/file_record.h"
+#include "ui/reconciliation/payouts/payout_record.h"
+#include "ui/reconciliation/proposals/proposal_record.h"
 
 #include <functional>
 

@@ -1,9 +1,9 @@
 // The list is made anew after a change of language, since the columns' words are the model's.
 #include "ui/reconciliation/scoped_panel.h"
 
-#include "ui/reconciliation/scope_chips.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/record_view.h"
+#include "ui/lists/scope_chips.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>

@@ -3,7 +3,7 @@
 
 #include "ui/db/list_source.h"
 #include "ui/reconciliation/desk_panel.h"
-#include "ui/widgets/record_table.h"
+#include "ui/widgets/tables/record_table.h"
 
 namespace tekil::ui::reconciliation {
 

@@ -1,11 +1,11 @@
 // Rows of two lines whose sums stand right, as in the table below them.
 #include "ui/recovery/cause_list.h"
 
-#include "ui/payments/payment_words.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/icons.h"
-#include "ui/widgets/moment.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
+#include "ui/widgets/theme/icons.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QAbstractButton>
 #include <QBoxLayout>

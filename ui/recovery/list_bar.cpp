@@ -1,14 +1,14 @@
 // The order's button says what the list is sorted by, also where no column's head can.
 #include "ui/recovery/list_bar.h"
 
-#include "ui/payments/payment_words.h"
+#include "ui/lists/saved_views.h"
+#include "ui/records/payments/payment_words.h"
 #include "ui/recovery/unknown_filter.h"
 #include "ui/recovery/unknown_source.h"
-#include "ui/shell/saved_views.h"
-#include "ui/widgets/field.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/term_completer.h"
+#include "ui/widgets/inputs/field.h"
+#include "ui/widgets/inputs/term_completer.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
 #include <QEvent>

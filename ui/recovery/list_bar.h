@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/inputs/controls.h"
 
 #include <QWidget>
 

@@ -1,14 +1,14 @@
 #include "ui/recovery/refunds_panel.h"
 
 #include "sql_console.h"
-#include "ui/actions/refund_request.h"
 #include "ui/db/list_query.h"
 #include "ui/db/problem.h"
-#include "ui/payments/payment_words.h"
+#include "ui/records/actions/refund_request.h"
+#include "ui/records/payments/payment_words.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/moment.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QBoxLayout>
 #include <QEvent>

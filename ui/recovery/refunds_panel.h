@@ -2,10 +2,10 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/action_bar.h"
-#include "ui/widgets/message_band.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/snapshot_model.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/snapshot_model.h"
 
 namespace tekil::ui::recovery {
 

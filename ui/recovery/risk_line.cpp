@@ -1,10 +1,10 @@
 // Figures in ink; only the share bars carry the hue of Unknown, and a triangle stands where the limit is passed.
 #include "ui/recovery/risk_line.h"
 
-#include "ui/widgets/figures.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/state_shape.h"
-#include "ui/widgets/theme.h"
+#include "ui/widgets/text/figures.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/state_shape.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // The words that narrow the list of unknown payments: as on the page of payments, those that say something here.
 #pragma once
 
-#include "ui/payments/payment_filter.h"
+#include "ui/records/payments/payment_filter.h"
 
 namespace tekil::ui::recovery {
 

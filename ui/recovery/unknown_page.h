@@ -1,10 +1,10 @@
 // The page "Unknown": payments that wait for proof, by age and by cause, and what a person can do about them.
 #pragma once
 
+#include "ui/records/recovery/work_store.h"
 #include "ui/recovery/unknown_source.h"
-#include "ui/recovery/work_store.h"
 #include "ui/shell/desk_page.h"
-#include "ui/widgets/message_band.h"
+#include "ui/widgets/panels/message_band.h"
 
 #include <QTimer>
 

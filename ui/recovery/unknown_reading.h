@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/amount_sums.h"
+#include "ui/widgets/tables/amount_sums.h"
 
 #include <array>
 

@@ -2,11 +2,11 @@
 #include "ui/recovery/unknown_source.h"
 
 #include "sql_console.h"
-#include "ui/payments/desk_standing.h"
-#include "ui/payments/payment_words.h"
+#include "ui/records/payments/desk_standing.h"
+#include "ui/records/payments/payment_words.h"
 #include "ui/recovery/unknown_filter.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
 

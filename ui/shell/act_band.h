@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/message_band.h"
+#include "ui/widgets/panels/message_band.h"
 
 namespace tekil::ui {
 

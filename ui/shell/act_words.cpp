@@ -1,7 +1,7 @@
 // The database gives codes and facts; the window owns the sentences, and each says what to do.
 #include "ui/shell/act_words.h"
 
-#include "ui/widgets/format.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 

@@ -4,7 +4,7 @@
 #include "ui/shell/act_words.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/shelve_dialog.h"
-#include "ui/widgets/format.h"
+#include "ui/widgets/text/format.h"
 
 #include <QAccessible>
 #include <QApplication>

@@ -4,7 +4,7 @@
 
 #include "ui/db/session.h"
 #include "ui/shell/alarms.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/inputs/controls.h"
 
 #include <QSet>
 #include <QTimer>

@@ -3,9 +3,9 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/metric_text.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
 

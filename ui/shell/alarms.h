@@ -3,7 +3,7 @@
 
 #include "ui/db/acts.h"
 #include "ui/db/worker.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QVector>
 

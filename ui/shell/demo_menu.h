@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/shell/embedded_engine.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/inputs/controls.h"
 
 namespace tekil::ui {
 

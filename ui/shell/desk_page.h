@@ -1,9 +1,9 @@
 // What a room of the console brings into the window: a page, an inspector beside it, and what can be found in it.
 #pragma once
 
-#include "ui/widgets/icons.h"
-#include "ui/widgets/message_band.h"
-#include "ui/widgets/record_model.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/tables/record_model.h"
+#include "ui/widgets/theme/icons.h"
 
 #include <QWidget>
 

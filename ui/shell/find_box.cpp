@@ -1,7 +1,7 @@
 // Looks after a pause in typing; late answers of an older text are dropped.
 #include "ui/shell/find_box.h"
 
-#include "ui/widgets/field.h"
+#include "ui/widgets/inputs/field.h"
 
 #include <QBoxLayout>
 #include <QEvent>

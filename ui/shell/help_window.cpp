@@ -1,8 +1,8 @@
 // Links between pages are followed by name; nothing is fetched from anywhere.
 #include "ui/shell/help_window.h"
 
-#include "ui/widgets/format.h"
-#include "ui/widgets/theme.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QBoxLayout>
 #include <QEvent>

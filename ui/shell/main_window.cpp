@@ -10,9 +10,9 @@
 #include "ui/shell/reading_order.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/rail.h"
-#include "ui/widgets/record_view.h"
-#include "ui/widgets/status_line.h"
+#include "ui/widgets/panels/rail.h"
+#include "ui/widgets/panels/status_line.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QApplication>
 #include <QBoxLayout>

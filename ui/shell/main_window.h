@@ -10,8 +10,8 @@
 #include "ui/shell/sign_in_page.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/rail.h"
-#include "ui/widgets/status_line.h"
+#include "ui/widgets/panels/rail.h"
+#include "ui/widgets/panels/status_line.h"
 
 #include <QDialog>
 #include <QPointer>

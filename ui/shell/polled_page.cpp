@@ -1,8 +1,8 @@
 #include "ui/shell/polled_page.h"
 
 #include "ui/db/problem.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/hatch.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/hatch.h"
 
 #include <QBoxLayout>
 #include <QEvent>

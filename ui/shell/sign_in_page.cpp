@@ -5,7 +5,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/connections.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/message_band.h"
+#include "ui/widgets/panels/message_band.h"
 
 #include <QApplication>
 #include <QBoxLayout>

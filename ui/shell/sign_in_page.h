@@ -3,8 +3,8 @@
 
 #include "ui/db/session.h"
 #include "ui/shell/embedded_engine.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/environment.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/theme/environment.h"
 
 #include <QCheckBox>
 #include <QComboBox>

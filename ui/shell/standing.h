@@ -5,7 +5,7 @@
 #include "ui/db/session.h"
 #include "ui/shell/embedded_engine.h"
 #include "ui/shell/pulse.h"
-#include "ui/widgets/message_band.h"
+#include "ui/widgets/panels/message_band.h"
 
 #include <optional>
 

@@ -2,8 +2,8 @@
 #include "ui/shell/top_bar.h"
 
 #include "ui/shell/find_box.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/state_shape.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QBoxLayout>
 #include <QCoreApplication>

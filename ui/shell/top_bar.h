@@ -2,8 +2,8 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/widgets/controls.h"
-#include "ui/widgets/environment.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/theme/environment.h"
 
 class QMenu;
 

@@ -4,8 +4,8 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_desk.h"
-#include "ui/actions/request_store.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/actions/request_store.h"
 #include "ui/shell/appearance.h"
 
 #include <QJsonDocument>

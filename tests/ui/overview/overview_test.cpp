@@ -5,14 +5,14 @@
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
-#include "ui/overview/books_line.h"
 #include "ui/overview/engine_list.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/overview/books_line.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/standing_bands.h"
-#include "ui/widgets/field.h"
+#include "ui/widgets/inputs/field.h"
 
 #include <QSettings>
 #include <QTest>

@@ -8,9 +8,9 @@
 #include "ui/actions/request_detail.h"
 #include "ui/actions/request_list.h"
 #include "ui/payments/payments_page.h"
-#include "ui/widgets/action_bar.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QTest>
 

@@ -3,14 +3,14 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_misread.h"
 #include "tests/ui/pages/whole_console.h"
-#include "ui/actions/request_dialog.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/metrics/threshold_dialog.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/actions/request_dialog.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/appearance.h"
-#include "ui/widgets/metric_text.h"
+#include "ui/widgets/text/metric_text.h"
 
 #include <QFileDialog>
 #include <QLineEdit>

@@ -3,8 +3,8 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/pages/whole_console.h"
 #include "ui/actions/request_detail.h"
-#include "ui/actions/request_dialog.h"
-#include "ui/reconciliation/case_detail.h"
+#include "ui/reconciliation/cases/case_detail.h"
+#include "ui/records/actions/request_dialog.h"
 #include "ui/recovery/refunds_panel.h"
 
 #include <QComboBox>

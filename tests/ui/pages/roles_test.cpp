@@ -4,14 +4,14 @@
 #include "tests/support/ui_application.h"
 #include "tests/ui/pages/whole_console.h"
 #include "ui/actions/request_detail.h"
-#include "ui/actions/request_dialog.h"
 #include "ui/actions/request_list.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/ledger/accounts_page.h"
-#include "ui/recovery/work_dialogs.h"
-#include "ui/widgets/action_bar.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
+#include "ui/records/actions/request_dialog.h"
+#include "ui/records/recovery/work_dialogs.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QComboBox>
 #include <QPlainTextEdit>

@@ -4,7 +4,7 @@
 #include "tests/support/payment_seed.h"
 #include "tests/support/ui_desk.h"
 #include "ui/actions/approvals_page.h"
-#include "ui/payments/payment_inspector.h"
+#include "ui/records/payments/payment_inspector.h"
 #include "ui/recovery/unknown_page.h"
 
 namespace tekil::test {

@@ -2,7 +2,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
-#include "ui/payments/payment_words.h"
+#include "ui/records/payments/payment_words.h"
 #include "ui/shell/appearance.h"
 
 using namespace tekil::test;

@@ -1,7 +1,7 @@
 // How numbers, money and times are written in both languages.
 #include "tests/support/test_main.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/moment.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QTest>
 

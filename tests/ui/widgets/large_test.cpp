@@ -2,9 +2,9 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/ui/widgets/sample_records.h"
-#include "ui/widgets/metric_tile.h"
-#include "ui/widgets/record_table.h"
-#include "ui/widgets/record_view.h"
+#include "ui/widgets/diagrams/metric_tile.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QCoreApplication>
 #include <QScrollBar>

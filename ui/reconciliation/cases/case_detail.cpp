@@ -1,0 +1,250 @@
+// What could end a case is asked of the database with each reading; nothing here knows the rules.
+#include "ui/reconciliation/cases/case_detail.h"
+
+#include "ui/db/problem.h"
+#include "ui/lists/record_head.h"
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/records/payments/notes_block.h"
+#include "ui/shell/act_words.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/text/format.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QScrollArea>
+
+#include <algorithm>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+const QStringList kEnds{u"force_match"_s,          u"return_charge"_s,   u"resolve_charged"_s,
+                        u"resolve_not_charged"_s,  u"reverse_payment"_s, u"resolve_refunded"_s,
+                        u"resolve_not_refunded"_s, u"book_difference"_s, u"write_off"_s,
+                        u"undo_arrival"_s,         u"undo_match"_s,      u"close_case"_s};
+
+} // namespace
+
+CaseDetail::CaseDetail(Session* session, QWidget* parent)
+    : RecordPane(parent), m_session(session), m_head(new RecordHead),
+      m_pending(new MessageBand(MessageBand::Kind::Pending)),
+      m_toRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_whatToDo(new Label({}, Face::Body)),
+      m_differences(new ChangeTable), m_toldTitle(new Label({}, Face::Body, QFont::Bold)), m_told(new QVBoxLayout),
+      m_notes(new payments::NotesBlock), m_acts(new ActionBar)
+{
+    build();
+    connect(session, &Session::changed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+    connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
+    connect(m_head, &RecordHead::closeRequested, this, &CaseDetail::closeRequested);
+    connect(m_acts, &ActionBar::triggered, this, &CaseDetail::act);
+    connect(m_toRequest, &Button::clicked, this, [this] {
+        if (m_record && m_record->request)
+            Q_EMIT requestWanted(m_record->request->id);
+    });
+    retranslate();
+    showNotice(tr("No case is selected."), tr("Choose one in the list."));
+}
+
+void CaseDetail::build()
+{
+    QVBoxLayout* column = body();
+    column->addWidget(m_head);
+    m_pending->hide();
+    column->addWidget(m_pending);
+    auto* content = new QWidget;
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(px(16), px(12), px(16), px(16));
+    rows->setSpacing(px(12));
+    m_whatToDo->setWordWrap(true);
+    rows->addWidget(m_whatToDo);
+    rows->addWidget(m_differences);
+    rows->addWidget(m_toldTitle);
+    m_told->setSpacing(px(4));
+    rows->addLayout(m_told);
+    rows->addWidget(m_notes);
+    rows->addStretch(1);
+    column->addWidget(scrolled(content), 1);
+    for (const QString& end : kEnds)
+        m_acts->add(end, {});
+    m_acts->add(u"payment"_s, {}, {}, true);
+    m_acts->add(u"file"_s, {});
+    column->addWidget(m_acts);
+}
+
+void CaseDetail::open(std::int64_t caseId)
+{
+    if (caseId == m_wanted && m_record)
+        return;
+    m_wanted = caseId;
+    refresh();
+}
+
+void CaseDetail::refresh()
+{
+    if (m_wanted == 0 || !m_session->state().reads())
+        return;
+    m_session->cancel(m_request);
+    m_request = m_session->ask(Lane::Inspector, caseQueries(m_wanted), this,
+                               [this, wanted = m_wanted](const Answer& got) { answer(wanted, got); });
+}
+
+void CaseDetail::answer(std::int64_t caseId, const Answer& got)
+{
+    if (caseId != m_wanted || (got.failed() && got.error->code == ErrorCode::DatabaseUnavailable))
+        return; // the window says so, and it is read again when the connection is back
+    if (got.failed()) {
+        const Problem problem = problemOf(*got.error);
+        return showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
+    }
+    std::optional<CaseRecord> read = caseOf(got);
+    if (!read) {
+        m_record.reset();
+        return showNotice(tr("There is no case with this number."), QString::number(caseId));
+    }
+    if (m_record == read)
+        return showBody(); // a reading before may have failed
+    m_record = std::move(read);
+    showRecord();
+    Q_EMIT changed();
+}
+
+QString CaseDetail::standingNote() const
+{
+    const CaseRecord& found = *m_record;
+    if (!found.isOpen)
+        return formatter().full(found.resolvedUs);
+    const std::int64_t now = isCurrent(this) ? m_session->serverNowUs() : m_session->dataAsOfUs();
+    const QString due = found.isOverdue ? tr("was due %1", "a day") : tr("due %1", "a day");
+    return tr("for %1", "how long").arg(formatter().age(now - found.openedUs)) + u" · "_s
+           + due.arg(dayWord(found.dueOn));
+}
+
+void CaseDetail::tick()
+{
+    if (m_record)
+        m_head->setNote(standingNote());
+}
+
+void CaseDetail::showRecord()
+{
+    showBody();
+    const CaseRecord& found = *m_record;
+    const CaseWords words = caseWords(found.kind);
+    const StateWord standing = !found.isOpen     ? StateWord{Shape::Finalized, tr("Resolved"), {}}
+                               : found.isOverdue ? StateWord{Shape::Warning, tr("Overdue"), {}}
+                                                 : StateWord{Shape::Waiting, tr("Open"), {}};
+    QStringList about{tr("Case %1").arg(found.id)};
+    if (!found.invoice.isEmpty())
+        about << tr("invoice %1").arg(found.invoice) << found.merchant;
+    if (!found.provider.isEmpty())
+        about << found.provider;
+    m_head->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
+    m_pending->setVisible(found.request.has_value());
+    if (found.request)
+        m_pending->setText(tr("A request waits."),
+                           tr("%1, by %2", "what was asked for, who")
+                               .arg(actions::kindWord(found.request->kind), found.request->maker));
+    m_whatToDo->setText(words.whatToDo);
+    m_whatToDo->setVisible(found.isOpen && !words.whatToDo.isEmpty());
+    const QVector<ChangeRow> differences = differencesOf(found);
+    m_differences->setSteps({tr("Here"), found.provider.isEmpty() ? tr("The provider") : found.provider});
+    m_differences->setRows(differences);
+    m_differences->setVisible(!differences.isEmpty());
+    while (QLayoutItem* item = m_told->takeAt(0)) {
+        delete item->widget();
+        delete item;
+    }
+    for (const CaseFact& fact : found.facts) {
+        auto* line = new Label(factLine(fact, found), Face::Second, QFont::Normal, Ink::Second);
+        line->setWordWrap(true);
+        line->setSelectable();
+        m_told->addWidget(line);
+    }
+    m_toldTitle->setVisible(!found.facts.isEmpty());
+    m_notes->setNotes(found.notes);
+    showActs();
+}
+
+qint64 CaseDetail::tellingFile() const
+{
+    if (m_record)
+        for (auto fact = m_record->facts.rbegin(); fact != m_record->facts.rend(); ++fact)
+            if (const qint64 file = fact->facts.value(u"fileId"_s).toInteger(); file > 0)
+                return file;
+    return 0;
+}
+
+void CaseDetail::showActs()
+{
+    if (!m_record)
+        return;
+    const QString role = whyNot(m_session->facts().role, u"operations"_s);
+    const bool connected = m_session->state().reads(), isAsked = m_record->request.has_value();
+    bool any = false;
+    for (const QString& act : kEnds) {
+        const bool fits = std::any_of(m_record->ends.begin(), m_record->ends.end(),
+                                      [&](const CaseEnd& end) { return end.act == act; });
+        any = any || fits;
+        m_acts->setOffered(act, fits);
+        m_acts->button(act)->setText(endWord(act, m_record->kind));
+        m_acts->setAllowed(act, role.isEmpty() && connected && !isAsked);
+    }
+    m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
+    m_acts->setOffered(u"file"_s, tellingFile() != 0);
+    m_acts->setReason(!any              ? QString()
+                      : !role.isEmpty() ? role
+                      : !connected      ? tr("Not connected: nothing can be done now.")
+                      : isAsked         ? tr("A request waits for a decision already.")
+                                        : QString());
+}
+
+void CaseDetail::act(const QString& id)
+{
+    if (!m_record)
+        return;
+    if (id == u"payment"_s)
+        return Q_EMIT paymentWanted(m_record->operationId);
+    if (id == u"file"_s)
+        return Q_EMIT fileWanted(tellingFile());
+    for (const CaseEnd& end : m_record->ends)
+        if (end.act == id)
+            return Q_EMIT endWanted(end.act, end.objectId);
+}
+
+void CaseDetail::retranslate()
+{
+    m_toldTitle->setText(tr("What was told"));
+    m_toRequest->setText(tr("Show request"));
+    for (const QString& end : kEnds)
+        m_acts->button(end)->setText(endWord(end, m_record ? m_record->kind : QString()));
+    m_acts->button(u"payment"_s)->setText(tr("Open payment"));
+    m_acts->button(u"file"_s)->setText(tr("Open file"));
+}
+
+void CaseDetail::changeEvent(QEvent* event)
+{
+    RecordPane::changeEvent(event);
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    retranslate();
+    if (m_record)
+        showRecord();
+    else if (m_wanted == 0)
+        showNotice(tr("No case is selected."), tr("Choose one in the list."));
+}
+
+void CaseDetail::showEvent(QShowEvent* event)
+{
+    RecordPane::showEvent(event);
+    refresh();
+}
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,73 @@
+// One case: what contradicts the books, the payment it is about, what was told for it, and what could end it.
+#pragma once
+
+#include "ui/db/acts.h"
+#include "ui/db/session.h"
+#include "ui/records/payments/desk_standing.h"
+#include "ui/widgets/tables/record_model.h"
+
+#include <QJsonObject>
+
+#include <optional>
+
+namespace tekil::ui::reconciliation {
+
+// What an engine or a file told; the same truth is told once.
+struct CaseFact {
+    std::int64_t atUs = 0;
+    QJsonObject facts;
+    friend bool operator==(const CaseFact&, const CaseFact&) = default;
+};
+
+// A request that could end the case, by the words of the functions that will look at it.
+struct CaseEnd {
+    QString act; // "force_match"
+    QString objectId;
+    friend bool operator==(const CaseEnd&, const CaseEnd&) = default;
+};
+
+struct OpenRequest {
+    QString id, kind, maker;
+    std::int64_t askedUs = 0;
+    friend bool operator==(const OpenRequest&, const OpenRequest&) = default;
+};
+
+struct CaseRecord {
+    std::int64_t id = 0;
+    QString kind;
+    bool isCritical = false, isOpen = true;
+    std::int64_t openedUs = 0, resolvedUs = 0;
+    std::optional<Amount> atRisk;
+    QString provider, dueOn; // a day as the database writes it
+    bool isOverdue = false;
+    int ageDays = 0; // business days
+    QString operationId, invoice, merchant, paymentState, providerReference; // empty where no payment is known
+    std::optional<Amount> paid;
+    std::int64_t paidUs = 0;
+    QString takenBy;
+    bool isTakerAway = false, isMine = false;
+    QVector<CaseFact> facts; // the first truth first
+    QVector<payments::DeskNote> notes;
+    QVector<CaseEnd> ends;
+    std::optional<OpenRequest> request;
+    friend bool operator==(const CaseRecord&, const CaseRecord&) = default;
+};
+
+QVector<Query> caseQueries(std::int64_t caseId);
+std::optional<CaseRecord> caseOf(const Answer& answer); // nothing where there is no such case
+
+// What is open, for the head of the page and the rail.
+struct CaseCounts {
+    int open = 0, overdue = 0, mine = 0;
+    QVector<Amount> atRisk; // the largest first; a sum that int64 cannot hold is left out
+    friend bool operator==(const CaseCounts&, const CaseCounts&) = default;
+};
+Query caseCountsQuery();
+CaseCounts caseCountsOf(const Rows& rows);
+
+// One-person acts. `subject` names the case in the act's line.
+Act takeCaseAct(std::int64_t caseId, const QString& subject);
+Act handOverCaseAct(std::int64_t caseId, const QString& login, const QString& subject); // no login: gives it back
+Act noteCaseAct(std::int64_t caseId, const QString& note, const QString& subject);
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,267 @@
+// The database gives kinds and facts; what they mean for the person who looks is said here.
+#include "ui/reconciliation/cases/case_words.h"
+
+#include "core/base/money.h"
+#include "core/base/payment_state.h"
+#include "ui/reconciliation/files/file_words.h"
+#include "ui/records/actions/refund_request.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+#include <QDate>
+#include <QJsonDocument>
+
+#include <algorithm>
+#include <array>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(CaseWords)
+};
+
+struct Kind {
+    const char* kind;
+    const char* name;
+    const char* sentence;
+    const char* whatToDo;
+};
+
+// In the order of tekil.case_kind.
+constexpr std::array<Kind, 23> kKinds{{
+    {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent too late"),
+     QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
+     QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
+    {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount charged"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider charged other money than was asked for."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, book the difference.")},
+    {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after it had failed"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "The provider charged a payment that had failed here. The customer is owed the money."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Have the provider give the money back, and say so here; the merchant may ask for a new payment.")},
+    {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completing"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that had completed here."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, book the difference.")},
+    {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Could not be booked"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider answered, and the books refused to take it."),
+     QT_TRANSLATE_NOOP("CaseWords", "Look at the accounts of the payment, then resolve it.")},
+    {"duplicate_charge", QT_TRANSLATE_NOOP("CaseWords", "Charged twice"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider tells another charge for a payment that has one."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Have the provider give the second charge back, and say so here. The payment itself stays as it is.")},
+    {"commits_lost", QT_TRANSLATE_NOOP("CaseWords", "Commits lost"),
+     QT_TRANSLATE_NOOP("CaseWords", "The database has lost commits that it had confirmed."),
+     QT_TRANSLATE_NOOP("CaseWords", "Import the provider's files of those hours: they show what is missing.")},
+    {"refund_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount refunded"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider gave back other money than was asked for."),
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the refund if it is Unknown, then book the difference.")},
+    {"refund_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Refund contradicted"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider tells of a refund the opposite of what was booked."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then book the difference.")},
+    {"unexpected_charge", QT_TRANSLATE_NOOP("CaseWords", "Charge without a payment"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider tells a charge that is no payment here."),
+     QT_TRANSLATE_NOOP("CaseWords", "Match it to the payment that it belongs to, or have it given back.")},
+    {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund without a request"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider tells a refund that nobody asked for here."),
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment's other cases and Unknown refunds, then book the difference. "
+                                    "If the refund failed or is already booked, close the case.")},
+    {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
+     QT_TRANSLATE_NOOP("CaseWords", "No charge in the provider's files is that of this completed payment."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider where the money is.")},
+    {"chargeback", QT_TRANSLATE_NOOP("CaseWords", "Chargeback"),
+     QT_TRANSLATE_NOOP("CaseWords", "The customer's bank has taken the money back."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the merchant for proof of the sale before the bank's time is over.")},
+    {"corrected_line", QT_TRANSLATE_NOOP("CaseWords", "Line corrected"),
+     QT_TRANSLATE_NOOP("CaseWords", "A file tells a known line with other content. Nothing was overwritten."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which of the two holds.")},
+    {"payout_short", QT_TRANSLATE_NOOP("CaseWords", "Payout too small"),
+     QT_TRANSLATE_NOOP("CaseWords", "Less came to the bank account than the provider says that it paid."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Ask the provider for the rest. Match it where it came without a name, or write it off.")},
+    {"payout_over", QT_TRANSLATE_NOOP("CaseWords", "Payout too large"),
+     QT_TRANSLATE_NOOP("CaseWords", "More came to the bank account than the provider says that it paid."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider what else it is for.")},
+    {"payout_not_arrived", QT_TRANSLATE_NOOP("CaseWords", "Payout has not come"),
+     QT_TRANSLATE_NOOP("CaseWords", "What the provider paid has not come to the bank account."),
+     QT_TRANSLATE_NOOP("CaseWords", "Look for it among what came, and match it; else ask the provider.")},
+    {"charge_found", QT_TRANSLATE_NOOP("CaseWords", "Written off, and charged"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's files tell a charge that was written off."),
+     QT_TRANSLATE_NOOP("CaseWords", "Take the write-off back: this money is no loss.")},
+    {"missing_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund missing at the provider"),
+     QT_TRANSLATE_NOOP("CaseWords", "A refund that was booked here is missing from the provider's complete files."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider whether the customer has the money back.")},
+    {"fee_variance", QT_TRANSLATE_NOOP("CaseWords", "Other commission than agreed"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider kept other commissions of its charges than were agreed."),
+     QT_TRANSLATE_NOOP("CaseWords", "Compare the contract with the file, and claim the difference.")},
+    {"claim_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Request in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "If the provider has the charge, refund it there. Closing the case lets the merchant retry.")},
+    {"report_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Pending, then not found"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reported it as pending and now cannot find it."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Get the outcome from the provider, then resolve it. Until then it stays Unknown.")},
+    {"chargeback_reversed", QT_TRANSLATE_NOOP("CaseWords", "Chargeback reversed"),
+     QT_TRANSLATE_NOOP("CaseWords", "A chargeback that was posted has been reversed."),
+     QT_TRANSLATE_NOOP("CaseWords", "Book the difference to return the money.")},
+}};
+
+QString translated(const char* text)
+{
+    return QCoreApplication::translate("CaseWords", text);
+}
+
+QString stateWord(const QString& name)
+{
+    const std::optional<PaymentState> state = paymentStateFromName(name.toStdString());
+    return state ? wordOf(shapeOf(*state)) : name;
+}
+
+QString moneyOf(const Amount& amount)
+{
+    return formatter().money(amount.minor, amount.exponent, amount.currency);
+}
+
+// Of a settlement line, as the case's facts keep it. All money of a case is of one currency's exponent.
+std::optional<Amount> toldAmount(const QJsonObject& facts, const CaseRecord& record)
+{
+    const QJsonObject response = QJsonDocument::fromJson(facts.value(u"answer"_s).toString().toUtf8()).object();
+    if (record.atRisk && response.value(u"currency"_s) == record.atRisk->currency)
+        if (const auto minor = minorFromDecimal(response.value(u"amount"_s).toString().toStdString(),
+                                                record.atRisk->exponent))
+            return Amount{*minor, record.atRisk->exponent, record.atRisk->currency};
+    if (!facts.contains(u"amountMinor"_s) || !record.atRisk)
+        return std::nullopt;
+    const QString currency = facts.value(u"currency"_s).toString(record.atRisk->currency);
+    if (currency != record.atRisk->currency)
+        return std::nullopt;
+    return Amount{facts.value(u"amountMinor"_s).toInteger(), record.atRisk->exponent, currency};
+}
+
+} // namespace
+
+CaseWords caseWords(const QString& kind)
+{
+    const auto* known = std::find_if(kKinds.begin(), kKinds.end(),
+                                     [&](const Kind& one) { return kind == QLatin1StringView(one.kind); });
+    if (known == kKinds.end())
+        return {kind, kind, {}};
+    return {translated(known->name), translated(known->sentence), translated(known->whatToDo)};
+}
+
+QStringList knownCases()
+{
+    QStringList kinds;
+    for (const Kind& one : kKinds)
+        kinds << QString::fromLatin1(one.kind);
+    return kinds;
+}
+
+QString dayWord(const QString& isoDay)
+{
+    const QDate day = QDate::fromString(isoDay, Qt::ISODate);
+    if (!day.isValid())
+        return isoDay.isEmpty() ? u"–"_s : isoDay;
+    return formatter().language() == Language::Turkish ? day.toString(u"dd.MM.yyyy"_s) : isoDay;
+}
+
+StateWord dueWord(const QString& isoDay, bool isOverdue, bool isOpen)
+{
+    if (!isOpen)
+        return {Shape::Finalized, Words::tr("resolved"), u"resolved"_s};
+    return {isOverdue ? Shape::Warning : Shape::NotCurrent, dayWord(isoDay), isoDay};
+}
+
+QString caseSubject(const CaseRecord& record)
+{
+    return record.invoice.isEmpty() ? Words::tr("case %1").arg(record.id)
+                                    : Words::tr("case %1, invoice %2").arg(record.id).arg(record.invoice);
+}
+
+QString endWord(const QString& act, const QString& caseKind)
+{
+    if (act == u"force_match"_s)
+        return caseKind.startsWith(u"payout"_s) ? Words::tr("Match to a deposit…") : Words::tr("Match to a payment…");
+    if (act == u"book_difference"_s)
+        return Words::tr("Book the difference…");
+    if (act.endsWith(u"refunded"_s))
+        return actions::refundActionText(act);
+    if (act == u"return_charge"_s)
+        return Words::tr("It was given back…");
+    if (act == u"write_off"_s)
+        return caseKind == u"charge_found"_s ? Words::tr("Take the write-off back…") : Words::tr("Write off…");
+    if (act == u"undo_arrival"_s || act == u"undo_match"_s)
+        return Words::tr("Take the match back…");
+    if (act == u"close_case"_s)
+        return Words::tr("Close with a reason…");
+    if (act == u"reverse_payment"_s)
+        return Words::tr("Reverse the payment…");
+    if (act == u"resolve_charged"_s)
+        return Words::tr("Resolve as charged…");
+    if (act == u"resolve_not_charged"_s)
+        return Words::tr("Resolve as not charged…");
+    return act;
+}
+
+QVector<ChangeRow> differencesOf(const CaseRecord& record)
+{
+    const QJsonObject told = record.facts.isEmpty() ? QJsonObject() : record.facts.back().facts;
+    const bool isMissing = record.kind.startsWith(u"missing_"_s);
+    QVector<ChangeRow> rows;
+    const auto add = [&](const QString& label, const QString& here, const QString& there) {
+        if (!here.isEmpty() && !there.isEmpty())
+            rows << ChangeRow{label, {here, there}};
+    };
+    const std::optional<Amount> amount = toldAmount(told, record);
+    // Of a payout: what came to the bank account.
+    std::optional<Amount> here = record.kind.contains(u"refund"_s) ? std::nullopt : record.paid;
+    if (amount && told.contains(u"arrivedMinor"_s))
+        here = Amount{told.value(u"arrivedMinor"_s).toInteger(), amount->exponent, amount->currency};
+    else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
+        here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
+    add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
+    add(Words::tr("State"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
+        isMissing                                 ? Words::tr("not in its files")
+        : told.value(u"kind"_s) == u"sale"_s      ? Words::tr("charged")
+        : told.contains(u"kind"_s)                ? lineKindWord(told.value(u"kind"_s).toString())
+        : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
+        : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
+                                                  : QString());
+    add(Words::tr("Provider's reference"), record.providerReference, told.value(u"providerReference"_s).toString());
+    add(Words::tr("Merchant's reference"), record.invoice, told.value(u"merchantReference"_s).toString());
+    return rows;
+}
+
+QString factLine(const CaseFact& fact, const CaseRecord& record)
+{
+    QStringList parts{formatter().date(fact.atUs) + u' ' + formatter().shortTime(fact.atUs)};
+    const QString file = fact.facts.value(u"file"_s).toString();
+    if (fact.facts.contains(u"physicalLine"_s))
+        parts << Words::tr("%1, line %2", "a file's name")
+                     .arg(file)
+                     .arg(formatter().count(fact.facts.value(u"physicalLine"_s).toInteger()));
+    else if (!file.isEmpty())
+        parts << file;
+    if (const std::optional<Amount> amount = toldAmount(fact.facts, record))
+        parts << moneyOf(*amount);
+    if (const QString reference = fact.facts.value(u"providerReference"_s).toString(); !reference.isEmpty())
+        parts << reference;
+    if (record.invoice.isEmpty() && file.isEmpty()) // nothing else names it
+        for (const QString& name : {u"merchantReference"_s, u"operationReference"_s})
+            if (fact.facts.contains(name))
+                parts << fact.facts.value(name).toString();
+    if (fact.facts.value(u"takenBack"_s).toBool())
+        parts << Words::tr("its match was taken back");
+    return parts.join(u" · "_s);
+}
+
+} // namespace tekil::ui::reconciliation

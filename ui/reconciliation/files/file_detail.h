@@ -1,0 +1,88 @@
+// One settlement file in the inspector: its proof, what it leaves open, its lines with their payments, and what could
+// not be read.
+#pragma once
+
+#include "ui/db/session.h"
+#include "ui/lists/record_pane.h"
+#include "ui/reconciliation/files/file_record.h"
+#include "ui/reconciliation/files/file_rows_source.h"
+
+#include <QStackedWidget>
+
+#include <array>
+
+namespace tekil::ui {
+class ActionBar;
+class CountTabs;
+class FactsList;
+class KeysetModel;
+class MessageBand;
+class RecordTable;
+} // namespace tekil::ui
+
+namespace tekil::ui::reconciliation {
+
+class ProofBlock;
+class RecordHead;
+
+class FileDetail : public RecordPane {
+    Q_OBJECT
+public:
+    explicit FileDetail(Session* session, QWidget* parent = nullptr);
+    ~FileDetail() override;
+
+    void open(std::int64_t fileId); // reads it; the one before stays until the answer is there
+    void refresh();
+    std::int64_t fileId() const { return m_wanted; }
+    const std::optional<FileRecord>& record() const { return m_record; }
+    RecordTable* table(FileRows what) const { return m_tables.at(static_cast<std::size_t>(what)); }
+    KeysetModel* model(FileRows what) const { return m_models.at(static_cast<std::size_t>(what)); }
+    CountTabs* tabs() const { return m_tabs; }
+    ActionBar* acts() const { return m_acts; }
+    ProofBlock* proof() const { return m_proof; }
+    MessageBand* band() const { return m_band; }
+
+Q_SIGNALS:
+    void closeRequested();
+    void paymentWanted(const QString& operationId);
+    void requestWanted(const QString& requestId); // to be shown on its own page
+    void releaseWanted(); // the request that lets what follows happen is to be asked for
+
+protected:
+    void changeEvent(QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void build();
+    void makeTables();
+    void answer(std::int64_t fileId, const Answer& got);
+    void showRecord();
+    void showBand();
+    void showRows();
+    void showActs();
+    void foresee();
+    void act(const QString& id);
+    QString chosenPayment() const;
+    void retranslate();
+
+    static constexpr std::size_t kLists = 3;
+
+    Session* m_session;
+    std::int64_t m_wanted = 0;
+    quint64 m_request = 0, m_foreseen = 0;
+    std::optional<FileRecord> m_record;
+    RecordHead* m_head;
+    MessageBand *m_aside, *m_band;
+    Button* m_toRequest;
+    CountTabs* m_tabs;
+    QStackedWidget* m_pages;
+    ProofBlock* m_proof;
+    FactsList* m_facts;
+    std::array<QWidget*, kLists> m_places;
+    std::array<FileRowsSource*, kLists> m_sources;
+    std::array<KeysetModel*, kLists> m_models{};
+    std::array<RecordTable*, kLists> m_tables{};
+    ActionBar* m_acts;
+};
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,97 @@
+// The list of files as the statement of sql/console/reconciliation gives it.
+#include "ui/reconciliation/files/file_source.h"
+
+#include "sql_console.h"
+#include "ui/db/problem.h"
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/reconciliation/files/file_words.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+QVector<Column> fileColumns()
+{
+    const auto word = [](const char* text) { return QCoreApplication::translate("FileColumns", text); };
+    QVector<Column> columns{
+        {u"standing"_s, word(QT_TRANSLATE_NOOP("FileColumns", "State")), ColumnKind::State, 118, true, false, false},
+        {u"name"_s, word(QT_TRANSLATE_NOOP("FileColumns", "File")), ColumnKind::Text, 150, false, false, false},
+        {u"provider"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Provider")), ColumnKind::Text, 76},
+        {u"day"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Day")), ColumnKind::Text, 94},
+        {u"read"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Read")), ColumnKind::Number, 72},
+        {u"settled"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Settled")), ColumnKind::Number, 72},
+        {u"cases"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Cases")), ColumnKind::Number, 58},
+        {u"difference"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Difference")), ColumnKind::Money, 96},
+        {u"currency"_s, {}, ColumnKind::Currency, 52},
+        {u"proof"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Proof")), ColumnKind::Text, 96},
+        {u"imported"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Age")), ColumnKind::Age, 104, false, true},
+        {u"by"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Imported by")), ColumnKind::Person, 110},
+    };
+    for (const int second : {2, 3, 4, 9, 11})
+        columns[second].secondary = true;
+    columns[11].dropOrder = 6;
+    columns[2].dropOrder = 5;
+    columns[9].dropOrder = 4;
+    columns[10].dropOrder = 3;
+    columns[3].dropOrder = 2;
+    columns[4].dropOrder = 1;
+    return columns;
+}
+
+std::optional<QVector<Query>> FileSource::queriesFor(const PageRequest& request) const
+{
+    const Direction direction = directionOf(request);
+    ListQuery list(sql::console::reconciliation::files);
+    if (request.query.filter == kOpenFiles)
+        list.where(u"open"_s, {});
+    list.order(direction.order).value(u":limit"_s, request.limit + 1);
+    if (!direction.after.isEmpty()) {
+        const QStringList cursor = request.cursor.split(u' ');
+        list.after(direction.after,
+                   {{u":cursor_us"_s, cursor.at(0).toLongLong()}, {u":cursor_id"_s, cursor.at(1).toLongLong()}});
+    }
+    return QVector<Query>{list.build()};
+}
+
+RecordRow FileSource::rowOf(const Row& row) const
+{
+    RecordRow record;
+    record.id = QString::number(row.int64(0));
+    record.cursor = QString::number(row.int64(1)) + u' ' + record.id;
+    const std::int64_t open = row.int64(11);
+    const bool isMoney = !row.isNull(14) && !row.isNull(15);
+    const std::int64_t currencies = row.int64(17);
+    record.cells = {QVariant::fromValue(standingWord(row.text(7), row.text(9), open)),
+                    row.text(2),
+                    row.text(3),
+                    row.isNull(4) ? QVariant() : QVariant(dayWord(row.text(4))),
+                    qint64(row.int64(5)),
+                    qint64(row.int64(6) - row.int64(13)),
+                    qint64(row.int64(12)),
+                    isMoney ? QVariant::fromValue(Amount{row.int64(14), static_cast<int>(row.int64(16)), row.text(15)})
+                            : QVariant(),
+                    !isMoney         ? QVariant()
+                    : currencies > 1 ? QVariant(u"%1 +%2"_s.arg(row.text(15)).arg(currencies - 1))
+                                     : QVariant(row.text(15)),
+                    proofWord(row.text(8)),
+                    qint64(row.int64(1)),
+                    row.text(10)};
+    record.pending = row.boolean(18);
+    return record;
+}
+
+PageFailure FileSource::failureOf(quint64 requestId, const Error& error) const
+{
+    const Problem problem = problemOf(error);
+    return {requestId, problem.what, problem.whatToDo, problem.code};
+}
+
+PageFailure FileSource::unreadable(quint64 requestId) const
+{
+    return {requestId, {}, {}, {}};
+}
+
+} // namespace tekil::ui::reconciliation

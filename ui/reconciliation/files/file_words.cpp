@@ -1,0 +1,293 @@
+// What an engine says of a single line stays as it wrote it; everything else is said in the reader's language.
+#include "ui/reconciliation/files/file_words.h"
+
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/reconciliation/files/reason_words.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(FileWords)
+};
+
+constexpr qsizetype kMostFindings = 60; // that are shown; what does not hold always is
+
+QString moneyOf(const Amount& amount)
+{
+    return formatter().money(amount.minor, amount.exponent, amount.currency);
+}
+
+// "gross TRY", as core/reconciliation/proof.cpp names what it compares.
+QString findingWord(const QString& what)
+{
+    const QString currency = what.section(u' ', -1);
+    const QString part = what.section(u' ', 0, -2);
+    if (currency.size() != 3 || currency.toUpper() != currency)
+        return what == u"count"_s ? Words::tr("Lines") : what;
+    if (part == u"count"_s)
+        return Words::tr("Lines, %1", "a currency").arg(currency);
+    if (part == u"gross"_s)
+        return Words::tr("Gross, %1", "a currency").arg(currency);
+    if (part == u"gross credits"_s)
+        return Words::tr("Gross in, %1", "a currency").arg(currency);
+    if (part == u"gross debits"_s)
+        return Words::tr("Gross out, %1", "a currency").arg(currency);
+    if (part == u"fee"_s)
+        return Words::tr("Fee, %1", "a currency").arg(currency);
+    if (part == u"net"_s)
+        return Words::tr("Net, %1", "a currency").arg(currency);
+    return what;
+}
+
+// Numbers as the reader writes them; anything else as it stands.
+QString figure(const QString& text)
+{
+    bool isNumber = false;
+    const qsizetype point = text.indexOf(u'.');
+    const qlonglong minor = QString(text).remove(u'.').toLongLong(&isNumber);
+    if (!isNumber)
+        return text;
+    return formatter().amount(minor, point < 0 ? 0 : static_cast<int>(text.size() - point - 1));
+}
+
+// After a number.
+QString followWord(const QString& verdict, std::int64_t times)
+{
+    const int n = static_cast<int>(std::min<std::int64_t>(times, INT_MAX));
+    if (verdict == u"charged"_s)
+        return Words::tr("unknown payments complete", nullptr, n);
+    if (verdict == u"not_charged"_s)
+        return Words::tr("unknown payments fail as not charged", nullptr, n);
+    if (verdict == u"refunded"_s)
+        return Words::tr("unknown refunds complete", nullptr, n);
+    if (verdict == u"wait"_s)
+        return Words::tr("wait: something is still under way", nullptr, n);
+    if (verdict == u"ask"_s)
+        return Words::tr("are asked for at the provider first", nullptr, n);
+    return Words::tr("cases: %1", "of which kind", n).arg(caseWords(verdict).name);
+}
+
+} // namespace
+
+QString proofWord(const QString& proof)
+{
+    if (proof == u"proved"_s)
+        return Words::tr("Proved");
+    if (proof == u"proved_within_rounding"_s)
+        return Words::tr("Proved, rounded");
+    if (proof == u"unproved"_s)
+        return Words::tr("Not proved");
+    if (proof == u"contradicted"_s)
+        return Words::tr("Contradicted");
+    return proof;
+}
+
+QString proofSentence(const FileReport& report)
+{
+    QString sentence;
+    if (report.proof == u"proved"_s)
+        sentence = Words::tr("All that the file says of itself holds.");
+    else if (report.proof == u"proved_within_rounding"_s)
+        sentence = Words::tr("What the file says of itself holds but for the provider's rounding.");
+    else if (report.proof == u"unproved"_s)
+        sentence = Words::tr("The file says nothing of itself that could be checked.");
+    else
+        sentence = Words::tr("The file contradicts itself: no line of it counts.");
+    if (report.completeness == u"partial"_s)
+        sentence += u' ' + Words::tr("It has no end, so what it lacks proves nothing.");
+    if (report.isUnvouched)
+        sentence += u' '
+                    + Words::tr("But it names no payment of this provider, and lacks many whose outcome is not "
+                                "known: it may be another provider's, so two people decide.");
+    return report.why.isEmpty() ? sentence : sentence + u'\n' + reasonWords(report.why);
+}
+
+StateWord standingWord(const QString& state, const QString& consequences, std::int64_t open)
+{
+    if (state == u"quarantined"_s)
+        return {Shape::Failed, Words::tr("Kept aside"), u"quarantined"_s};
+    if (state == u"withdrawn"_s)
+        return {Shape::Failed, Words::tr("Taken back"), u"withdrawn"_s};
+    if (consequences == u"held"_s)
+        return {Shape::Waiting, Words::tr("Held"), u"held"_s};
+    if (open > 0)
+        return {Shape::Processing, Words::tr("Open"), u"open"_s};
+    return {Shape::Completed, Words::tr("Settled"), u"settled"_s};
+}
+
+QString channelWord(const QString& channel)
+{
+    if (channel == u"hand"_s)
+        return Words::tr("brought by hand");
+    if (channel == u"folder"_s)
+        return Words::tr("from the watched folder");
+    if (channel == u"provider"_s)
+        return Words::tr("from the provider");
+    if (channel == u"command"_s)
+        return Words::tr("by command");
+    return channel;
+}
+
+QString lineKindWord(const QString& kind)
+{
+    if (kind == u"sale"_s)
+        return Words::tr("charge");
+    if (kind == u"capture_reversal"_s)
+        return Words::tr("part not charged");
+    if (kind == u"refund"_s)
+        return Words::tr("refund");
+    if (kind == u"refund_reversal"_s)
+        return Words::tr("refund taken back");
+    if (kind == u"void"_s)
+        return Words::tr("cancelled");
+    if (kind == u"chargeback"_s)
+        return Words::tr("chargeback");
+    if (kind == u"chargeback_reversal"_s)
+        return Words::tr("chargeback taken back");
+    if (kind == u"fee"_s)
+        return Words::tr("fee");
+    if (kind == u"tax"_s)
+        return Words::tr("tax");
+    if (kind == u"adjustment"_s)
+        return Words::tr("adjustment");
+    if (kind == u"reserve"_s)
+        return Words::tr("reserve");
+    if (kind == u"conversion"_s)
+        return Words::tr("conversion");
+    if (kind == u"payout"_s)
+        return Words::tr("payout");
+    if (kind == u"entry"_s)
+        return Words::tr("bank entry");
+    return kind;
+}
+
+QString ruleName(const QString& rule)
+{
+    if (rule == u"R3"_s)
+        return Words::tr("reference");
+    if (rule == u"R4"_s)
+        return Words::tr("refund");
+    if (rule == u"R5"_s)
+        return Words::tr("invoice");
+    if (rule == u"R6"_s)
+        return Words::tr("acquirer");
+    if (rule == u"R7"_s)
+        return Words::tr("instalment");
+    if (rule == u"R8"_s)
+        return Words::tr("captures");
+    if (rule == u"R9"_s)
+        return Words::tr("rounding");
+    if (rule == u"by_hand"_s)
+        return Words::tr("two people");
+    return rule;
+}
+
+QString ruleWord(const QString& rule)
+{
+    if (rule == u"R3"_s)
+        return Words::tr("our id or the provider's reference");
+    if (rule == u"R4"_s)
+        return Words::tr("a refund's own reference");
+    if (rule == u"R5"_s)
+        return Words::tr("the merchant's reference");
+    if (rule == u"R6"_s)
+        return Words::tr("the acquirer's reference");
+    if (rule == u"R7"_s)
+        return Words::tr("an instalment");
+    if (rule == u"R8"_s)
+        return Words::tr("one of several captures");
+    if (rule == u"R9"_s)
+        return Words::tr("the same but for rounding");
+    if (rule == u"by_hand"_s)
+        return Words::tr("matched by two people");
+    return rule;
+}
+
+QString outcomeWord(const QString& outcome)
+{
+    return outcome.isEmpty() ? Words::tr("Waits") : caseWords(outcome).name;
+}
+
+QString periodWords(const FileRecord& record)
+{
+    if (record.coversFromUs == 0)
+        return Words::tr("no whole period");
+    return formatter().date(record.coversFromUs) + u' ' + formatter().shortTime(record.coversFromUs) + u" – "_s
+           + formatter().date(record.coversToUs) + u' ' + formatter().shortTime(record.coversToUs);
+}
+
+QVector<ChangeRow> proofRows(const FileReport& report)
+{
+    QVector<ChangeRow> rows;
+    for (const Finding& finding : report.findings) {
+        if (finding.holds && rows.size() >= kMostFindings)
+            continue;
+        QString label = findingWord(finding.what);
+        if (!finding.holds && finding.physicalLine > 0)
+            label = Words::tr("Line %1: %2").arg(formatter().count(finding.physicalLine), label);
+        if (finding.declared.isEmpty() && finding.computed.isEmpty())
+            rows << ChangeRow{label, {}, true};
+        else
+            rows << ChangeRow{label, {figure(finding.declared), figure(finding.computed)}};
+    }
+    return rows;
+}
+
+QVector<Fact> sumFacts(const FileReport& report)
+{
+    QVector<Fact> facts;
+    for (const CurrencySum& sum : report.sums) {
+        QString words = Words::tr("%n lines", nullptr, static_cast<int>(std::min<std::int64_t>(sum.lines, INT_MAX)))
+                        + u" · "_s + moneyOf(sum.gross);
+        if (sum.fee.minor != 0)
+            words += u" · "_s + Words::tr("fee %1, net %2").arg(moneyOf(sum.fee), moneyOf(sum.net));
+        facts << Fact{sum.currency, words};
+    }
+    return facts;
+}
+
+QVector<Fact> ruleFacts(const FileReport& report)
+{
+    QVector<Fact> facts;
+    for (auto rule = report.rules.begin(); rule != report.rules.end(); ++rule)
+        facts << Fact{formatter().count(rule.value()), Words::tr("by %1", "a rule").arg(ruleWord(rule.key()))};
+    return facts;
+}
+
+QVector<Fact> followFacts(const QMap<QString, std::int64_t>& follows)
+{
+    QVector<Fact> facts;
+    for (auto one = follows.begin(); one != follows.end(); ++one)
+        if (one.value() > 0 && one.key() != u"settled"_s)
+            facts << Fact{formatter().count(one.value()), followWord(one.key(), one.value()),
+                          one.key() == u"charged"_s || one.key() == u"not_charged"_s || one.key() == u"refunded"_s};
+    return facts;
+}
+
+QVector<Fact> readingFacts(const FileReport& report)
+{
+    QVector<Fact> facts{{Words::tr("Profile"), report.profile}};
+    if (!report.charset.isEmpty())
+        facts << Fact{Words::tr("Charset"), report.charset};
+    if (!report.separator.isEmpty())
+        facts << Fact{Words::tr("Separator"), report.separator == u"\t"_s ? Words::tr("tab") : report.separator};
+    return facts;
+}
+
+QVector<Fact> originFacts(const FileRecord& record)
+{
+    return {{Words::tr("Imported"),
+             Words::tr("%1 by %2", "when, by whom").arg(formatter().full(record.importedUs), record.importedBy)},
+            {Words::tr("Came"), channelWord(record.channel)},
+            {Words::tr("Covers"), periodWords(record)},
+            {Words::tr("SHA-256"), record.sha256, false, true}};
+}
+
+} // namespace tekil::ui::reconciliation

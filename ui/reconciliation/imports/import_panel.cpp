@@ -1,0 +1,559 @@
+// Nothing of a file is decided here: an engine reads it, and says what it would do by the same code that does it.
+#include "ui/reconciliation/imports/import_panel.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/lists/scope_chips.h"
+#include "ui/reconciliation/files/file_words.h"
+#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/imports/preview_pane.h"
+#include "ui/shell/act_words.h"
+#include "ui/widgets/inputs/action_bar.h"
+#include "ui/widgets/panels/message_band.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QEvent>
+#include <QProgressBar>
+
+#include <utility>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kPollMs = 400;
+const QString kLines = u"lines"_s, kRejects = u"rejects"_s;
+
+QString megabytes(qint64 bytes)
+{
+    return formatter().amount(bytes * 10 / (1024 * 1024), 1) + u" MiB"_s;
+}
+
+} // namespace
+
+ImportPanel::ImportPanel(Session* session, QWidget* parent)
+    : DeskPanel(parent), m_session(session), m_title(new Label({}, Face::Block, QFont::DemiBold)),
+      m_phase(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_raw(new Label({}, Face::Mono)),
+      m_progress(new QProgressBar), m_progressRow(new QWidget), m_choices(new QWidget), m_tablePlace(new QWidget),
+      m_provider(new QComboBox), m_profile(new QComboBox),
+      m_providerLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
+      m_profileLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_again(new Button({})),
+      m_band(new MessageBand(MessageBand::Kind::Quiet)), m_parts(new ScopeChips({kLines, kRejects})),
+      m_acts(new ActionBar), m_pane(new PreviewPane)
+{
+    build();
+    makeTable();
+    m_poll.setInterval(kPollMs);
+    connect(&m_poll, &QTimer::timeout, this, &ImportPanel::poll);
+    connect(&session->files(), &FileSender::progressed, this, &ImportPanel::onProgress);
+    connect(&session->files(), &FileSender::ended, this, &ImportPanel::onSent);
+    connect(session, &Session::stateChanged, this, &ImportPanel::showActs);
+    connect(m_again, &Button::clicked, this, [this] { start(false); });
+    connect(m_acts, &ActionBar::triggered, this, &ImportPanel::act);
+    connect(m_parts, &ScopeChips::scopeChosen, this, [this] {
+        makeTable();
+        showRows();
+    });
+    retranslate();
+}
+
+ImportPanel::~ImportPanel()
+{
+    delete m_table; // before its model
+}
+
+void ImportPanel::build()
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    auto* head = new QVBoxLayout;
+    head->setContentsMargins(px(16), px(12), px(16), px(12));
+    head->setSpacing(px(8));
+    m_title->setElided(true);
+    head->addWidget(m_title);
+    auto* progress = new QVBoxLayout(m_progressRow);
+    progress->setContentsMargins(0, 0, 0, 0);
+    progress->setSpacing(px(4));
+    progress->addWidget(m_phase);
+    m_progress->setTextVisible(false);
+    progress->addWidget(m_progress);
+    head->addWidget(m_progressRow);
+    auto* choices = new QHBoxLayout(m_choices);
+    choices->setContentsMargins(0, 0, 0, 0);
+    choices->setSpacing(px(8));
+    for (const auto& [label, field] : {std::pair(m_providerLabel, m_provider), std::pair(m_profileLabel, m_profile)}) {
+        label->setBuddy(field);
+        field->setMinimumWidth(px(160));
+        choices->addWidget(label);
+        choices->addWidget(field);
+        choices->addSpacing(px(8));
+    }
+    choices->addWidget(m_again);
+    choices->addStretch(1);
+    head->addWidget(m_choices);
+    column->addLayout(head);
+    m_band->hide();
+    column->addWidget(m_band);
+    column->addWidget(m_parts);
+    auto* place = new QVBoxLayout(m_tablePlace);
+    place->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_tablePlace, 1);
+    m_raw->setWordWrap(true);
+    m_raw->setSelectable();
+    m_raw->setContentsMargins(px(16), px(8), px(16), px(8));
+    column->addWidget(m_raw);
+    column->addStretch(0);
+    m_acts->add(u"import"_s, {})->setWeight(Button::Weight::Primary);
+    for (const QString& act : {u"release"_s, u"file"_s, u"stop"_s, u"close"_s})
+        m_acts->add(act, {});
+    column->addWidget(m_acts);
+}
+
+// Made anew for other columns, and after a change of language.
+void ImportPanel::makeTable()
+{
+    delete m_table;
+    delete m_model;
+    const bool isRejects = m_parts->chosen() == kRejects;
+    m_model = new PreviewModel(isRejects ? PreviewModel::Rows::Rejects : PreviewModel::Rows::Lines, this);
+    m_model->setNow(m_session->serverNowUs());
+    m_table = new RecordTable(isRejects ? tr("Records that cannot be read") : tr("First lines of the file"));
+    m_table->setModel(m_model);
+    m_table->setStateKey(isRejects ? u"preview/rejects"_s : u"preview/lines"_s);
+    m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setEmptyText(isRejects
+                              ? EmptyText{EmptyText::Kind::AllDone, tr("Every record could be read."), {}, {}}
+                              : EmptyText{EmptyText::Kind::NothingYet, tr("No line of it could be read."), {}, {}});
+    m_tablePlace->layout()->addWidget(m_table);
+    connect(m_table, &RecordTable::currentChanged, this, [this](const QString& id) {
+        const PreviewRow* row = m_model->at(id);
+        m_raw->setText(row ? row->raw : QString());
+        m_raw->setVisible(row && !row->raw.isEmpty());
+    });
+    m_raw->hide();
+}
+
+void ImportPanel::take(const QStringList& paths)
+{
+    m_waiting += paths;
+    if (m_stage == Stage::Idle || m_stage == Stage::Ended)
+        next();
+    else
+        showHead();
+}
+
+void ImportPanel::next()
+{
+    m_poll.stop();
+    m_band->hide();
+    m_pane->clear();
+    m_report = {};
+    m_job = {};
+    m_uploadId.clear();
+    m_fileId = 0;
+    if (m_waiting.isEmpty()) {
+        m_name.clear();
+        return setStage(Stage::Idle);
+    }
+    const QString path = m_waiting.takeFirst();
+    m_name = path.section(u'/', -1);
+    readChoices();
+    m_provider->setCurrentIndex(0);
+    m_profile->setCurrentIndex(0);
+    m_session->files().send(path);
+    onProgress({});
+    setStage(Stage::Sending);
+}
+
+void ImportPanel::resume()
+{
+    if (m_stage != Stage::Idle || !whyNot(m_session->facts().role, u"operations"_s).isEmpty())
+        return;
+    m_session->ask(Lane::Inspector, {lastJobQuery()}, this, [this](const Answer& got) {
+        if (got.failed() || got.rows.front().isEmpty() || m_stage != Stage::Idle)
+            return;
+        readChoices();
+        follow(got.rows.front().front().text(0));
+        setStage(Stage::Looking);
+    });
+}
+
+void ImportPanel::setStage(Stage stage)
+{
+    m_stage = stage;
+    showHead();
+    showRows();
+    showActs();
+    Q_EMIT stageChanged();
+    Q_EMIT statusChanged();
+}
+
+void ImportPanel::onProgress(const FileProgress& progress)
+{
+    switch (progress.phase) {
+    case FileProgress::Phase::Reading: m_phase->setText(tr("Reading it")); break;
+    case FileProgress::Phase::Sending:
+        m_phase->setText(tr("Sending it: %1 of %2").arg(megabytes(progress.doneBytes), megabytes(progress.totalBytes)));
+        break;
+    case FileProgress::Phase::Proving: m_phase->setText(tr("The database holds it against its SHA-256")); break;
+    case FileProgress::Phase::Waiting:
+        m_phase->setText(tr("No connection: it goes on where it was as soon as there is one"));
+        break;
+    }
+    m_progress->setRange(0, 1000);
+    m_progress->setValue(progress.totalBytes > 0 ? static_cast<int>(progress.doneBytes * 1000 / progress.totalBytes)
+                                                 : 0);
+    m_progress->setAccessibleName(m_phase->text());
+}
+
+void ImportPanel::onSent(const FileEnd& end)
+{
+    if (m_stage != Stage::Sending)
+        return;
+    const QJsonObject facts = end.answer.value(u"facts"_s).toObject();
+    const QString code = end.answer.value(u"code"_s).toString();
+    switch (end.kind) {
+    case FileEnd::Kind::Whole: m_uploadId = facts.value(u"uploadId"_s).toString(); return start(false);
+    case FileEnd::Kind::Cancelled: return next();
+    case FileEnd::Kind::Unreadable:
+        tell(MessageBand::Kind::Failed, tr("%1 cannot be read.").arg(end.name), end.detail);
+        break;
+    case FileEnd::Kind::Failed: tell(MessageBand::Kind::Failed, tr("The database did not take it."), end.detail); break;
+    case FileEnd::Kind::Refused: {
+        const RefusalWords words = refusalWords(code, facts);
+        m_fileId = facts.value(u"fileId"_s).toInteger();
+        if (code == u"file_known"_s)
+            tell(MessageBand::Kind::Quiet,
+                 tr("Imported %1 by %2. Nothing was changed.", "a day, a person")
+                     .arg(formatter().date(facts.value(u"importedUs"_s).toInteger()),
+                          facts.value(u"importedBy"_s).toString()),
+                 tr("The same content came as %1 of %2.", "a file's name, a provider")
+                     .arg(facts.value(u"name"_s).toString(), facts.value(u"provider"_s).toString()));
+        else
+            tell(MessageBand::Kind::Failed, words.sentence, words.whatToDo);
+        break;
+    }
+    }
+    setStage(Stage::Ended);
+}
+
+void ImportPanel::tell(MessageBand::Kind kind, const QString& sentence, const QString& whatToDo)
+{
+    m_band->setKind(kind);
+    m_band->setText(sentence, whatToDo);
+    m_band->show();
+}
+
+void ImportPanel::readChoices()
+{
+    m_session->ask(Lane::Inspector,
+                   {statement(sql::console::uploads::providers), statement(sql::console::uploads::profiles)}, this,
+                   [this](const Answer& got) {
+                       if (got.failed())
+                           return; // what is told from the file needs no choice
+                       const auto fill = [](QComboBox* box, const auto& rows, const auto& add) {
+                           const QVariant chosen = box->currentData();
+                           while (box->count() > 1)
+                               box->removeItem(1);
+                           for (const Row& row : rows)
+                               add(row);
+                           box->setCurrentIndex(std::max(0, box->findData(chosen)));
+                       };
+                       fill(m_provider, got.rows.at(0),
+                            [this](const Row& row) { m_provider->addItem(row.text(1), qlonglong(row.int64(0))); });
+                       fill(m_profile, got.rows.at(1), [this](const Row& row) {
+                           if (row.text(4) != u"refused"_s)
+                               m_profile->addItem(row.text(0), row.text(0));
+                       });
+                   });
+}
+
+void ImportPanel::start(bool isImport)
+{
+    Reading reading;
+    if (m_provider->currentIndex() > 0)
+        reading.providerId = m_provider->currentData().toLongLong();
+    reading.profile = m_profile->currentData().toString();
+    m_band->hide();
+    m_job = {};
+    m_job.state = u"queued"_s;
+    m_session->acts().submit(startJobAct(isImport, m_uploadId, reading, m_name), this, [this](const ActState& state) {
+        if (!state.isOver())
+            return;
+        if (state.kind == ActState::Kind::Answered && state.answer.value(u"outcome"_s) == u"done"_s)
+            return follow(state.answer.value(u"facts"_s).toObject().value(u"jobId"_s).toString());
+        const ActMessage message = messageOf(state);
+        tell(message.kind, message.sentence, message.whatToDo);
+        setStage(Stage::Looked);
+    });
+    setStage(isImport ? Stage::Importing : Stage::Looking);
+}
+
+void ImportPanel::follow(const QString& jobId)
+{
+    m_job.id = jobId;
+    m_session->cancel(std::exchange(m_request, 0)); // about another one
+    showActs();
+    m_poll.start();
+    poll();
+}
+
+void ImportPanel::poll()
+{
+    if (m_job.id.isEmpty() || m_request != 0 || !m_session->state().reads())
+        return;
+    m_request = m_session->ask(Lane::Inspector, {jobQuery(m_job.id)}, this, [this](const Answer& got) {
+        m_request = 0;
+        if (got.failed())
+            return; // asked again
+        if (const std::optional<ImportJob> job = jobOf(got.rows.front()); job && job->id == m_job.id)
+            onJob(*job);
+    });
+}
+
+void ImportPanel::onJob(const ImportJob& job)
+{
+    m_job = job;
+    m_uploadId = job.uploadId;
+    if (m_name.isEmpty())
+        m_name = job.fileName;
+    if (!job.isOver()) {
+        m_phase->setText(phaseWords(job));
+        const bool isKnown = job.doneBytes && job.totalBytes && *job.totalBytes > 0;
+        m_progress->setRange(0, isKnown ? 1000 : 0);
+        if (isKnown)
+            m_progress->setValue(static_cast<int>(*job.doneBytes * 1000 / *job.totalBytes));
+        return showActs();
+    }
+    m_poll.stop();
+    if (job.state == u"cancelled"_s) {
+        tell(MessageBand::Kind::Quiet, tr("It was stopped. Nothing was changed."), {});
+        return setStage(m_report.read > 0 ? Stage::Looked : Stage::Ended);
+    }
+    if (job.isImport)
+        onImport(job);
+    else
+        onPreview(job);
+}
+
+void ImportPanel::onPreview(const ImportJob& job)
+{
+    const QJsonObject import = job.result.value(u"import"_s).toObject();
+    const QString state = import.value(u"state"_s).toString();
+    m_report = reportOf(job.result);
+    if (job.result.isEmpty())
+        m_pane->clear();
+    else
+        m_pane->setReport(m_report, false);
+    if (!job.isDone())
+        tell(MessageBand::Kind::Failed,
+             job.state == u"failed"_s ? tr("The engine could not look at it.")
+                                      : tr("It cannot be taken as it was read."),
+             reasonWords(job.problem));
+    else if (state == u"known_content"_s) {
+        m_fileId = import.value(u"fileId"_s).toInteger();
+        tell(MessageBand::Kind::Quiet, tr("This content was imported before. Nothing was changed."),
+             import.value(u"known"_s).toString());
+        return setStage(Stage::Ended);
+    } else if (state == u"quarantined"_s)
+        tell(MessageBand::Kind::Failed, tr("The file contradicts itself: no line of it would count."),
+             reasonWords(m_report.why));
+    setStage(Stage::Looked);
+}
+
+void ImportPanel::onImport(const ImportJob& job)
+{
+    if (!job.isDone()) {
+        tell(MessageBand::Kind::Failed,
+             job.state == u"failed"_s ? tr("The engine could not import it. Nothing was changed.")
+                                      : tr("It was not imported."),
+             reasonWords(job.problem));
+        return setStage(Stage::Looked);
+    }
+    m_report = reportOf(job.result);
+    m_pane->setReport(m_report, true);
+    const QJsonObject import = job.result.value(u"import"_s).toObject();
+    m_fileId = job.fileId > 0 ? job.fileId : import.value(u"fileId"_s).toInteger();
+    const bool waits = import.value(u"held"_s).toBool() && !followFacts(m_report.follows).isEmpty();
+    if (import.value(u"state"_s) == u"known_content"_s)
+        tell(MessageBand::Kind::Quiet, tr("This content was imported before. Nothing was changed."),
+             import.value(u"known"_s).toString());
+    else if (waits)
+        tell(MessageBand::Kind::Warning, tr("Imported. What follows from it waits for another person."),
+             tr("Ask for its release: somebody else of finance decides."));
+    else
+        tell(MessageBand::Kind::Quiet, tr("Imported. Nothing follows from it that has to wait."), {});
+    setStage(Stage::Ended);
+}
+
+void ImportPanel::showHead()
+{
+    const bool isWorking = m_stage == Stage::Sending || m_stage == Stage::Looking || m_stage == Stage::Importing;
+    const QString more = m_waiting.isEmpty()
+                             ? QString()
+                             : u" · "_s + tr("%n more to come", nullptr, static_cast<int>(m_waiting.size()));
+    m_title->setText(m_name + more);
+    m_progressRow->setVisible(isWorking);
+    m_choices->setVisible(m_stage == Stage::Looked);
+    if (isWorking && m_stage != Stage::Sending && m_job.id.isEmpty()) {
+        m_phase->setText(tr("Asking for an engine"));
+        m_progress->setRange(0, 0);
+    }
+}
+
+void ImportPanel::showRows()
+{
+    const bool isRead = m_stage == Stage::Looked && m_report.read > 0;
+    m_parts->setWord(kLines, tr("Lines"));
+    m_parts->setWord(kRejects, tr("Rejected"), static_cast<int>(std::min<std::int64_t>(m_report.rejected, INT_MAX)));
+    m_parts->setVisible(isRead);
+    m_tablePlace->setVisible(isRead);
+    m_raw->setVisible(isRead && !m_raw->text().isEmpty());
+    if (isRead)
+        m_model->setRows(m_parts->chosen() == kRejects ? previewRejectsOf(m_job.result) : previewLinesOf(m_job.result));
+}
+
+void ImportPanel::showActs()
+{
+    const bool isWorking = m_stage == Stage::Sending || m_stage == Stage::Looking || m_stage == Stage::Importing;
+    const QString state = m_job.result.value(u"import"_s).toObject().value(u"state"_s).toString();
+    const bool isSound = m_stage == Stage::Looked && m_job.isDone() && !m_job.isImport && state == u"imported"_s;
+    const bool waits = m_stage == Stage::Ended && m_job.isImport && m_job.isDone()
+                       && m_job.result.value(u"import"_s).toObject().value(u"held"_s).toBool()
+                       && !followFacts(m_report.follows).isEmpty();
+    const bool connected = m_session->state().reads();
+    m_acts->button(u"import"_s)
+        ->setText(tr("Import %n lines", nullptr, static_cast<int>(std::min<std::int64_t>(m_report.inserted, INT_MAX))));
+    m_acts->setOffered(u"import"_s, m_stage == Stage::Looked);
+    m_acts->setAllowed(u"import"_s, isSound && connected);
+    m_acts->setOffered(u"release"_s, waits);
+    m_acts->setAllowed(u"release"_s, connected);
+    m_acts->setOffered(u"file"_s, m_fileId != 0 && m_stage == Stage::Ended);
+    m_acts->setOffered(u"stop"_s, isWorking);
+    m_acts->setAllowed(u"stop"_s, m_stage == Stage::Sending || !m_job.id.isEmpty()); // else it is on its way to be one
+    m_acts->setOffered(u"close"_s, !isWorking);
+    m_acts->button(u"close"_s)
+        ->setText(!m_waiting.isEmpty()       ? tr("Next file")
+                  : m_stage == Stage::Looked ? tr("Do not import it")
+                                             : tr("Close"));
+    m_acts->setReason(m_stage == Stage::Looked && !isSound
+                          ? tr("Choose another provider or profile, and read it again.")
+                      : !connected && !isWorking ? tr("Not connected: nothing can be done now.")
+                                                 : QString());
+}
+
+void ImportPanel::act(const QString& id)
+{
+    if (id == u"import"_s)
+        start(true);
+    else if (id == u"release"_s)
+        Q_EMIT releaseWanted(m_fileId, m_name, m_report.provider);
+    else if (id == u"file"_s)
+        Q_EMIT fileWanted(m_fileId);
+    else if (id == u"stop"_s)
+        stop();
+    else
+        leave();
+}
+
+// What was looked at and not imported needs its room in the database no longer; where it is refused somebody else works
+// on it.
+void ImportPanel::leave()
+{
+    if (m_stage == Stage::Looked && !m_uploadId.isEmpty())
+        m_session->acts().submit(dropAct(m_uploadId, m_name), this, [](const ActState&) {});
+    next();
+}
+
+void ImportPanel::stop()
+{
+    if (m_stage == Stage::Sending) {
+        m_session->files().cancel();
+        return next();
+    }
+    if (!m_job.id.isEmpty())
+        m_session->acts().submit(cancelJobAct(m_job), this, [this](const ActState& state) {
+            if (state.isOver())
+                poll();
+        });
+}
+
+QWidget* ImportPanel::inspector()
+{
+    return m_pane;
+}
+
+std::optional<PageJob> ImportPanel::job() const
+{
+    if (m_stage != Stage::Sending && m_stage != Stage::Looking && m_stage != Stage::Importing)
+        return {};
+    const int most = m_progress->maximum();
+    return PageJob{m_name + u": "_s + m_phase->text(), most > 0 ? m_progress->value() * 100 / most : -1};
+}
+
+QString ImportPanel::phaseText() const
+{
+    return m_phase->text();
+}
+
+QStringList ImportPanel::statusParts() const
+{
+    switch (m_stage) {
+    case Stage::Idle: return {tr("Nothing is being imported")};
+    case Stage::Sending:
+    case Stage::Looking:
+    case Stage::Importing: return {tr("At work on %1", "a file").arg(m_name)};
+    case Stage::Looked: return {tr("%1 was read and not imported", "a file").arg(m_name)};
+    case Stage::Ended: break;
+    }
+    return {m_name};
+}
+
+void ImportPanel::focusContent()
+{
+    if (m_tablePlace->isVisible())
+        m_table->setFocus(Qt::ShortcutFocusReason);
+    else
+        m_acts->setFocus(Qt::ShortcutFocusReason);
+}
+
+void ImportPanel::retranslate()
+{
+    m_providerLabel->setText(tr("Provider"));
+    m_profileLabel->setText(tr("Profile"));
+    m_again->setText(tr("Read it again"));
+    for (QComboBox* box : {m_provider, m_profile}) {
+        if (box->count() == 0)
+            box->addItem({});
+        box->setItemText(0, tr("told from the file"));
+    }
+    m_provider->setAccessibleName(tr("Provider"));
+    m_profile->setAccessibleName(tr("Profile"));
+    m_parts->setAccessibleName(tr("Which records"));
+    m_acts->button(u"release"_s)->setText(tr("Ask for its release…"));
+    m_acts->button(u"file"_s)->setText(tr("Show the file"));
+    m_acts->button(u"stop"_s)->setText(tr("Stop"));
+    showHead();
+    showRows();
+    showActs();
+}
+
+void ImportPanel::changeEvent(QEvent* event)
+{
+    DeskPanel::changeEvent(event);
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    makeTable();
+    retranslate();
+    if (m_report.read > 0)
+        m_pane->setReport(m_report, m_job.isImport);
+}
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,41 @@
+// The same block as of an imported file, so that both say the same of the same.
+#include "ui/reconciliation/imports/preview_pane.h"
+
+#include "ui/reconciliation/files/file_words.h"
+#include "ui/reconciliation/files/proof_block.h"
+
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+namespace tekil::ui::reconciliation {
+
+PreviewPane::PreviewPane(QWidget* parent) : RecordPane(parent), m_proof(new ProofBlock), m_facts(new FactsList)
+{
+    auto* content = new QWidget;
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(px(16), px(12), px(16), px(16));
+    rows->setSpacing(px(16));
+    rows->addWidget(m_proof);
+    rows->addWidget(m_facts);
+    rows->addStretch(1);
+    body()->addWidget(scrolled(content), 1);
+    clear();
+}
+
+void PreviewPane::setReport(const FileReport& report, bool isImported)
+{
+    m_proof->setReport(report);
+    m_proof->setFollows(report.follows, isImported ? tr("What its release does") : tr("What would follow"));
+    QVector<Fact> facts = readingFacts(report);
+    if (!report.provider.isEmpty())
+        facts.prepend({tr("Provider"), report.provider, true});
+    m_facts->setFacts(facts);
+    showBody();
+}
+
+void PreviewPane::clear()
+{
+    showNotice(tr("Nothing was read yet."), tr("The file's own proof stands here as soon as an engine has read it."));
+}
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,139 @@
+// Column by column, in the order of sql/console/reconciliation.
+#include "ui/reconciliation/payouts/payout_record.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/reconciliation/cases/case_words.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(PayoutWords)
+};
+
+std::optional<std::int64_t> numberIn(const Row& row, int column)
+{
+    return row.isNull(column) ? std::nullopt : std::optional(row.int64(column));
+}
+
+QString moneyOf(std::int64_t minor, const Amount& like)
+{
+    return formatter().money(minor, like.exponent, like.currency);
+}
+
+} // namespace
+
+QVector<Query> payoutQueries(const QString& payoutId)
+{
+    return {statement(sql::console::reconciliation::payoutRecord, {{u":payout_id"_s, payoutId}}),
+            statement(sql::console::reconciliation::payoutDeposits, {{u":payout_id"_s, payoutId}})};
+}
+
+std::optional<PayoutRecord> payoutOf(const Answer& got)
+{
+    if (got.rows.front().isEmpty())
+        return std::nullopt;
+    const Row& row = got.rows.front().front();
+    PayoutRecord payout;
+    payout.id = row.text(0);
+    payout.day = row.text(1);
+    payout.dueDay = row.text(2);
+    payout.state = row.text(3);
+    payout.amount = {row.int64(4), static_cast<int>(row.int64(6)), row.text(5)};
+    payout.arrivedMinor = numberIn(row, 7);
+    payout.writtenOffMinor = numberIn(row, 8);
+    payout.provider = row.text(9);
+    payout.reference = row.text(10);
+    payout.merchantNo = row.text(11);
+    payout.cardScheme = row.text(12);
+    payout.fileId = row.int64(13);
+    payout.fileName = row.text(14);
+    payout.arrivalId = row.text(15);
+    payout.caseId = row.int64Or(16, 0);
+    payout.isAsked = row.boolean(17);
+    for (const Row& came : got.rows.at(1)) {
+        PayoutDeposit deposit;
+        deposit.rule = came.text(1);
+        deposit.madeBy = came.text(2);
+        deposit.matchedUs = came.int64(3);
+        deposit.amount = {came.int64(4), static_cast<int>(came.int64(6)), came.text(5)};
+        deposit.day = came.text(7);
+        deposit.bankReference = came.text(8);
+        deposit.fileName = came.text(9);
+        deposit.physicalLine = came.int64(10);
+        payout.deposits << deposit;
+    }
+    return payout;
+}
+
+StateWord payoutStateWord(const QString& state)
+{
+    if (state == u"expected"_s)
+        return {Shape::Waiting, Words::tr("Expected", "a payout"), state};
+    if (state == u"held"_s)
+        return {Shape::Waiting, Words::tr("Held", "a payout whose file waits for people"), state};
+    if (state == u"late"_s)
+        return {Shape::Warning, Words::tr("Late", "a payout"), state};
+    if (state == u"short"_s)
+        return {Shape::Warning, Words::tr("Less came", "a payout"), state};
+    if (state == u"over"_s)
+        return {Shape::Warning, Words::tr("More came", "a payout"), state};
+    if (state == u"written_off"_s)
+        return {Shape::Finalized, Words::tr("Written off", "a payout"), state};
+    if (state == u"arrived"_s)
+        return {Shape::Finalized, Words::tr("Arrived", "a payout"), state};
+    return {Shape::Warning, state, state};
+}
+
+QString payoutSentence(const PayoutRecord& payout)
+{
+    const std::int64_t missing = payout.amount.minor - payout.arrivedMinor.value_or(0)
+                                 - payout.writtenOffMinor.value_or(0);
+    const QString difference = moneyOf(missing < 0 ? -missing : missing, payout.amount);
+    if (payout.state == u"expected"_s)
+        return Words::tr("It should be on the bank account by %1.", "a day").arg(dayWord(payout.dueDay));
+    if (payout.state == u"held"_s)
+        return Words::tr("Its file waits for two people; until then it is not looked for.");
+    if (payout.state == u"late"_s)
+        return Words::tr("It should have come by %1. A case is opened once the bank's statements go beyond that day.",
+                         "a day")
+            .arg(dayWord(payout.dueDay));
+    if (payout.state == u"short"_s)
+        return Words::tr("%1 are missing. What comes later under the same reference joins it.", "an amount")
+            .arg(difference);
+    if (payout.state == u"over"_s)
+        return Words::tr("%1 came too much.", "an amount").arg(difference);
+    if (payout.state == u"written_off"_s)
+        return Words::tr("Two people have written it off.");
+    return payout.writtenOffMinor ? Words::tr("What had not come was written off.") : Words::tr("All of it has come.");
+}
+
+QString depositLine(const PayoutDeposit& deposit)
+{
+    QStringList parts{
+        Words::tr("%1 on %2", "an amount, a day")
+            .arg(moneyOf(deposit.amount.minor, deposit.amount), dayWord(deposit.day)),
+        Words::tr("%1, line %2", "a file's name").arg(deposit.fileName, formatter().count(deposit.physicalLine))};
+    if (!deposit.bankReference.isEmpty())
+        parts << deposit.bankReference;
+    return parts.join(u" · "_s);
+}
+
+QString matchedBy(const PayoutDeposit& deposit)
+{
+    const QString how = deposit.rule == u"R11"_s
+                            ? Words::tr("Its reference, or its merchant number and money, stand there")
+                        : deposit.rule == u"R12"_s     ? Words::tr("The only sum of that day that fits")
+                        : deposit.rule == u"by_hand"_s ? Words::tr("Two people matched it")
+                                                       : deposit.rule;
+    return how + u" · "_s + formatter().date(deposit.matchedUs) + u' ' + formatter().shortTime(deposit.matchedUs);
+}
+
+} // namespace tekil::ui::reconciliation

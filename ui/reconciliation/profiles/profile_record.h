@@ -1,0 +1,53 @@
+// How one source writes its settlement files: shipped with the engine, or a house's own.
+#pragma once
+
+#include "ui/db/acts.h"
+#include "ui/db/session.h"
+#include "ui/widgets/tables/record_model.h"
+
+namespace tekil::ui::reconciliation {
+
+struct SettlementProfile {
+    QString name, title;
+    int version = 0; // 0: shipped
+    QString state;   // unchecked, usable, refused
+    QString problem; // "my-bank: line 4: …", in the engine's words
+    QString changedBy;
+    std::int64_t changedUs = 0;
+    QString content;         // only of the one that is shown
+    bool engineRuns = true;  // one that judges it
+    bool isShipped() const { return version == 0; }
+    friend bool operator==(const SettlementProfile&, const SettlementProfile&) = default;
+};
+
+Query profilesQuery();
+Query profileQuery(const QString& name);
+QVector<SettlementProfile> profilesOf(const Rows& rows);
+
+// version: the one that was changed; 0: a new name.
+Act saveProfileAct(const QString& name, const QString& content, int version);
+
+StateWord verdictWord(const SettlementProfile& profile);
+int lineOfProblem(const QString& problem); // 0: it names none
+
+class ProfileModel : public RecordModel {
+    Q_OBJECT
+public:
+    explicit ProfileModel(QObject* parent);
+    void setProfiles(const QVector<SettlementProfile>& profiles);
+    const SettlementProfile* at(const QString& name) const;
+
+    const QVector<Column>& columns() const override { return m_columns; }
+    QString recordId(int row) const override { return m_profiles.at(row).name; }
+    QVariant raw(int row, int column) const override;
+    int rowCount(const QModelIndex& parent = {}) const override;
+    RecordStatus status() const override { return m_status; }
+    void setStatus(const RecordStatus& status);
+
+private:
+    QVector<Column> m_columns;
+    QVector<SettlementProfile> m_profiles;
+    RecordStatus m_status{RecordStatus::Kind::Loading, {}, {}, {}};
+};
+
+} // namespace tekil::ui::reconciliation

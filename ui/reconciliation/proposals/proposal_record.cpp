@@ -1,0 +1,134 @@
+// Column by column, in the order of sql/console/reconciliation.
+#include "ui/reconciliation/proposals/proposal_record.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/reconciliation/cases/case_words.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(ProposalWords)
+};
+
+QVector<Column> proposalColumns()
+{
+    const auto word = [](const char* text) { return QCoreApplication::translate("ProposalColumns", text); };
+    QVector<Column> columns{
+        {u"state"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "State")), ColumnKind::State, 116, true, false, false},
+        {u"amount"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Amount")), ColumnKind::Money, 96, true, false, false},
+        {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
+        {u"reference"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "In the file")), ColumnKind::Text, 130},
+        {u"fits"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "May be")), ColumnKind::Text, 120, false, false, false},
+        {u"why"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Why")), ColumnKind::Text, 210},
+        {u"provider"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Provider")), ColumnKind::Text, 80},
+    };
+    columns[5].secondary = true;
+    columns[6].secondary = true;
+    columns[6].dropOrder = 1;
+    return columns;
+}
+
+} // namespace
+
+Query proposalsQuery()
+{
+    return statement(sql::console::reconciliation::proposals);
+}
+
+QVector<Proposal> proposalsOf(const Rows& rows)
+{
+    QVector<Proposal> proposals;
+    for (const Row& row : rows) {
+        Proposal one;
+        one.id = row.int64(0);
+        one.proposedUs = row.int64(1);
+        one.amount = {row.int64(2), static_cast<int>(row.int64(4)), row.text(3)};
+        one.rule = row.text(5);
+        one.provider = row.text(6);
+        one.fileName = row.text(7);
+        one.physicalLine = row.int64(8);
+        one.reference = row.text(9);
+        one.day = row.text(10);
+        one.paymentId = row.text(11);
+        one.invoice = row.text(12);
+        one.paymentUs = row.int64Or(13, 0);
+        one.payouts = row.int64(14);
+        one.objectId = row.text(15);
+        one.evidence = QJsonDocument::fromJson(row.text(16).toUtf8()).object();
+        one.fileId = row.int64(17);
+        one.caseId = row.int64Or(18, 0);
+        one.isAsked = row.boolean(19);
+        proposals << one;
+    }
+    return proposals;
+}
+
+Act refuseProposalAct(const Proposal& proposal, const QString& reason)
+{
+    return {statement(sql::console::reconciliation::refuseProposal,
+                      {{u":proposal_id"_s, qlonglong(proposal.id)}, {u":reason"_s, reason}}),
+            Words::tr("refuse the match with %1").arg(proposalWord(proposal))};
+}
+
+QString proposalWord(const Proposal& proposal)
+{
+    return proposal.paymentId.isEmpty() ? Words::tr("%n payouts", nullptr, static_cast<int>(proposal.payouts))
+                                        : Words::tr("invoice %1").arg(proposal.invoice);
+}
+
+QString proposalWhy(const Proposal& proposal)
+{
+    if (proposal.rule == u"R12"_s)
+        return Words::tr("Their sum fits, and so does another one");
+    if (proposal.rule == u"R13"_s)
+        return Words::tr("Same amount, about the same day");
+    return proposal.rule;
+}
+
+ProposalModel::ProposalModel(QObject* parent) : RecordModel(parent), m_columns(proposalColumns()) {}
+
+void ProposalModel::setProposals(const QVector<Proposal>& proposals)
+{
+    if (proposals == m_rows)
+        return;
+    beginResetModel();
+    m_rows = proposals;
+    endResetModel();
+    Q_EMIT totalChanged();
+}
+
+const Proposal* ProposalModel::at(const QString& id) const
+{
+    const int row = rowOf(id);
+    return row < 0 ? nullptr : &m_rows.at(row);
+}
+
+int ProposalModel::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+QVariant ProposalModel::raw(int row, int column) const
+{
+    const Proposal& one = m_rows.at(row);
+    switch (column) {
+    case 0: return QVariant::fromValue(StateWord{Shape::Waiting, Words::tr("Proposed"), u"proposed"_s});
+    case 1: return QVariant::fromValue(one.amount);
+    case 2: return one.amount.currency;
+    case 3: return one.reference.isEmpty() ? QVariant() : QVariant(one.reference);
+    case 4: return proposalWord(one);
+    case 5: return proposalWhy(one);
+    case 6: return one.provider;
+    default: return {};
+    }
+}
+
+} // namespace tekil::ui::reconciliation

@@ -1,0 +1,51 @@
+// What was found to fit and counts only once two people have confirmed it: a charge and its payment, or a deposit and
+// its payouts.
+#pragma once
+
+#include "ui/db/acts.h"
+#include "ui/db/session.h"
+#include "ui/widgets/tables/record_model.h"
+
+#include <QJsonObject>
+
+namespace tekil::ui::reconciliation {
+
+struct Proposal {
+    std::int64_t id = 0, proposedUs = 0;
+    Amount amount;
+    QString rule, provider, fileName, reference, day;
+    std::int64_t physicalLine = 0, fileId = 0, caseId = 0;
+    QString paymentId, invoice; // empty where it is about payouts
+    std::int64_t paymentUs = 0, payouts = 0;
+    QString objectId;     // that a request for the match is about
+    QJsonObject evidence; // and what it says beside its proof
+    bool isAsked = false; // such a request waits
+    friend bool operator==(const Proposal&, const Proposal&) = default;
+};
+
+Query proposalsQuery();
+QVector<Proposal> proposalsOf(const Rows& rows);
+Act refuseProposalAct(const Proposal& proposal, const QString& reason);
+
+QString proposalWord(const Proposal& proposal); // "invoice 45982", "3 payouts"
+QString proposalWhy(const Proposal& proposal);  // "Same amount, about the same day"
+
+class ProposalModel : public RecordModel {
+    Q_OBJECT
+public:
+    explicit ProposalModel(QObject* parent);
+    void setProposals(const QVector<Proposal>& proposals);
+    const Proposal* at(const QString& id) const;
+
+    const QVector<Column>& columns() const override { return m_columns; }
+    QString recordId(int row) const override { return QString::number(m_rows.at(row).id); }
+    QVariant raw(int row, int column) const override;
+    bool isPending(int row) const override { return m_rows.at(row).isAsked; }
+    int rowCount(const QModelIndex& parent = {}) const override;
+
+private:
+    QVector<Column> m_columns;
+    QVector<Proposal> m_rows;
+};
+
+} // namespace tekil::ui::reconciliation

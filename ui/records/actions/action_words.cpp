@@ -1,0 +1,389 @@
+// Every kind, state, reason and event that rows can hold has words; one that is not known is shown as it is written.
+#include "ui/records/actions/action_words.h"
+
+#include "ui/shell/act_words.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
+#include "ui/widgets/text/moment.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+
+namespace tekil::ui::actions {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(ActionWords)
+};
+
+QString moneyOf(const Amount& amount)
+{
+    return formatter().money(amount.minor, amount.exponent, amount.currency);
+}
+
+bool isWhole(const RequestHead& head)
+{
+    return head.amount && head.amount->minor == head.paymentMinor;
+}
+
+QString invoiceOr(const RequestHead& head)
+{
+    if (!head.invoice.isEmpty())
+        return Words::tr("invoice %1").arg(head.invoice);
+    if (head.kind == u"apply_settlement"_s)
+        return Words::tr("settlement file %1").arg(head.objectId);
+    if (isAboutCase(head))
+        return Words::tr("case %1").arg(head.objectId);
+    if (head.kind == u"undo_arrival"_s)
+        return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
+    if (head.kind == u"force_match"_s)
+        return Words::tr("proposal %1").arg(head.objectId.section(u'-', 1));
+    if (const QString metric = metricOfLimit(head.objectId); head.kind == u"change_limit"_s && !metric.isEmpty())
+        return metricTitle(metric);
+    return head.objectId;
+}
+
+} // namespace
+
+bool isAboutCase(const RequestHead& head)
+{
+    return (head.kind == u"force_match"_s || head.kind == u"write_off"_s || head.kind == u"return_charge"_s
+            || head.kind == u"book_difference"_s || head.kind == u"close_case"_s || head.kind == u"undo_match"_s)
+           && !head.objectId.isEmpty() && head.objectId.front().isDigit();
+}
+
+QString kindWord(const QString& kind)
+{
+    if (kind == u"reverse_payment"_s)
+        return Words::tr("Reversal");
+    if (kind == u"resolve_charged"_s)
+        return Words::tr("Resolve as charged");
+    if (kind == u"resolve_not_charged"_s)
+        return Words::tr("Resolve as not charged");
+    if (kind == u"resolve_refunded"_s)
+        return Words::tr("Mark as refunded");
+    if (kind == u"resolve_not_refunded"_s)
+        return Words::tr("Mark as not refunded");
+    if (kind == u"book_difference"_s)
+        return Words::tr("Book the difference");
+    if (kind == u"apply_settlement"_s)
+        return Words::tr("Apply a settlement file");
+    if (kind == u"force_match"_s)
+        return Words::tr("Match by hand");
+    if (kind == u"write_off"_s)
+        return Words::tr("Write-off");
+    if (kind == u"return_charge"_s)
+        return Words::tr("Charge given back");
+    if (kind == u"undo_arrival"_s || kind == u"undo_match"_s)
+        return Words::tr("Match taken back");
+    if (kind == u"close_case"_s)
+        return Words::tr("Case closed with a reason");
+    if (kind == u"change_limit"_s)
+        return Words::tr("Change of a limit");
+    if (kind == u"change_operator"_s)
+        return Words::tr("Change of a person");
+    return kind;
+}
+
+QString actOn(const RequestHead& head)
+{
+    const QString money = head.amount ? moneyOf(*head.amount) : QString();
+    const QString object = invoiceOr(head);
+    if (head.kind == u"reverse_payment"_s)
+        return Words::tr("reversal of %1, %2", "an amount, an invoice").arg(money, object);
+    if (head.kind == u"resolve_charged"_s)
+        return Words::tr("%1 as charged, %2", "an amount, an invoice").arg(money, object);
+    if (head.kind == u"resolve_not_charged"_s)
+        return Words::tr("%1 as not charged, %2", "an amount, an invoice").arg(money, object);
+    if (head.kind == u"apply_settlement"_s)
+        return Words::tr("release of %1", "a file").arg(object);
+    const QString what = kindWord(head.kind);
+    return money.isEmpty() ? what + u", "_s + object : what + u", "_s + money + u", "_s + object;
+}
+
+QString decisionWords(const QString& decision, const RequestHead& head)
+{
+    const QString object = actOn(head);
+    if (decision == u"approve"_s)
+        return Words::tr("approve %1").arg(object);
+    if (decision == u"reject"_s)
+        return Words::tr("reject %1").arg(object);
+    if (decision == u"send_back"_s)
+        return Words::tr("send back %1").arg(object);
+    return Words::tr("withdraw %1").arg(object);
+}
+
+QString effectSentence(const RequestHead& head)
+{
+    const QString money = head.amount ? moneyOf(*head.amount) : QString();
+    const QString payer = QString::number(head.accountId), collection = QString::number(head.collectionAccountId);
+    if (head.kind == u"reverse_payment"_s)
+        return Words::tr("Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.")
+            .arg(money, head.invoice, head.provider, head.merchant, collection, payer);
+    if (head.kind == u"resolve_charged"_s)
+        return Words::tr("Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).")
+            .arg(head.invoice, head.provider, money, payer, head.merchant, collection);
+    if (head.kind == u"resolve_not_charged"_s)
+        return Words::tr("Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.")
+            .arg(head.invoice, head.provider, money, payer);
+    if (head.kind == u"apply_settlement"_s)
+        return Words::tr("Let settlement file %1 take effect: what it proves ends the payments below.")
+            .arg(head.objectId);
+    if (head.kind == u"force_match"_s && head.invoice.isEmpty())
+        return Words::tr("Take the %1 that came to the bank account as the payout of %2.", "an amount, a case")
+            .arg(money, invoiceOr(head));
+    if (head.kind == u"resolve_refunded"_s)
+        return Words::tr("Mark the %1 refund of invoice %2 as refunded by %3, and post it.")
+            .arg(money, head.invoice, head.provider);
+    if (head.kind == u"resolve_not_refunded"_s)
+        return Words::tr("Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.")
+            .arg(money, head.invoice, head.provider);
+    if (head.kind == u"book_difference"_s)
+        return Words::tr("Post %1 for case %2, so that the ledger matches the provider. The provider is not called.")
+            .arg(money, head.objectId);
+    if (head.kind == u"return_charge"_s)
+        return Words::tr(
+                   "Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.")
+            .arg(money, head.objectId);
+    if (head.kind == u"close_case"_s)
+        return Words::tr("Close case %1 for the reason that is given. Nothing is posted.").arg(head.objectId);
+    if (head.kind == u"undo_arrival"_s)
+        return Words::tr("Take back that %1 on the bank account were this payout. It is looked for again.").arg(money);
+    if (head.kind == u"undo_match"_s)
+        return Words::tr(
+                   "Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is "
+                   "open again.")
+            .arg(money, head.provider, head.objectId, head.invoice);
+    if (head.kind == u"force_match"_s)
+        return Words::tr("Take the charge of %1 at %2 that case %3 is about as that of invoice %4.")
+            .arg(money, head.provider, head.objectId, head.invoice);
+    if (head.kind == u"change_limit"_s && !metricOfLimit(head.objectId).isEmpty())
+        return Words::tr("Change the threshold of the alarm “%1”.").arg(invoiceOr(head));
+    return Words::tr("%1: %2.").arg(kindWord(head.kind), money.isEmpty() ? head.objectId : money);
+}
+
+QString objectLine(const RequestHead& head)
+{
+    if (head.invoice.isEmpty())
+        return invoiceOr(head);
+    return invoiceOr(head) + u" · "_s + head.merchant;
+}
+
+QString makerLine(const RequestHead& head, std::int64_t serverNowUs)
+{
+    return Words::tr("%1, %2 ago", "who, how long").arg(head.maker, formatter().age(serverNowUs - head.requestedUs));
+}
+
+QString timeLeft(const RequestHead& head, std::int64_t serverNowUs)
+{
+    return head.expiresUs <= serverNowUs
+               ? Words::tr("expired")
+               : Words::tr("%1 left", "how long").arg(formatter().age(head.expiresUs - serverNowUs));
+}
+
+QString expiryLine(const RequestHead& head, std::int64_t serverNowUs)
+{
+    const QString at = momentText(head.expiresUs, serverNowUs) + u' ' + formatter().offset(head.expiresUs);
+    return head.expiresUs <= serverNowUs ? Words::tr("expired %1", "when").arg(at)
+                                         : Words::tr("expires %1, in %2", "when, how long")
+                                               .arg(at, formatter().age(head.expiresUs - serverNowUs));
+}
+
+Shape shapeOf(RequestState state)
+{
+    switch (state) {
+    case RequestState::Pending:
+    case RequestState::SentBack: return Shape::Waiting;
+    case RequestState::Approved:
+    case RequestState::Executing: return Shape::Processing;
+    case RequestState::Executed: return Shape::Completed;
+    case RequestState::Failed: return Shape::Failed;
+    case RequestState::Unknown: return Shape::Unknown;
+    case RequestState::Rejected:
+    case RequestState::Withdrawn:
+    case RequestState::Stale:
+    case RequestState::Expired: return Shape::Released;
+    }
+    return Shape::Waiting;
+}
+
+QString stateWord(RequestState state)
+{
+    switch (state) {
+    case RequestState::Pending: return Words::tr("Waits");
+    case RequestState::Approved: return Words::tr("Approved");
+    case RequestState::Rejected: return Words::tr("Rejected");
+    case RequestState::SentBack: return Words::tr("Sent back");
+    case RequestState::Withdrawn: return Words::tr("Withdrawn");
+    case RequestState::Stale: return Words::tr("Stale");
+    case RequestState::Expired: return Words::tr("Expired");
+    case RequestState::Executing: return Words::tr("Executing");
+    case RequestState::Executed: return Words::tr("Executed");
+    case RequestState::Failed: return Words::tr("Failed");
+    case RequestState::Unknown: return Words::tr("Unknown at the provider");
+    }
+    return {};
+}
+
+QString stateSentence(const RequestRecord& record)
+{
+    const RequestHead& head = record.head;
+    switch (head.state) {
+    case RequestState::Pending:
+        return head.decidersSoFar > 0 ? Words::tr("One person has approved; another decider must follow.")
+                                      : Words::tr("Nothing has moved. Another person decides.");
+    case RequestState::SentBack: return Words::tr("Sent back to %1: withdraw it and ask again.").arg(head.maker);
+    case RequestState::Approved:
+        return record.engineExecutes
+                   ? Words::tr("An engine takes it up. Nothing has moved yet.")
+                   : Words::tr("Queued since %1: no engine runs that executes requests. Nothing has moved yet.")
+                         .arg(formatter().date(record.approvedUs()) + u' '
+                              + formatter().shortTime(record.approvedUs()));
+    case RequestState::Executing: return Words::tr("An engine executes it now.");
+    case RequestState::Executed: return Words::tr("Done, exactly as it was approved.");
+    case RequestState::Rejected: return Words::tr("Nothing has moved.");
+    case RequestState::Withdrawn: return Words::tr("Taken back by %1. Nothing has moved.").arg(head.maker);
+    case RequestState::Stale:
+        if (record.code == u"contrary_evidence"_s)
+            return refusalWords(record.code, {}).sentence + u' ' + refusalWords(record.code, {}).whatToDo;
+        if (record.facts.contains(u"restored"_s))
+            return Words::tr(
+                "The database was restored or promoted. Check with the provider before you request it again.");
+        return Words::tr("What it was about had changed. Nothing has moved; ask again if it is still wanted.");
+    case RequestState::Expired:
+        return Words::tr("Nobody decided in time. Nothing has moved; ask again if it is still wanted.");
+    case RequestState::Failed:
+        return record.code.isEmpty()
+                   ? Words::tr("It could not be done. What it held is free again.")
+                   : refusalWords(record.code, {}).sentence + u' ' + Words::tr("What it held is free again.");
+    case RequestState::Unknown:
+        return Words::tr("%1 gave no answer. What is held stays held, and %1 is asked again; do not ask for it twice.")
+            .arg(head.provider.isEmpty() ? Words::tr("The provider") : head.provider);
+    }
+    return {};
+}
+
+QString newsSentence(const RequestRecord& request)
+{
+    return Words::tr("%1: %2", "a state, what was asked for").arg(stateWord(request.head.state), actOn(request.head));
+}
+
+QString otherLine(const RequestHead& other)
+{
+    const QString what = other.amount ? kindWord(other.kind) + u", "_s + moneyOf(*other.amount) : kindWord(other.kind);
+    return Words::tr("%1, by %2: %3", "what, who, how it stands").arg(what, other.maker, stateWord(other.state));
+}
+
+QString reasonWord(const QString& code)
+{
+    if (code == u"customer_request"_s)
+        return Words::tr("The customer asks for it");
+    if (code == u"merchant_request"_s)
+        return Words::tr("The merchant asks for it");
+    if (code == u"duplicate"_s)
+        return Words::tr("It was paid twice");
+    if (code == u"wrong_amount"_s)
+        return Words::tr("The amount is wrong");
+    if (code == u"fraud"_s)
+        return Words::tr("It was not the customer");
+    if (code == u"provider_answer"_s)
+        return Words::tr("The provider has told the outcome");
+    if (code == u"proved"_s)
+        return Words::tr("The file was proved and seen");
+    if (code == u"investigated"_s)
+        return Words::tr("It was investigated");
+    if (code == u"policy"_s)
+        return Words::tr("The rules of the house have changed");
+    if (code == u"left"_s)
+        return Words::tr("The person has left or is away");
+    if (code == u"duties"_s)
+        return Words::tr("The person's duties have changed");
+    if (code == u"suspicion"_s)
+        return Words::tr("The login may be in other hands");
+    if (code == u"other"_s)
+        return Words::tr("Something else");
+    return code;
+}
+
+QString evidenceWord(const QString& kind)
+{
+    if (kind == u"provider_statement"_s)
+        return Words::tr("The provider's statement");
+    if (kind == u"settlement_line"_s)
+        return Words::tr("A line of a settlement file");
+    if (kind == u"bank_confirmation"_s)
+        return Words::tr("The bank's confirmation");
+    return kind;
+}
+
+QString eventWords(const RequestEvent& event)
+{
+    const QString& what = event.what;
+    if (what == u"requested"_s || what == u"pending"_s)
+        return Words::tr("requested");
+    if (what == u"approve"_s)
+        return Words::tr("approved");
+    if (what == u"reject"_s)
+        return Words::tr("rejected");
+    if (what == u"send_back"_s)
+        return Words::tr("sent it back");
+    if (const std::optional<RequestState> state = actionStateFromName(what.toStdString()))
+        return QLocale::c().toLower(stateWord(*state));
+    return what;
+}
+
+QString sizeWords(std::int64_t bytes)
+{
+    if (bytes < 1024)
+        return Words::tr("%n bytes", nullptr, static_cast<int>(bytes));
+    if (bytes < 1024 * 1024)
+        return formatter().count(bytes / 1024) + u" KiB"_s;
+    return formatter().amount(bytes * 10 / (1024 * 1024), 1) + u" MiB"_s;
+}
+
+QString warningWords(const QString& code)
+{
+    if (code == u"send_under_way"_s)
+        return Words::tr(
+            "A request to the provider may still be under way: it can be approved, and waits until it cannot be.");
+    if (code == u"provider_has_it"_s)
+        return Words::tr("The provider's own evidence contradicts this request.");
+    if (code == u"possibly_refunded"_s)
+        return Words::tr("This payment may already be refunded at the provider. Check there first.");
+    if (code == u"similar_movement"_s)
+        return Words::tr(
+            "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
+    if (code == u"uses_suspense"_s)
+        return Words::tr("Suspense is used because the account is unknown, closed or short of funds.");
+    if (code == u"few_deciders"_s)
+        return Words::tr("Fewer than two finance approvers will remain.");
+    if (code == u"unproved"_s)
+        return Words::tr("The file says nothing of itself that could be checked.");
+    if (code == u"insufficient"_s)
+        return Words::tr("The account it is taken from has too little now: it fails unless money comes in.");
+    return code;
+}
+
+QVector<Mark> marksOf(const RequestRecord& record)
+{
+    QVector<Mark> marks;
+    const RequestHead& head = record.head;
+    if (head.decidersNeeded > 1)
+        marks << Mark{true, Words::tr("Needs %n deciders; another person follows", nullptr, head.decidersNeeded)};
+    if (head.amount && head.paymentMinor > 0)
+        marks << Mark{false, isWhole(head) ? Words::tr("Whole amount")
+                                           : Words::tr("Part of %1")
+                                                 .arg(formatter().money(head.paymentMinor, head.amount->exponent,
+                                                                        head.amount->currency))};
+    if (!record.others.isEmpty())
+        marks << Mark{true,
+                      Words::tr("%n other requests for this payment", nullptr, static_cast<int>(record.others.size()))};
+    if (record.askedInADay > 2)
+        marks << Mark{false, Words::tr("%1 asked for %n within a day", nullptr, record.askedInADay).arg(head.maker)};
+    return marks;
+}
+
+} // namespace tekil::ui::actions

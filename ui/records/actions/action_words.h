@@ -1,0 +1,40 @@
+// Requests in sentences: what would happen, what state they are in, what the buttons say. Codes become words here
+// alone.
+#pragma once
+
+#include "ui/records/actions/action_record.h"
+#include "ui/widgets/tables/change_table.h"
+#include "ui/widgets/theme/state_shape.h"
+
+namespace tekil::ui::actions {
+
+QString kindWord(const QString& kind);       // "Reversal"
+bool isAboutCase(const RequestHead& head);   // its object is a case's number
+QString actOn(const RequestHead& head);      // "reversal of 1,250.00 TRY, invoice 45733"
+QString decisionWords(const QString& decision, const RequestHead& head); // "approve reversal of …", for an act's line
+QString effectSentence(const RequestHead& head);
+QString objectLine(const RequestHead& head); // "invoice 45733 · shop"
+QString makerLine(const RequestHead& head, std::int64_t serverNowUs); // "operations1, 18 min ago"
+QString timeLeft(const RequestHead& head, std::int64_t serverNowUs);  // "3 h 42 min left"
+QString expiryLine(const RequestHead& head, std::int64_t serverNowUs); // "expires 18:03 +03, in 3 h 42 min"
+
+Shape shapeOf(RequestState state);
+QString stateWord(RequestState state);
+QString stateSentence(const RequestRecord& record); // where a decided request stands, and what to do
+QString newsSentence(const RequestRecord& request); // "Executed: reversal of 1,250.00 TRY, invoice 45733"
+QString otherLine(const RequestHead& other);        // "Reversal, 1,250.00 TRY, by operations1: Executed"
+QString reasonWord(const QString& code);
+QString evidenceWord(const QString& kind);
+QString eventWords(const RequestEvent& event);
+QString warningWords(const QString& code); // of a preview
+QString sizeWords(std::int64_t bytes); // "184 KiB"
+
+// Short facts beside the sentence: two deciders, whole or part.
+struct Mark {
+    bool isWarning = false;
+    QString text;
+    friend bool operator==(const Mark&, const Mark&) = default;
+};
+QVector<Mark> marksOf(const RequestRecord& record);
+
+} // namespace tekil::ui::actions

@@ -1,0 +1,371 @@
+// The database computes what would be posted; here it is only laid side by side. Amounts are added up per account,
+// never decided.
+#include "ui/records/actions/effect_view.h"
+
+#include "core/base/currency.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/records/actions/provider_evidence.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/metric_text.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+
+#include <algorithm>
+#include <map>
+
+namespace tekil::ui::actions {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(EffectView)
+};
+
+constexpr qsizetype kMostEnds = 1'000; // payments of one file that are shown each
+
+struct Account {
+    QString name;
+    bool debitNormal = false;
+    std::int64_t postedMinor = 0;   // what the entries add to its balance, on its own side
+    std::int64_t reservedMinor = 0; // what the reservation holds on it
+};
+
+std::int64_t int64Of(const QJsonValue& value)
+{
+    return value.toInteger();
+}
+
+class EffectReader {
+public:
+    EffectReader(const QJsonObject& effect, const RequestHead& head) : m_effect(effect), m_head(head)
+    {
+        m_currency = effect.value(u"currency"_s).toString(head.amount ? head.amount->currency : QString());
+        m_exponent = head.amount ? head.amount->exponent : 0;
+        if (effect.contains(u"exponent"_s))
+            m_exponent = effect.value(u"exponent"_s).toInt();
+    }
+
+    EffectView view()
+    {
+        readEntries();
+        const QJsonObject call = m_effect.value(u"providerCall"_s).toObject();
+        m_inTwoSteps = !call.isEmpty();
+        const QString provider = call.value(u"provider"_s).toString(m_head.provider);
+        m_view.steps = {Words::tr("Now"), Words::tr("On approval")};
+        if (m_inTwoSteps)
+            m_view.steps << Words::tr("When %1 confirms", "the provider's name").arg(provider);
+        m_view.when = m_inTwoSteps ? Words::tr("when %1 confirms, not before", "the provider's name").arg(provider)
+                                   : Words::tr("on approval, by an engine");
+        if (m_head.kind == u"reverse_payment"_s)
+            reversalRows();
+        else if (m_head.kind.startsWith(u"resolve_"_s))
+            resolutionRows();
+        else if (m_head.kind == u"apply_settlement"_s)
+            settlementRows();
+        else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
+            matchRows();
+        else
+            plainRows();
+        accountRows();
+        const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
+        for (const QJsonValue warning : warnings)
+            m_view.warnings << warningWords(warning.toString());
+        m_view.warnings << evidenceLines(m_effect);
+        return m_view;
+    }
+
+private:
+    QString money(std::int64_t minor) const { return formatter().amount(minor, m_exponent); }
+
+    // A booking may have entries in a second currency.
+    QString money(std::int64_t minor, const QString& currency) const
+    {
+        return currency.isEmpty() || currency == m_currency
+                   ? money(minor)
+                   : moneyIn({{u"amountMinor"_s, qint64(minor)}, {u"currency"_s, currency}});
+    }
+
+    void readEntries()
+    {
+        const QJsonArray entries = m_effect.value(u"entries"_s).toArray();
+        std::map<QString, std::pair<std::int64_t, std::int64_t>> sums; // debit and credit by currency
+        for (const QJsonValue one : entries) {
+            const QJsonObject entry = one.toObject();
+            const std::int64_t id = int64Of(entry.value(u"accountId"_s)),
+                               minor = int64Of(entry.value(u"amountMinor"_s));
+            const QString currency = entry.value(u"currency"_s).toString();
+            const QString purpose = entry.value(u"purpose"_s).toString();
+            Account& account = m_accounts[id];
+            account.name = nameOf(entry.value(u"accountName"_s).toString(), purpose);
+            account.debitNormal = purpose == u"clearing"_s || purpose == u"funding"_s || purpose == u"loss"_s;
+            account.postedMinor += account.debitNormal ? -minor : minor;
+            PostingLine line{id > 0 ? QString::number(id) : u"–"_s, account.name, {}, {}};
+            (minor < 0 ? line.debit : line.credit) = money(minor < 0 ? -minor : minor, currency);
+            (minor < 0 ? sums[currency].first : sums[currency].second) += minor < 0 ? -minor : minor;
+            m_view.postings << line;
+        }
+        for (const auto& [currency, sum] : sums) {
+            m_view.sums << PostingLine{
+                sums.size() > 1 ? currency : QString(), {}, money(sum.first, currency), money(sum.second, currency)};
+            m_view.balanced = m_view.balanced && sum.first == sum.second;
+        }
+        const QJsonObject held = m_effect.value(u"reservation"_s).toObject();
+        if (!held.isEmpty())
+            m_accounts[int64Of(held.value(u"accountId"_s))].reservedMinor = int64Of(held.value(u"amountMinor"_s));
+    }
+
+    static QString nameOf(const QString& owner, const QString& purpose)
+    {
+        if (purpose == u"collection"_s && owner.isEmpty())
+            return Words::tr("collection");
+        if (purpose == u"clearing"_s)
+            return Words::tr("clearing");
+        if (purpose == u"suspense"_s)
+            return Words::tr("suspense");
+        if (purpose == u"loss"_s)
+            return Words::tr("losses");
+        return owner.isEmpty() ? u"–"_s : owner;
+    }
+
+    static QString stateWordOf(const QString& name)
+    {
+        const std::optional<PaymentState> state = paymentStateFromName(name.toStdString());
+        return state ? wordOf(tekil::ui::shapeOf(*state)) : name;
+    }
+
+    static QString heldWordOf(const QString& name)
+    {
+        const std::optional<ReservationState> state = reservationStateFromName(name.toStdString());
+        return state ? wordOf(tekil::ui::shapeOf(*state)) : name;
+    }
+
+    void reversalRows()
+    {
+        const QJsonObject before = m_effect.value(u"before"_s).toObject(),
+                          after = m_effect.value(u"after"_s).toObject();
+        const std::int64_t amount = int64Of(after.value(u"refundedMinor"_s))
+                                    - int64Of(before.value(u"refundedMinor"_s));
+        const std::int64_t held = int64Of(before.value(u"refundHeldMinor"_s)),
+                           refunded = int64Of(before.value(u"refundedMinor"_s));
+        const QString state = stateWordOf(before.value(u"status"_s).toString());
+        m_view.changes << ChangeRow{Words::tr("Payment"),
+                                    {state, state, stateWordOf(after.value(u"status"_s).toString())}}
+                       << ChangeRow{Words::tr("Held for refund"), {money(held), money(held + amount), money(held)}}
+                       << ChangeRow{Words::tr("Refunded"),
+                                    {money(refunded), money(refunded), money(refunded + amount)}};
+    }
+
+    void resolutionRows()
+    {
+        const QJsonObject before = m_effect.value(u"before"_s).toObject(),
+                          after = m_effect.value(u"after"_s).toObject();
+        m_view.changes << ChangeRow{m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
+                                    {stateWordOf(before.value(u"status"_s).toString()),
+                                     stateWordOf(after.value(u"status"_s).toString())}}
+                       << ChangeRow{Words::tr("Reservation"),
+                                    {heldWordOf(before.value(u"reservation"_s).toString()),
+                                     heldWordOf(after.value(u"reservation"_s).toString())}}
+                       << ChangeRow{Words::tr("Held"),
+                                    {money(int64Of(before.value(u"heldMinor"_s))),
+                                     money(int64Of(after.value(u"heldMinor"_s)))}};
+    }
+
+    // What a file that was brought by hand proves: sums first, then every payment and refund that it ends.
+    void settlementRows()
+    {
+        const auto text = [](const QJsonObject& of, const QString& member) { return of.value(member).toString(); };
+        m_view.changes << ChangeRow{Words::tr("What follows from it"), {Words::tr("waits"), Words::tr("happens")}};
+        const QJsonArray totals = m_effect.value(u"totals"_s).toArray(), ends = m_effect.value(u"ends"_s).toArray();
+        for (const QJsonValue one : totals) {
+            const QJsonObject total = one.toObject();
+            m_view.changes << ChangeRow{
+                verdictWord(text(total, u"verdict"_s)),
+                {u"–"_s, formatter().count(int64Of(total.value(u"count"_s))) + u" · "_s + moneyIn(total)}};
+        }
+        std::int64_t cases = 0;
+        for (const QJsonValue one : m_effect.value(u"cases"_s).toObject())
+            cases += int64Of(one);
+        if (cases > 0)
+            m_view.changes << ChangeRow{Words::tr("Cases to look at"), {u"–"_s, formatter().count(cases)}};
+        if (!ends.isEmpty())
+            m_view.changes << ChangeRow{Words::tr("Each of them"), {}, true};
+        for (qsizetype i = 0; i < std::min(ends.size(), kMostEnds); ++i) {
+            const QJsonObject end = ends.at(i).toObject();
+            const QString refund = text(end, u"refundId"_s);
+            m_view.changes << ChangeRow{
+                refund.isEmpty() ? Words::tr("payment …%1").arg(text(end, u"operationId"_s).right(8))
+                                 : Words::tr("refund …%1").arg(refund.right(8)),
+                {stateWordOf(u"Unknown"_s), endWord(text(end, u"verdict"_s)) + u" · "_s + moneyIn(end)},
+                false,
+                true};
+        }
+        if (ends.size() > kMostEnds)
+            m_view.changes << ChangeRow{
+                Words::tr("and %n more", nullptr, static_cast<int>(ends.size() - kMostEnds)), {}, true};
+    }
+
+    void bookingRows()
+    {
+        const QJsonArray bookings = m_effect.value(u"bookings"_s).toArray();
+        for (const QJsonValue one : bookings) {
+            const QJsonObject booking = one.toObject();
+            const std::int64_t minor = int64Of(booking.value(u"amountMinor"_s));
+            m_view.changes << ChangeRow{bookingLabel(booking.value(u"kind"_s).toString(), minor > 0),
+                                        {u"–"_s, money(std::abs(minor), booking.value(u"currency"_s).toString())}};
+        }
+    }
+
+    static QString bookingLabel(const QString& kind, bool providerHoldsMore)
+    {
+        if (kind == u"reversal"_s)
+            return Words::tr("Refund made at the provider");
+        if (kind == u"refund_failure"_s)
+            return Words::tr("Failed refund reversed");
+        if (kind == u"chargeback"_s)
+            return providerHoldsMore ? Words::tr("Chargeback reversed") : Words::tr("Chargeback");
+        return providerHoldsMore ? Words::tr("Excess at the provider") : Words::tr("Shortfall at the provider");
+    }
+
+    static QString verdictWord(const QString& verdict)
+    {
+        return verdict == u"charged"_s       ? Words::tr("Payments that were charged")
+               : verdict == u"not_charged"_s ? Words::tr("Payments that were not charged")
+               : verdict == u"refunded"_s    ? Words::tr("Refunds that were made")
+                                             : Words::tr("What has to wait");
+    }
+
+    static QString endWord(const QString& verdict)
+    {
+        return verdict == u"charged"_s || verdict == u"refunded"_s ? stateWordOf(u"Completed"_s)
+               : verdict == u"not_charged"_s                       ? stateWordOf(u"Failed"_s)
+                                                                   : Words::tr("waits");
+    }
+
+    void matchRows()
+    {
+        const QJsonObject before = m_effect.value(u"before"_s).toObject(),
+                          after = m_effect.value(u"after"_s).toObject(), line = after.value(u"line"_s).toObject();
+        m_view.changes << ChangeRow{Words::tr("Payment"),
+                                    {stateWordOf(before.value(u"status"_s).toString()),
+                                     stateWordOf(after.value(u"status"_s).toString())}}
+                       << ChangeRow{Words::tr("Settled by"),
+                                    {u"–"_s, Words::tr("line %1, %2", "of a file, the provider's reference")
+                                                 .arg(formatter().count(int64Of(line.value(u"physicalLine"_s))),
+                                                      line.value(u"providerReference"_s).toString(u"–"_s))}};
+    }
+
+    // Acts that move no money: what was said before and is said after, member by member.
+    void plainRows()
+    {
+        const QJsonObject before = m_effect.value(u"before"_s).toObject(),
+                          after = m_effect.value(u"after"_s).toObject();
+        if (const QString metric = metricOfLimit(after.value(u"limitId"_s).toString()); !metric.isEmpty()) {
+            const auto text = [&metric](const QJsonValue& value) {
+                return thresholdText(metric, value.isDouble() ? std::optional(int64Of(value)) : std::nullopt);
+            };
+            m_view.changes << ChangeRow{metricTitle(metric),
+                                        {text(before.value(u"value"_s)), text(after.value(u"value"_s))}};
+            return;
+        }
+        for (auto one = after.begin(); one != after.end(); ++one)
+            m_view.changes << ChangeRow{plainWord(one.key()),
+                                        {plainWord(before.value(one.key()).toVariant().toString()),
+                                         plainWord(one.value().toVariant().toString())}};
+        bookingRows();
+        if (m_head.kind == u"return_charge"_s)
+            chargeRows();
+        if (const std::int64_t difference = int64Of(m_effect.value(u"differenceMinor"_s)); difference != 0)
+            m_view.changes << ChangeRow{difference < 0 ? Words::tr("Still missing") : Words::tr("Too much"),
+                                        {u"–"_s, money(difference < 0 ? -difference : difference)}};
+    }
+
+    // The charges that no payment here is, each by the reference under which the provider can find it.
+    void chargeRows()
+    {
+        const QJsonArray charges = m_effect.value(u"told"_s).toArray();
+        for (const QJsonValue one : charges) {
+            const QString reference = one.toObject().value(u"providerReference"_s).toString(u"–"_s);
+            m_view.changes << ChangeRow{
+                Words::tr("Charge %1", "the provider's reference").arg(reference),
+                {money(int64Of(one.toObject().value(u"amountMinor"_s))), Words::tr("given back")}};
+        }
+    }
+
+    static QString plainWord(const QString& told)
+    {
+        return told == u"case"_s       ? Words::tr("Case")
+               : told == u"open"_s     ? Words::tr("open")
+               : told == u"resolved"_s ? Words::tr("resolved")
+               : told == u"payouts"_s  ? Words::tr("Payout")
+               : told == u"expected"_s ? Words::tr("expected")
+               : told == u"arrived"_s  ? Words::tr("arrived")
+               : told == u"charge"_s   ? Words::tr("The payment's charge")
+               : told == u"matched"_s  ? Words::tr("matched")
+               : told == u"missing"_s  ? Words::tr("missing")
+                                       : told;
+    }
+
+    // The balances are of this moment and no part of what is bound by the hash.
+    void accountRows()
+    {
+        const QJsonArray balances = m_effect.value(u"balances"_s).toArray();
+        for (const QJsonValue one : balances) {
+            const QJsonObject balance = one.toObject();
+            const std::int64_t id = int64Of(balance.value(u"accountId"_s));
+            const std::int64_t available = int64Of(balance.value(u"availableMinor"_s)),
+                               reserved = int64Of(balance.value(u"reservedMinor"_s));
+            const Account account = m_accounts[id];
+            const QString name = account.name.isEmpty() ? balance.value(u"accountName"_s).toString() : account.name;
+            m_view.changes << ChangeRow{QString::number(id) + u' ' + name, {}, true};
+            // Each step as posted and reserved; what is available is their difference.
+            QVector<std::pair<std::int64_t, std::int64_t>> steps{{available + reserved, reserved}};
+            if (m_inTwoSteps) {
+                steps << std::pair(available + reserved, reserved + account.reservedMinor);
+                steps << std::pair(available + reserved + account.postedMinor, reserved);
+            } else {
+                steps << std::pair(available + reserved + account.postedMinor, reserved - account.reservedMinor);
+            }
+            QStringList posted, held, free;
+            for (const auto& [all, kept] : steps) {
+                posted << money(all);
+                held << money(kept);
+                free << money(all - kept);
+            }
+            m_view.changes << ChangeRow{Words::tr("Posted"), posted, false, true};
+            if (account.reservedMinor == 0)
+                continue;
+            m_view.changes << ChangeRow{Words::tr("Reserved"), held, false, true}
+                           << ChangeRow{Words::tr("Available"), free, false, true};
+        }
+    }
+
+    const QJsonObject& m_effect;
+    const RequestHead& m_head;
+    QString m_currency;
+    int m_exponent = 0;
+    bool m_inTwoSteps = false;
+    std::map<std::int64_t, Account> m_accounts;
+    EffectView m_view;
+};
+
+} // namespace
+
+EffectView viewOf(const QJsonObject& effect, const RequestHead& head)
+{
+    return EffectReader(effect, head).view();
+}
+
+bool isSameEffect(const RequestHead& head, const QJsonObject& now)
+{
+    if (now.value(u"outcome"_s).toString() == u"refused"_s) {
+        // Whoever may not ask is told nothing; that says nothing of the request.
+        const QString code = now.value(u"code"_s).toString();
+        return code == u"not_allowed"_s || code == u"not_an_operator"_s || code == u"operator_disabled"_s;
+    }
+    return now.isEmpty() || now.value(u"effectHash"_s).toString() == head.effectHash;
+}
+
+} // namespace tekil::ui::actions

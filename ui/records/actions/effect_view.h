@@ -1,0 +1,23 @@
+// What a request would do, as tables: steps side by side, the entries with their sums. Read from the database's own
+// preview.
+#pragma once
+
+#include "ui/records/actions/action_record.h"
+#include "ui/widgets/tables/change_table.h"
+
+namespace tekil::ui::actions {
+
+struct EffectView {
+    QStringList steps; // "Now", "On approval", "When bank confirms"
+    QVector<ChangeRow> changes;
+    QVector<PostingLine> postings, sums;
+    bool balanced = true;
+    QString when; // when the entries are written
+    QStringList warnings;
+};
+EffectView viewOf(const QJsonObject& effect, const RequestHead& head);
+
+// Whether what was asked for is still what would happen, by a preview of this moment.
+bool isSameEffect(const RequestHead& head, const QJsonObject& now);
+
+} // namespace tekil::ui::actions

@@ -1,0 +1,560 @@
+// The form is bound to what its preview showed. One id is made when it is first sent, and stays with it until its end
+// is known or the form is changed.
+#include "ui/records/actions/request_dialog.h"
+
+#include "ui/records/actions/action_words.h"
+#include "ui/records/actions/effect_view.h"
+#include "ui/records/actions/evidence_file.h"
+#include "ui/records/actions/provider_evidence.h"
+#include "ui/records/actions/reason_dialog.h"
+#include "ui/shell/act_words.h"
+#include "ui/widgets/tables/change_table.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QEvent>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+
+#include <algorithm>
+#include <utility>
+
+namespace tekil::ui::actions {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kPreviewPauseMs = 300;
+
+QString titleOf(const QString& kind)
+{
+    if (kind == u"reverse_payment"_s)
+        return RequestDialog::tr("Request reversal");
+    if (kind == u"resolve_charged"_s)
+        return RequestDialog::tr("Request: it was charged");
+    return RequestDialog::tr("Request: it was not charged");
+}
+
+// A file that is attached, and the way to take it off again.
+class FileRow : public QWidget {
+public:
+    FileRow(const QString& text, const QString& takeOff) : m_remove(new IconButton(Icon::Close, takeOff))
+    {
+        auto* row = new QHBoxLayout(this);
+        row->setContentsMargins(0, 0, 0, 0);
+        auto* name = new Label(text, Face::Second);
+        name->setElided(true);
+        row->addWidget(name, 1);
+        row->addWidget(m_remove);
+    }
+    IconButton* removeButton() const { return m_remove; }
+
+private:
+    IconButton* m_remove;
+};
+
+} // namespace
+
+RequestDialog::RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over)
+    : FormDialog(over, 640), m_session(session), m_kind(kind), m_subject(subject), m_reasonCodeRow(nullptr),
+      m_reasonRow(nullptr), m_kindRow(nullptr), m_evidenceRow(nullptr), m_reasonCode(new QComboBox),
+      m_evidenceKind(new QComboBox), m_reason(linesField(2)), m_evidence(linesField(2)), m_attach(new Button({})),
+      m_fileRows(new QVBoxLayout), m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_effectNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_changes(new ChangeTable),
+      m_postings(new PostingTable)
+{
+    build();
+    m_previewSoon.setSingleShot(true);
+    m_previewSoon.setInterval(kPreviewPauseMs);
+    connect(&m_previewSoon, &QTimer::timeout, this, &RequestDialog::askPreview);
+    connect(actButton(), &Button::clicked, this, &RequestDialog::submit);
+    connect(session, &Session::stateChanged, this, [this] {
+        if (m_reasonCode->count() == 0 && m_session->state().reads())
+            readChoices();
+        if (m_preview.isEmpty())
+            askPreview();
+        showAct();
+    });
+    readChoices();
+    if (hasAmount())
+        onAmount();
+    askPreview();
+    showAct();
+    (m_amount ? static_cast<QWidget*>(m_amount) : m_reasonCode)->setFocus();
+}
+
+void RequestDialog::build()
+{
+    if (hasAmount())
+        addAmount();
+    m_reasonCode->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_reasonCodeRow = new FormRow({}, m_reasonCode);
+    body()->addWidget(m_reasonCodeRow);
+    m_reasonRow = new FormRow({}, m_reason);
+    body()->addWidget(m_reasonRow);
+    addEvidence();
+    addEffect();
+    retranslate();
+    connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
+        m_reasonCodeRow->setNote({}, {});
+        forgetSent();
+    });
+    connect(m_reason, &QPlainTextEdit::textChanged, this, [this] {
+        m_reasonRow->setNote({}, {});
+        forgetSent();
+    });
+}
+
+// Of a file that was brought by hand the database knows all there is to know; other acts move nothing that needs a
+// proof.
+bool RequestDialog::needsEvidence() const
+{
+    return m_kind != u"reverse_payment"_s && m_kind != u"apply_settlement"_s && m_kind != u"undo_arrival"_s
+           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s && m_kind != u"change_limit"_s
+           && m_kind != u"book_difference"_s;
+}
+
+void RequestDialog::retranslate()
+{
+    const QString money = formatter().money(m_subject.amount.minor, m_subject.amount.exponent,
+                                            m_subject.amount.currency);
+    const QString left = formatter().money(m_subject.leftMinor, m_subject.amount.exponent, m_subject.amount.currency);
+    const bool reverses = m_kind == u"reverse_payment"_s;
+    if (m_subject.words)
+        setHeading(m_subject.words().title, m_subject.words().subtitle);
+    else
+        setHeading(titleOf(m_kind), reverses
+                                        ? tr("Invoice %1 of %2, %3. Left to give back: %4.")
+                                              .arg(m_subject.invoice, m_subject.merchant, money, left)
+                                        : tr("Invoice %1 of %2, %3 at %4.")
+                                              .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
+    if (m_amountRow)
+        m_amountRow->setLabel(reverses ? tr("Amount to give back") : tr("Amount that was charged"));
+    m_reasonCodeRow->setLabel(tr("Reason"));
+    m_reasonRow->setLabel(tr("Explain for the person who decides"));
+    m_kindRow->setLabel(tr("Evidence"));
+    m_evidenceRow->setLabel(tr("What it says, and where it can be looked up"));
+    m_attach->setText(tr("Attach file…"));
+    m_effectTitle->setText(tr("What will happen"));
+    const auto nameItems = [](QComboBox* box, const QString& none, QString (*word)(const QString&)) {
+        for (int i = 0; i < box->count(); ++i) {
+            const QString code = box->itemData(i).toString();
+            box->setItemText(i, code.isEmpty() ? none : word(code));
+        }
+    };
+    nameItems(m_reasonCode, tr("Choose a reason"), reasonWord);
+    nameItems(m_evidenceKind, needsEvidence() ? tr("Choose what it is") : tr("None"), evidenceWord);
+}
+
+void RequestDialog::addAmount()
+{
+    m_amount = new QLineEdit;
+    m_amount->setFixedSize(px(220), px(32));
+    m_amount->setText(typedAmount(m_kind == u"reverse_payment"_s ? m_subject.leftMinor : m_subject.amount.minor,
+                                  m_subject.amount.exponent, formatter().language()));
+    m_amountRow = new FormRow({}, m_amount);
+    m_amountRow->setBeside(new Label(m_subject.amount.currency, Face::Body, QFont::Normal, Ink::Third));
+    body()->addWidget(m_amountRow);
+    connect(m_amount, &QLineEdit::textChanged, this, &RequestDialog::onAmount);
+}
+
+void RequestDialog::addEvidence()
+{
+    m_evidenceKind->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_kindRow = new FormRow({}, m_evidenceKind);
+    body()->addWidget(m_kindRow);
+    m_evidenceRow = new FormRow({}, m_evidence);
+    body()->addWidget(m_evidenceRow);
+    auto* files = new QVBoxLayout;
+    files->setSpacing(px(4));
+    m_attach->setLineIcon(Icon::Plus);
+    files->addWidget(m_attach, 0, Qt::AlignLeft);
+    files->addLayout(m_fileRows);
+    body()->addLayout(files);
+    connect(m_attach, &Button::clicked, this, &RequestDialog::chooseFile);
+    connect(m_evidence, &QPlainTextEdit::textChanged, this, [this] {
+        m_evidenceRow->setNote({}, {});
+        onForm();
+    });
+    connect(m_evidenceKind, &QComboBox::currentIndexChanged, this, [this] {
+        m_kindRow->setNote({}, {});
+        onForm();
+    });
+}
+
+void RequestDialog::addEffect()
+{
+    auto* effect = new QVBoxLayout;
+    effect->setSpacing(px(8));
+    effect->addWidget(m_effectTitle);
+    m_effectNote->setWordWrap(true);
+    effect->addWidget(m_effectNote);
+    effect->addWidget(m_changes);
+    effect->addWidget(m_postings);
+    body()->addLayout(effect);
+}
+
+void RequestDialog::readChoices()
+{
+    m_session->ask(Lane::Inspector, choiceQueries(m_kind), this, [this](const Answer& got) {
+        if (got.failed() || m_reasonCode->count() > 0)
+            return; // asked again when the connection is back
+        m_reasonCode->addItem(QString(), QVariant(QString()));
+        for (const Row& row : got.rows.at(0))
+            m_reasonCode->addItem(QString(), QVariant(row.text(0)));
+        m_evidenceKind->addItem(QString(), QVariant(QString()));
+        for (const Row& row : got.rows.at(1)) {
+            m_evidenceKind->addItem(QString(), QVariant(row.text(0)));
+            if (row.boolean(1))
+                m_kindsWithFile << row.text(0);
+        }
+        retranslate();
+    });
+}
+
+void RequestDialog::onAmount()
+{
+    const int exponent = m_subject.amount.exponent;
+    m_reading = readAmount(m_amount->text(), exponent, formatter().language());
+    const QString example = typedAmount(m_subject.amount.minor, exponent, formatter().language());
+    const auto wrong = [this](const QString& text) { m_amountRow->setNote(FieldNote::Kind::Wrong, text); };
+    const QString typed = m_amount->text().trimmed();
+    switch (m_reading.kind) {
+    case AmountReading::Kind::Nothing:
+        m_amountRow->setNote(FieldNote::Kind::Plain, tr("Write it like %1.").arg(example));
+        break;
+    case AmountReading::Kind::Read:
+        if (m_kind == u"reverse_payment"_s && m_reading.minor > m_subject.leftMinor)
+            wrong(tr("Only %1 is left to give back.")
+                      .arg(formatter().money(m_subject.leftMinor, exponent, m_subject.amount.currency)));
+        else
+            m_amountRow->setNote(
+                FieldNote::Kind::Understood,
+                formatter().money(m_reading.minor, exponent, m_subject.amount.currency) + u": "_s
+                    + amountInWords(m_reading.minor, exponent, m_subject.amount.currency, formatter().language()));
+        break;
+    case AmountReading::Kind::NotANumber:
+        wrong(tr("“%1” is not an amount; write it like %2.").arg(typed, example));
+        break;
+    case AmountReading::Kind::OtherNotation:
+        wrong(m_reading.meant.isEmpty()
+                  ? tr("“%1” is not written as here; write it like %2.").arg(typed, example)
+                  : tr("“%1” is not written as here; write %2 if that is what you mean.").arg(typed, m_reading.meant));
+        break;
+    case AmountReading::Kind::TooManyDecimals:
+        wrong(m_reading.meant.isEmpty()
+                  ? tr("%1 has %n decimals.", nullptr, exponent).arg(m_subject.amount.currency)
+                  : tr("%1 has %n decimals; write %2 if that is what you mean.", nullptr, exponent)
+                        .arg(m_subject.amount.currency, m_reading.meant));
+        break;
+    case AmountReading::Kind::Zero: wrong(tr("It must be more than nothing.")); break;
+    case AmountReading::Kind::TooLarge: wrong(tr("It is more than any payment can be.")); break;
+    }
+    onForm();
+}
+
+void RequestDialog::onForm()
+{
+    m_preview = {};
+    m_session->cancel(m_previewRequest);
+    m_previewSoon.start();
+    forgetSent();
+    showPreview();
+    showAct();
+}
+
+// The act before never arrived, or has been refused.
+void RequestDialog::forgetSent()
+{
+    const ActState* before = m_session->acts().find(m_actId);
+    if (!before || !before->isOver())
+        return;
+    m_session->acts().dismiss(m_actId);
+    m_actId.clear();
+    band()->hide();
+    showAct();
+}
+
+Wanted RequestDialog::wanted() const
+{
+    Wanted wanted{m_kind,
+                  m_subject.operationId,
+                  m_subject.limitValue,
+                  m_reasonCode->currentData().toString(),
+                  m_reason->toPlainText().trimmed(),
+                  {}};
+    if (hasAmount() && m_reading.kind == AmountReading::Kind::Read)
+        wanted.amountMinor = m_reading.minor;
+    wanted.evidence.kind = m_evidenceKind->currentData().toString();
+    wanted.evidence.text = m_evidence->toPlainText().trimmed();
+    for (const File& file : m_files)
+        wanted.evidence.files << file.sha256;
+    wanted.evidence.beside = m_subject.beside;
+    return wanted;
+}
+
+void RequestDialog::askPreview()
+{
+    if (hasAmount() && m_reading.kind != AmountReading::Kind::Read)
+        return;
+    if (m_frozen || !m_session->state().reads())
+        return;
+    m_previewRequest = m_session->ask(Lane::Inspector, {previewQuery(wanted())}, this,
+                                      [this](const Answer& got) { takePreview(got); });
+}
+
+void RequestDialog::takePreview(const Answer& got)
+{
+    m_preview = {};
+    if (std::exchange(m_previewFailed, false))
+        band()->hide();
+    if (got.failed() || got.rows.front().isEmpty()) {
+        band()->setKind(MessageBand::Kind::Failed);
+        band()->setText(tr("What it would do could not be read."),
+                        got.failed() ? QString::fromStdString(got.error->detail) : QString());
+        band()->show();
+        m_previewFailed = true;
+    } else {
+        const QJsonObject answer = QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
+        const QString code = answer.value(u"code"_s).toString();
+        if (answer.value(u"outcome"_s).toString() == u"refused"_s) {
+            const RefusalWords words = refusalWords(code, answer.value(u"facts"_s).toObject());
+            band()->setKind(MessageBand::Kind::Failed);
+            band()->setText(words.sentence,
+                            (evidenceLines(answer.value(u"facts"_s).toObject()) << words.whatToDo).join(u' '));
+            band()->show();
+            m_previewFailed = true;
+        } else {
+            m_preview = answer;
+        }
+    }
+    showPreview();
+    showAct();
+}
+
+void RequestDialog::showPreview()
+{
+    const bool has = !m_preview.isEmpty();
+    m_changes->setVisible(has);
+    m_postings->setVisible(has);
+    if (!has) {
+        m_effectNote->setText(tr("It is shown here as soon as the form can be read."));
+        return;
+    }
+    RequestHead head;
+    head.kind = m_kind;
+    head.provider = m_subject.provider;
+    head.merchant = m_subject.merchant;
+    head.accountId = m_subject.accountId;
+    head.collectionAccountId = m_subject.collectionAccountId;
+    if (!m_subject.words)
+        head.amount = Amount{m_reading.minor, m_subject.amount.exponent, m_subject.amount.currency};
+    const EffectView view = viewOf(m_preview, head);
+    QStringList notes{tr("Nothing moves now: another person decides. You cannot approve your own request.")};
+    notes << view.warnings;
+    m_effectNote->setText(notes.join(u'\n'));
+    m_changes->setSteps(view.steps);
+    m_changes->setRows(view.changes);
+    m_postings->setPostings(view.postings, view.sums, view.balanced);
+    m_postings->setVisible(!view.postings.isEmpty());
+    grow();
+}
+
+QString RequestDialog::actText() const
+{
+    if (m_subject.words)
+        return m_subject.words().act;
+    const bool read = m_reading.kind == AmountReading::Kind::Read;
+    const QString money = formatter().money(read ? m_reading.minor : m_subject.amount.minor, m_subject.amount.exponent,
+                                            m_subject.amount.currency);
+    if (m_kind == u"reverse_payment"_s)
+        return tr("Request reversal of %1").arg(read ? money : u"–"_s);
+    if (m_kind == u"resolve_charged"_s)
+        return tr("Request: %1 was charged").arg(read ? money : u"–"_s);
+    return tr("Request: %1 was not charged").arg(money);
+}
+
+void RequestDialog::showAct()
+{
+    const ActState* act = m_session->acts().find(m_actId);
+    const bool again = act && act->maySendAgain();
+    actButton()->setText(m_frozen ? tr("Sending…") : again ? tr("Send it again") : actText());
+    const bool ready = again || (!m_preview.isEmpty() && !isAttaching());
+    actButton()->setEnabled(!m_frozen && ready && m_session->state().reads());
+    cancelButton()->setText(m_frozen ? tr("Close") : tr("Cancel"));
+}
+
+void RequestDialog::attach(const QString& path)
+{
+    File file;
+    file.id = m_nextFile++;
+    file.name = QFileInfo(path).fileName();
+    m_files << file;
+    m_evidenceRow->setNote({}, {});
+    showFiles();
+    onForm();
+    readFile(path, this, [this, id = file.id](const ReadFile& read) { send(id, read); });
+}
+
+void RequestDialog::send(int id, const ReadFile& read)
+{
+    File* file = find(id);
+    if (!file)
+        return; // taken off again while it was read
+    if (!read.problem.isEmpty())
+        return refuseFile(id, read.problem);
+    file->bytes = read.bytes;
+    m_session->acts().submit(attachAct(read.name, read.base64, tr("attach %1").arg(read.name)), this,
+                             [this, id](const ActState& state) { onAttached(id, state); });
+}
+
+void RequestDialog::onAttached(int id, const ActState& state)
+{
+    File* file = find(id);
+    if (!file || !state.isOver())
+        return; // on its way, or taken off again
+    if (state.kind != ActState::Kind::Answered || state.answer.value(u"outcome"_s).toString() != u"done"_s) {
+        m_session->acts().dismiss(state.id);
+        return refuseFile(id, messageOf(state).sentence);
+    }
+    file->sha256 = state.answer.value(u"facts"_s).toObject().value(u"sha256"_s).toString();
+    showFiles();
+    onForm();
+}
+
+void RequestDialog::refuseFile(int id, const QString& problem)
+{
+    takeOff(id);
+    m_evidenceRow->setNote(FieldNote::Kind::Wrong, problem);
+}
+
+void RequestDialog::takeOff(int id)
+{
+    m_files.removeIf([id](const File& file) { return file.id == id; });
+    showFiles();
+    onForm();
+}
+
+RequestDialog::File* RequestDialog::find(int id)
+{
+    const auto file = std::find_if(m_files.begin(), m_files.end(), [id](const File& one) { return one.id == id; });
+    return file == m_files.end() ? nullptr : &*file;
+}
+
+bool RequestDialog::isAttaching() const
+{
+    return std::any_of(m_files.begin(), m_files.end(), [](const File& file) { return file.sha256.isEmpty(); });
+}
+
+void RequestDialog::chooseFile()
+{
+    auto* chooser = new QFileDialog(this, tr("Attach evidence"), {}, tr("Evidence (*.pdf *.png *.csv)"));
+    chooser->setAttribute(Qt::WA_DeleteOnClose);
+    chooser->setFileMode(QFileDialog::ExistingFile);
+    connect(chooser, &QFileDialog::fileSelected, this, &RequestDialog::attach);
+    chooser->open();
+}
+
+void RequestDialog::showFiles()
+{
+    while (QLayoutItem* item = m_fileRows->takeAt(0)) {
+        item->widget()->deleteLater();
+        delete item;
+    }
+    for (const File& file : std::as_const(m_files)) {
+        const QString text = file.name + u", "_s + (file.sha256.isEmpty() ? tr("on its way…") : sizeWords(file.bytes));
+        auto* row = new FileRow(text, tr("Take %1 off").arg(file.name));
+        connect(row->removeButton(), &IconButton::clicked, this, [this, id = file.id] { takeOff(id); });
+        m_fileRows->addWidget(row);
+    }
+}
+
+bool RequestDialog::isComplete()
+{
+    QWidget* first = nullptr;
+    const auto missing = [&first](FormRow* row, QWidget* field, const QString& text) {
+        row->setNote(FieldNote::Kind::Wrong, text);
+        if (!first)
+            first = field;
+    };
+    if (m_reasonCode->currentData().toString().isEmpty())
+        missing(m_reasonCodeRow, m_reasonCode, tr("Choose a reason."));
+    if (m_reason->toPlainText().trimmed().isEmpty())
+        missing(m_reasonRow, m_reason, tr("Write some words for the person who decides."));
+    const Attached evidence = wanted().evidence;
+    const bool has = !evidence.text.isEmpty() || !evidence.files.isEmpty();
+    if (evidence.kind.isEmpty() && (has || needsEvidence()))
+        missing(m_kindRow, m_evidenceKind, tr("Choose what it is."));
+    else if (!evidence.kind.isEmpty() && !has)
+        missing(m_evidenceRow, m_evidence, tr("Say what proves it, or attach a file."));
+    else if (m_kindsWithFile.contains(evidence.kind) && evidence.files.isEmpty())
+        missing(m_evidenceRow, m_attach, tr("Attach the file."));
+    if (first)
+        first->setFocus();
+    return !first;
+}
+
+void RequestDialog::submit()
+{
+    if (m_frozen)
+        return;
+    if (const ActState* act = m_session->acts().find(m_actId); act && act->maySendAgain()) {
+        freeze(true);
+        m_session->acts().sendAgain(m_actId);
+        return showAct();
+    }
+    if (m_preview.isEmpty() || !isComplete())
+        return;
+    const QString what = actText() + u", "_s
+                         + (m_subject.words ? m_subject.words().object : tr("invoice %1").arg(m_subject.invoice));
+    freeze(true);
+    m_actId = m_session->acts().submit(requestAct(wanted(), m_preview, what), this,
+                                       [this](const ActState& state) { onAct(state); });
+    showAct();
+}
+
+void RequestDialog::onAct(const ActState& state)
+{
+    const bool done = state.kind == ActState::Kind::Answered
+                      && state.answer.value(u"outcome"_s).toString() == u"done"_s;
+    if (done) {
+        Q_EMIT requested(state.answer.value(u"request"_s).toObject().value(u"requestId"_s).toString());
+        return accept();
+    }
+    freeze(!state.isOver());
+    const ActMessage message = messageOf(state);
+    band()->setKind(message.kind);
+    band()->setText(message.sentence, message.whatToDo);
+    band()->show();
+    if (state.isOver() && !state.maySendAgain())
+        askPreview(); // what it was bound to may have changed
+    showAct();
+}
+
+void RequestDialog::freeze(bool frozen)
+{
+    m_frozen = frozen;
+    const QVector<QWidget*> fields{m_amount, m_reasonCode, m_reason, m_evidenceKind, m_evidence, m_attach};
+    for (QWidget* field : fields)
+        if (field)
+            field->setEnabled(!frozen);
+}
+
+void RequestDialog::changeEvent(QEvent* event)
+{
+    FormDialog::changeEvent(event);
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    retranslate();
+    if (m_amount)
+        onAmount();
+    else
+        showPreview();
+    showAct();
+}
+
+} // namespace tekil::ui::actions

@@ -1,0 +1,129 @@
+// Asks for an act on one payment: how much, why, on what evidence, and what it would do, before anything is sent.
+#pragma once
+
+#include "ui/records/actions/request_store.h"
+#include "ui/widgets/inputs/form_dialog.h"
+#include "ui/widgets/text/amount_reading.h"
+
+#include <QTimer>
+
+#include <functional>
+
+class QComboBox;
+class QLineEdit;
+class QPlainTextEdit;
+
+namespace tekil::ui {
+class ChangeTable;
+class PostingTable;
+} // namespace tekil::ui
+
+namespace tekil::ui::actions {
+
+struct ReadFile;
+
+// What the form says of an act that is about no payment.
+struct RequestWords {
+    QString title, subtitle;
+    QString act;    // on the button: "Request release of day.csv"
+    QString object; // in the act's line: "day.csv"
+};
+
+// The payment that a request is about, as its record shows it; or a file or a case, which brings its own words.
+struct RequestSubject {
+    QString operationId, invoice, merchant, provider; // operationId: or the object's own id
+    Amount amount;              // of the payment
+    std::int64_t leftMinor = 0; // what can still be given back
+    std::int64_t accountId = 0, collectionAccountId = 0;
+    std::function<RequestWords()> words = {}; // asked for again in another language
+    QJsonObject beside = {}; // what the kind wants to know beside its evidence: {"payment": "…"}
+    std::optional<std::int64_t> limitValue = {}; // for change_limit; none removes the limit
+};
+
+class RequestDialog : public FormDialog {
+    Q_OBJECT
+public:
+    // kind: "reverse_payment", "resolve_charged", "resolve_not_charged", or another one with words of its own.
+    RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over);
+
+    QLineEdit* amountField() const { return m_amount; }
+    FormRow* amountRow() const { return m_amountRow; }
+    QComboBox* reasonCodeField() const { return m_reasonCode; }
+    QPlainTextEdit* reasonField() const { return m_reason; }
+    QComboBox* evidenceKindField() const { return m_evidenceKind; }
+    QPlainTextEdit* evidenceField() const { return m_evidence; }
+    bool hasPreview() const { return !m_preview.isEmpty(); }
+    // Reads the file and sends it to be kept as evidence; what went wrong is told under the field.
+    void attach(const QString& path);
+    bool isAttaching() const; // a file is on its way
+    QString clientActionId() const { return m_actId; }
+
+Q_SIGNALS:
+    void requested(const QString& requestId);
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    // A file that is kept has its SHA-256; until then it is read, or the act that sends it is under way.
+    struct File {
+        int id = 0;
+        QString name, sha256;
+        qint64 bytes = 0;
+    };
+
+    void build();
+    void retranslate();
+    void addAmount();
+    void addEvidence();
+    void addEffect();
+    void readChoices();
+    void send(int id, const ReadFile& read);
+    void onAttached(int id, const ActState& state);
+    void refuseFile(int id, const QString& problem);
+    void takeOff(int id);
+    File* find(int id);
+    void onAmount();
+    void onForm(); // something that a preview depends on has changed
+    void askPreview();
+    void takePreview(const Answer& got);
+    void showPreview();
+    void showAct();
+    void forgetSent(); // a changed form is another act
+    void showFiles();
+    void chooseFile();
+    void submit();
+    void onAct(const ActState& state);
+    bool isComplete(); // marks what is missing
+    void freeze(bool frozen);
+    Wanted wanted() const;
+    QString actText() const;
+    bool hasAmount() const { return !m_subject.words && m_kind != QStringLiteral("resolve_not_charged"); }
+    bool needsEvidence() const;
+
+    Session* m_session;
+    QString m_kind;
+    RequestSubject m_subject;
+    AmountReading m_reading;
+    QVector<File> m_files;
+    int m_nextFile = 0;
+    QStringList m_kindsWithFile; // evidence that is a file
+    QJsonObject m_preview;
+    quint64 m_previewRequest = 0;
+    QTimer m_previewSoon;
+    QString m_actId; // the act that was sent from here, or empty
+    bool m_frozen = false;
+    bool m_previewFailed = false; // the band tells why
+
+    QLineEdit* m_amount = nullptr;
+    FormRow *m_amountRow = nullptr, *m_reasonCodeRow, *m_reasonRow, *m_kindRow, *m_evidenceRow;
+    QComboBox *m_reasonCode, *m_evidenceKind;
+    QPlainTextEdit *m_reason, *m_evidence;
+    Button* m_attach;
+    QVBoxLayout* m_fileRows;
+    Label *m_effectTitle, *m_effectNote;
+    ChangeTable* m_changes;
+    PostingTable* m_postings;
+};
+
+} // namespace tekil::ui::actions

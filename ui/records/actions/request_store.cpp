@@ -1,0 +1,218 @@
+// Column by column, in the order of sql/console/actions.
+#include "ui/records/actions/request_store.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/records/actions/action_words.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace tekil::ui::actions {
+
+using namespace Qt::Literals::StringLiterals;
+namespace sqlActions = sql::console::actions;
+
+namespace {
+
+constexpr int kListRows = 200;
+
+QJsonObject objectOf(const QString& text)
+{
+    return QJsonDocument::fromJson(text.toUtf8()).object();
+}
+
+QString textOf(const QJsonObject& object)
+{
+    return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
+}
+
+QVariant orNull(const std::optional<std::int64_t>& value)
+{
+    return value ? QVariant::fromValue(qlonglong(*value)) : QVariant(QMetaType::fromType<qlonglong>());
+}
+
+} // namespace
+
+std::int64_t RequestRecord::approvedUs() const
+{
+    std::int64_t at = 0;
+    for (const RequestEvent& event : events)
+        if (event.what == u"approve"_s)
+            at = event.atUs;
+    return at;
+}
+
+bool waitsForDecision(RequestState state)
+{
+    return state == RequestState::Pending || state == RequestState::SentBack;
+}
+
+QVector<Query> listQueries(const QString& which, std::int64_t newsSinceUs)
+{
+    const bool waits = which == u"for_me"_s || which == u"mine"_s;
+    ListQuery list(sqlActions::list);
+    list.where(which, {}).order(waits ? u"oldest"_s : u"newest"_s).value(u":limit"_s, kListRows);
+    return {list.build(), statement(sqlActions::counts),
+            statement(sqlActions::news, {{u":since_us"_s, qlonglong(newsSinceUs)}})};
+}
+
+RequestHead headOf(const Row& row)
+{
+    RequestHead head;
+    head.id = row.text(0);
+    head.kind = row.text(1);
+    head.objectId = row.text(2);
+    const std::optional<RequestState> state = actionStateFromName(row.text(3).toStdString());
+    TEKIL_CHECK(state.has_value());
+    head.state = *state;
+    head.version = static_cast<int>(row.int64(4));
+    head.effectHash = row.text(5);
+    head.objectVersion = row.int64(6);
+    if (!row.isNull(7) && !row.isNull(8))
+        head.amount = Amount{row.int64(7), static_cast<int>(row.int64(9)), row.text(8)};
+    head.maker = row.text(10);
+    head.isMine = !row.isNull(11) && row.boolean(11);
+    head.mayDecide = !row.isNull(12) && row.boolean(12);
+    head.requestedUs = row.int64(13);
+    head.expiresUs = row.int64(14);
+    head.endedUs = row.int64Or(15, 0);
+    head.decidersNeeded = static_cast<int>(row.int64(16));
+    head.decidersSoFar = static_cast<int>(row.int64(17));
+    head.invoice = row.text(18);
+    head.merchant = row.text(19);
+    head.provider = row.text(20);
+    head.accountId = row.int64Or(21, 0);
+    head.collectionAccountId = row.int64Or(22, 0);
+    head.paymentMinor = row.int64Or(23, 0);
+    return head;
+}
+
+RequestLists listsOf(const Answer& answer)
+{
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 3);
+    RequestLists lists;
+    for (const Row& row : answer.rows.at(0))
+        lists.requests << headOf(row);
+    const Row& counts = answer.rows.at(1).front();
+    lists.waiting = static_cast<int>(counts.int64(0));
+    lists.mine = static_cast<int>(counts.int64(1));
+    for (const Row& row : answer.rows.at(2)) {
+        RequestRecord ended;
+        ended.head = headOf(row);
+        ended.code = row.text(24);
+        lists.news << RequestNews{ended, row.int64(25)};
+    }
+    return lists;
+}
+
+Query openRequestQuery(const QString& objectId)
+{
+    return statement(sqlActions::openRequest, {{u":operation_id"_s, objectId}});
+}
+
+QVector<Query> recordQueries(const QString& requestId, bool withFiles)
+{
+    const auto of = [&](const sql::Statement& one) { return statement(one, {{u":request_id"_s, requestId}}); };
+    QVector<Query> queries{of(sqlActions::record), of(sqlActions::history), of(sqlActions::previewAgain),
+                           of(sqlActions::others)};
+    if (withFiles)
+        queries << of(sqlActions::files);
+    return queries;
+}
+
+std::optional<RequestRecord> recordOf(const Answer& answer)
+{
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() >= 4);
+    if (answer.rows.at(0).isEmpty())
+        return std::nullopt;
+    const Row& row = answer.rows.at(0).front();
+    RequestRecord record;
+    record.head = headOf(row);
+    record.reasonCode = row.text(24);
+    record.reason = row.text(25);
+    const QJsonObject evidence = objectOf(row.text(26));
+    record.evidenceKind = evidence.value(u"kind"_s).toString();
+    record.evidenceText = evidence.value(u"text"_s).toString();
+    record.effect = objectOf(row.text(27));
+    record.code = row.text(28);
+    record.facts = objectOf(row.text(31));
+    record.askedInADay = static_cast<int>(row.int64(29));
+    record.engineExecutes = row.boolean(30);
+    for (const Row& event : answer.rows.at(1))
+        record.events << RequestEvent{event.int64(0), event.text(1), event.text(2), event.text(3)};
+    if (!answer.rows.at(2).isEmpty())
+        record.now = objectOf(answer.rows.at(2).front().text(0));
+    for (const Row& other : answer.rows.at(3))
+        record.others << headOf(other);
+    if (answer.rows.size() > 4)
+        for (const Row& file : answer.rows.at(4))
+            record.files << EvidenceFile{file.text(0), file.text(1), file.text(2), file.int64(3)};
+    return record;
+}
+
+QString evidenceJson(const Attached& evidence)
+{
+    QJsonObject object = evidence.beside;
+    if (!evidence.text.isEmpty() || !evidence.files.isEmpty())
+        object.insert(u"kind"_s, evidence.kind);
+    if (!evidence.text.isEmpty())
+        object.insert(u"text"_s, evidence.text);
+    if (!evidence.files.isEmpty())
+        object.insert(u"files"_s, QJsonArray::fromStringList(evidence.files));
+    return textOf(object);
+}
+
+Query previewQuery(const Wanted& wanted)
+{
+    return statement(sqlActions::preview, {{u":kind"_s, wanted.kind},
+                                           {u":object_id"_s, wanted.objectId},
+                                           {u":amount_minor"_s, orNull(wanted.amountMinor)},
+                                           {u":evidence"_s, textOf(wanted.evidence.beside)}});
+}
+
+Act requestAct(const Wanted& wanted, const QJsonObject& preview, const QString& what)
+{
+    return {statement(sqlActions::request,
+                      {{u":kind"_s, wanted.kind},
+                       {u":object_id"_s, wanted.objectId},
+                       {u":object_version"_s, qlonglong(preview.value(u"objectVersion"_s).toInteger())},
+                       {u":effect_hash"_s, preview.value(u"effectHash"_s).toString()},
+                       {u":amount_minor"_s, orNull(wanted.amountMinor)},
+                       {u":reason_code"_s, wanted.reasonCode},
+                       {u":reason"_s, wanted.reason},
+                       {u":evidence"_s, evidenceJson(wanted.evidence)}}),
+            what};
+}
+
+Act decideAct(const RequestHead& head, const QString& decision, const QString& reason)
+{
+    return {statement(sqlActions::decide, {{u":request_id"_s, head.id},
+                                           {u":request_version"_s, head.version},
+                                           {u":effect_hash"_s, head.effectHash},
+                                           {u":decision"_s, decision},
+                                           {u":reason"_s, reason}}),
+            decisionWords(decision, head)};
+}
+
+Act withdrawAct(const RequestHead& head)
+{
+    return {statement(sqlActions::withdraw, {{u":request_id"_s, head.id}}), decisionWords(u"withdraw"_s, head)};
+}
+
+Act attachAct(const QString& name, const QString& base64, const QString& what)
+{
+    return {statement(sqlActions::attach, {{u":name"_s, name}, {u":content"_s, base64}}), what};
+}
+
+Query fileQuery(const QString& sha256, qint64 from)
+{
+    return statement(sqlActions::evidence, {{u":sha256"_s, sha256}, {u":from"_s, from}});
+}
+
+QVector<Query> choiceQueries(const QString& kind)
+{
+    return {statement(sqlActions::reasons, {{u":kind"_s, kind}}), statement(sqlActions::evidenceKinds)};
+}
+
+} // namespace tekil::ui::actions

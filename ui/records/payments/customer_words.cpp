@@ -1,0 +1,76 @@
+// No word of engines, proofs or providers' codes: the bank confirmed it, or it has not.
+#include "ui/records/payments/customer_words.h"
+
+#include <QTranslator>
+
+#include <algorithm>
+
+namespace tekil::ui::payments {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr const char* kProcessing = QT_TRANSLATE_NOOP(
+    "CustomerWords", "Your payment of %1 is being processed. Please do not pay again.");
+constexpr const char* kChecked = QT_TRANSLATE_NOOP(
+    "CustomerWords",
+    "Your payment of %1 is being checked with the bank. Please do not pay again; we will tell you how it ended.");
+constexpr const char* kUnknown = QT_TRANSLATE_NOOP(
+    "CustomerWords",
+    "The bank has not confirmed your payment of %1 yet. Please do not pay again; we will tell you how it ended.");
+constexpr const char* kFailed = QT_TRANSLATE_NOOP("CustomerWords",
+                                                  "Your payment of %1 did not go through, and you were not charged.");
+constexpr const char* kCharged = QT_TRANSLATE_NOOP("CustomerWords", "Your payment of %1 was charged on %2.");
+constexpr const char* kBackWhole = QT_TRANSLATE_NOOP(
+    "CustomerWords", "Your payment of %1 was charged on %2 and has been given back in full.");
+constexpr const char* kBackPart = QT_TRANSLATE_NOOP(
+    "CustomerWords", "Your payment of %1 was charged on %2, and %3 of it has been given back.");
+constexpr const char* kBackUnderWay = QT_TRANSLATE_NOOP(
+    "CustomerWords", "Your payment of %1 was charged on %2. A refund of %3 is being worked on.");
+
+// The window's own translator speaks one language only.
+const QTranslator& turkish()
+{
+    static const auto* const words = [] {
+        auto* read = new QTranslator;
+        [[maybe_unused]] const bool found = read->load(u":/translations/tekil_tr.qm"_s);
+        return read;
+    }();
+    return *words;
+}
+
+QString in(Language language, const char* text)
+{
+    const QString translated = language == Language::Turkish ? turkish().translate("CustomerWords", text) : QString();
+    return translated.isEmpty() ? QString::fromUtf8(text) : translated;
+}
+
+} // namespace
+
+QString customerSentence(const PaymentRecord& record, Language language)
+{
+    const Formatter words(language, formatter().zone());
+    const auto money = [&](std::int64_t minor) { return words.money(minor, record.exponent, record.currency); };
+    // The bank's word and the books contradict each other: nothing is promised before people have looked.
+    if (std::any_of(record.cases.begin(), record.cases.end(), [](const Case& one) { return one.isOpen; }))
+        return in(language, kChecked).arg(money(record.amountMinor));
+    switch (record.state) {
+    case PaymentState::Processing: return in(language, kProcessing).arg(money(record.amountMinor));
+    case PaymentState::Unknown: return in(language, kUnknown).arg(money(record.amountMinor));
+    case PaymentState::Failed: return in(language, kFailed).arg(money(record.amountMinor));
+    case PaymentState::Completed: break;
+    }
+    const char* text = record.refundedMinor >= record.chargedMinor ? kBackWhole
+                       : record.refundedMinor > 0                  ? kBackPart
+                       : record.refundHeldMinor > 0                ? kBackUnderWay
+                                                                   : kCharged;
+    QString told = in(language, text).arg(money(record.chargedMinor), words.date(record.completedUs));
+    if (text == kBackPart)
+        told = told.arg(money(record.refundedMinor));
+    if (text == kBackUnderWay)
+        told = told.arg(money(record.refundHeldMinor));
+    return told;
+}
+
+} // namespace tekil::ui::payments

@@ -1,0 +1,112 @@
+// Column by column, in the order of sql/console/desk.
+#include "ui/records/payments/desk_standing.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/records/payments/payment_record.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace tekil::ui::payments {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(DeskStanding)
+};
+
+QString proofSoFar(const PaymentRecord& record)
+{
+    const auto sent = std::count_if(record.attempts.begin(), record.attempts.end(),
+                                    [](const Attempt& attempt) { return attempt.state != u"not_sent"_s; });
+    const QString sends = Words::tr("sent %n times", nullptr, static_cast<int>(sent));
+    return record.standing->asked > 0 ? Words::tr("none: %1, %2", "how often sent, how often asked")
+                                            .arg(sends, Words::tr("asked %n times", nullptr, record.standing->asked))
+                                      : Words::tr("none: %1, not asked yet", "how often sent").arg(sends);
+}
+
+// What the provider said when it was asked last.
+QString lastAnswer(const PaymentRecord& record)
+{
+    const auto last = std::find_if(record.events.rbegin(), record.events.rend(),
+                                   [](const KeyEvent& event) { return event.kind == u"inquiry"_s; });
+    const QString code = last == record.events.rend() ? QString() : last->facts.value(u"code"_s).toString();
+    return code.isEmpty() ? QString() : reasonWords(code);
+}
+
+} // namespace
+
+QVector<Query> deskQueries(const QString& operationId)
+{
+    return {statement(sql::console::desk::standing, {{u":operation_id"_s, operationId}}),
+            statement(sql::console::desk::notes, {{u":operation_id"_s, operationId}})};
+}
+
+std::optional<DeskStanding> deskStandingOf(const Rows& rows)
+{
+    if (rows.isEmpty())
+        return std::nullopt;
+    const Row& row = rows.front();
+    DeskStanding standing;
+    standing.asked = static_cast<int>(row.int64(0));
+    standing.askedUs = row.int64Or(1, 0);
+    standing.againUs = row.int64(2);
+    standing.isDue = row.boolean(3);
+    standing.canAsk = row.boolean(4);
+    standing.isAsking = row.boolean(5);
+    standing.engineAsks = row.boolean(6);
+    standing.takenBy = row.text(7);
+    standing.isTakerAway = row.boolean(8);
+    return standing;
+}
+
+QVector<DeskNote> deskNotesOf(const Rows& rows)
+{
+    QVector<DeskNote> notes;
+    for (const Row& row : rows)
+        notes << DeskNote{row.int64(0), row.text(1), row.text(2)};
+    return notes;
+}
+
+QString asksAgainWords(const DeskStanding& standing, std::int64_t nowUs)
+{
+    if (!standing.canAsk)
+        return Words::tr("cannot be asked");
+    if (standing.isAsking)
+        return Words::tr("being asked");
+    const QString at = momentText(standing.againUs, nowUs);
+    if (standing.engineAsks)
+        return standing.isDue ? Words::tr("next") : at;
+    return standing.isDue ? Words::tr("queued since %1", "no engine asks").arg(at)
+                          : Words::tr("%1, no engine", "when it would be asked").arg(at);
+}
+
+QString takerWords(const QString& login, bool isAway)
+{
+    return isAway ? Words::tr("%1, away", "a person").arg(login) : login;
+}
+
+QVector<Fact> standingFactsOf(const PaymentRecord& record, std::int64_t nowUs)
+{
+    if (!record.standing)
+        return {};
+    const DeskStanding& standing = *record.standing;
+    QVector<Fact> facts{{Words::tr("Proof so far"), proofSoFar(record)}};
+    if (standing.askedUs > 0) {
+        const QString at = momentText(standing.askedUs, nowUs), said = lastAnswer(record);
+        facts << Fact{Words::tr("Last asked"), said.isEmpty() ? at : at + u": "_s + said};
+    }
+    facts << Fact{Words::tr("Asks again"), asksAgainWords(standing, nowUs)};
+    facts << Fact{Words::tr("With"), standing.takenBy.isEmpty() ? Words::tr("nobody")
+                                                                : takerWords(standing.takenBy, standing.isTakerAway)};
+    return facts;
+}
+
+} // namespace tekil::ui::payments

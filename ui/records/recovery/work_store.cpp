@@ -1,0 +1,115 @@
+// One act for all of them: one id, one answer, and one thing to check where that answer was lost.
+#include "ui/records/recovery/work_store.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/shell/act_words.h"
+#include "ui/widgets/tables/record_model.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace tekil::ui::recovery {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(UnknownWork)
+};
+
+QString nameOf(Work work)
+{
+    switch (work) {
+    case Work::Take: return u"take"_s;
+    case Work::GiveBack:
+    case Work::HandOver: return u"hand_over"_s;
+    case Work::Note: return u"note"_s;
+    case Work::AskNow: return u"ask_now"_s;
+    }
+    return {};
+}
+
+QString lineOf(Work work, const QString& subject, const QString& text)
+{
+    switch (work) {
+    case Work::Take: return Words::tr("take %1", "payments").arg(subject);
+    case Work::GiveBack: return Words::tr("give back %1", "payments").arg(subject);
+    case Work::HandOver: return Words::tr("hand %1 over to %2", "payments, a person").arg(subject, text);
+    case Work::Note: return Words::tr("note on %1", "payments").arg(subject);
+    case Work::AskNow: return Words::tr("have the provider asked about %1", "payments").arg(subject);
+    }
+    return {};
+}
+
+} // namespace
+
+Act workAct(Work work, const QStringList& operationIds, const QString& subject, const QString& text)
+{
+    const bool hasText = work == Work::HandOver || work == Work::Note;
+    return {statement(sql::console::desk::work,
+                      {{u":act"_s, nameOf(work)},
+                       {u":ids"_s, u'{' + operationIds.join(u',') + u'}'},
+                       {u":words"_s, hasText ? QVariant(text) : QVariant(QMetaType::fromType<QString>())}}),
+            lineOf(work, subject, text)};
+}
+
+Query peopleQuery()
+{
+    return statement(sql::console::desk::people);
+}
+
+bool isAllMine(const RecordModel& model, const QVector<int>& rows, const QString& login)
+{
+    const int with = model.columnOf(u"with"_s);
+    return !rows.isEmpty()
+           && std::all_of(rows.begin(), rows.end(), [&](int row) { return model.raw(row, with).toString() == login; });
+}
+
+Tally tallyOf(const QJsonObject& answer)
+{
+    Tally tally;
+    tally.facts = answer.value(u"facts"_s).toObject();
+    tally.done = tally.facts.value(u"done"_s).toInt();
+    const QJsonObject refused = tally.facts.value(u"refused"_s).toObject();
+    for (auto one = refused.begin(); one != refused.end(); ++one)
+        tally.refused.insert(one.key(), one.value().toInt());
+    if (tally.done == 0 && tally.refused.isEmpty()) // refused as a whole, before any payment was looked at
+        tally.refused.insert(answer.value(u"code"_s).toString(), 1);
+    return tally;
+}
+
+QString tallySentence(Work work, const Tally& tally, std::int64_t queuedSinceUs)
+{
+    if (tally.done == 0)
+        return Words::tr("Nothing was done.");
+    switch (work) {
+    case Work::Take: return Words::tr("%n taken.", nullptr, tally.done);
+    case Work::GiveBack: return Words::tr("%n given back.", nullptr, tally.done);
+    case Work::HandOver: return Words::tr("%n handed over.", nullptr, tally.done);
+    case Work::Note: return Words::tr("The note stands at %n payments.", nullptr, tally.done);
+    case Work::AskNow:
+        return queuedSinceUs > 0
+                   ? Words::tr("%n queued since %1: no engine runs that asks providers.", nullptr, tally.done)
+                         .arg(formatter().shortTime(queuedSinceUs))
+                   : Words::tr("%n are asked about next.", nullptr, tally.done);
+    }
+    return {};
+}
+
+QString tallyRefusals(const Tally& tally)
+{
+    QStringList parts;
+    for (auto one = tally.refused.begin(); one != tally.refused.end(); ++one) {
+        const RefusalWords words = refusalWords(one.key(), one.value() == 1 ? tally.facts : QJsonObject());
+        parts << Words::tr("%1 not: %2", "how many, why").arg(formatter().count(one.value()), words.sentence);
+        if (tally.refused.size() == 1)
+            parts << words.whatToDo;
+    }
+    return parts.join(u' ');
+}
+
+} // namespace tekil::ui::recovery

@@ -1,0 +1,27 @@
+// For painted figures, of which no digit may ever be cut: half a number is another number.
+#pragma once
+
+#include "ui/widgets/theme/theme.h"
+
+#include <QFontMetrics>
+#include <QStringList>
+
+namespace tekil::ui {
+
+// The largest face, from this one down, in which `widthIn(face)` is no more than `room`; else the smallest.
+template <class WidthIn>
+Face faceWithRoom(Face largest, qreal room, WidthIn widthIn)
+{
+    constexpr Face kFaces[] = {Face::Sum,  Face::Figure, Face::Title, Face::Block,
+                               Face::Body, Face::Second, Face::Small};
+    for (const Face face : kFaces)
+        if (face >= largest && widthIn(face) <= room)
+            return face;
+    return Face::Small;
+}
+Face faceWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text);
+
+// Whole parts, as many in a line as have room; one that has none alone stands alone.
+QStringList linesOf(const QStringList& parts, const QFontMetrics& metrics, int room);
+
+} // namespace tekil::ui
