@@ -3,7 +3,7 @@ select r.request_id::text, r.kind, r.requested_by, r.created_us, r.expires_us
   from console.action_request r
  -- A refund request stays open while its refund is Unknown, and must not block the payment's cases.
  where r.state in ('pending', 'approved', 'executing')
-                 and (r.kind in ('force_match', 'write_off', 'book_difference', 'return_charge', 'close_case', 'undo_match') and r.object_id = :case_id::text
+                 and (r.kind in (select k.kind from console.action_kind k where k.object = 'case') and r.object_id = :case_id::text
                       or r.operation_id = (select c.operation_id from console.reconciliation_case c where c.case_id = :case_id::bigint)
                       or r.kind = 'undo_arrival' and r.object_id = (
                              select 'arrival-' || p.arrival_id

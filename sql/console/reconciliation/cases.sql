@@ -4,7 +4,7 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
        coalesce(d.taken_by <> all (array(select a.usename::text from pg_stat_activity a
                                           where a.datname = current_database() and a.usename is not null)), false),
        exists (select from console.action_request r
-                where r.is_open and r.kind in ('force_match', 'write_off', 'book_difference', 'return_charge', 'close_case', 'undo_match') and r.object_id = c.case_id::text)
+                where r.is_open and r.kind in (select k.kind from console.action_kind k where k.object = 'case') and r.object_id = c.case_id::text)
        or exists (select from console.action_request r where r.is_open and r.operation_id = c.operation_id),
        c.resolved_us
   from console.reconciliation_case c

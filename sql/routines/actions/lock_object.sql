@@ -5,19 +5,21 @@ create or replace function tekil.lock_object(held tekil.action_request) returns 
     language plpgsql
     set search_path = pg_catalog
 as $$
+declare
+    object_kind text := (select k.object from tekil.action_kind k where k.kind = held.kind);
 begin
     perform from tekil.idempotency_record r where r.operation_id in (held.operation_id, tekil.uuid_of(held.object_id))
       order by r.merchant_id, r.idempotency_key for no key update;
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
-    perform from tekil.action_limit l where held.kind = 'change_limit' and l.limit_id = held.object_id for no key update;
-    perform from tekil.operator o where held.kind = 'change_operator' and o.operator_id::text = held.object_id
+    perform from tekil.action_limit l where object_kind = 'limit' and l.limit_id = held.object_id for no key update;
+    perform from tekil.operator o where object_kind = 'operator' and o.operator_id::text = held.object_id
         for no key update;
-    if (select k.object from tekil.action_kind k where k.kind = held.kind) = 'case' then
+    if object_kind = 'case' then
         perform from tekil.payout p where p.payout_id = any (tekil.payouts_about(held.object_id)) order by p.payout_id for no key update;
         perform from tekil.reconciliation_case c
           where c.case_id = case when held.object_id ~ '^[0-9]{1,18}$' then held.object_id::bigint end for no key update;
     end if;
-    perform from tekil.settlement_file f where held.kind = 'apply_settlement' and f.file_id::text = held.object_id
+    perform from tekil.settlement_file f where object_kind = 'file' and f.file_id::text = held.object_id
         for no key update;
 end
 $$;

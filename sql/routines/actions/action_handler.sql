@@ -1,0 +1,27 @@
+-- The one list of the action kinds that can run: the calls that preview and execute each. Nulls for any other kind.
+-- A preview may use kind, object_id, amount_minor and evidence; an execution may use held (the request) and posted_by.
+create or replace function tekil.action_handler(wanted text, out preview text, out execution text)
+    language sql immutable
+    set search_path = pg_catalog
+as $$
+    select h.preview, h.execution
+      from (values
+        ('reverse_payment',      'preview_payment_action(object_id, null, amount_minor)',            'run_reversal(held, posted_by)'),
+        ('resolve_charged',      'preview_payment_action(object_id, ''charged'', amount_minor)',     'run_resolution(held, posted_by)'),
+        ('resolve_not_charged',  'preview_payment_action(object_id, ''not_charged'', amount_minor)', 'run_resolution(held, posted_by)'),
+        ('resolve_refunded',     'preview_refund_resolution(object_id, true, amount_minor)',         'run_refund_resolution(held, posted_by)'),
+        ('resolve_not_refunded', 'preview_refund_resolution(object_id, false, amount_minor)',        'run_refund_resolution(held, posted_by)'),
+        ('book_difference',      'preview_booking(object_id, amount_minor)',                         'run_booking(held, posted_by)'),
+        ('apply_settlement',     'look_at_settlement(object_id)',                                    'run_settlement(held)'),
+        ('force_match',          'preview_manual_match(object_id, evidence)',                        'run_match(held, posted_by)'),
+        ('write_off',            'look_at_write_off(object_id, amount_minor)',                       'run_write_off(held, posted_by)'),
+        ('return_charge',        'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),
+        ('close_case',           'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),
+        ('undo_arrival',         'look_at_undoing(object_id)',                                       'run_undoing(held)'),
+        ('undo_match',           'look_at_unmatching(object_id)',                                    'run_unmatching(held)'),
+        ('change_limit',         'look_at_limit(object_id, amount_minor)',                           'run_limit(held)'),
+        ('change_operator',      'look_at_operator(object_id, evidence)',                            'run_operator(held)')
+      ) h (kind, preview, execution)
+     where h.kind = wanted
+$$;
+revoke all on function tekil.action_handler(text) from public;
