@@ -36,16 +36,16 @@ void logInto(const std::filesystem::path& directory)
     }
 }
 
-ui::EngineStatus::Phase phaseOf(db::WorkspacePhase phase)
+ui::EngineStatus::Phase phaseOf(workspace::WorkspacePhase phase)
 {
     switch (phase) {
-    case db::WorkspacePhase::WaitingForAnother: return ui::EngineStatus::Phase::Waiting;
-    case db::WorkspacePhase::Creating: return ui::EngineStatus::Phase::Creating;
-    case db::WorkspacePhase::Starting:
-    case db::WorkspacePhase::Recovering: return ui::EngineStatus::Phase::Starting;
-    case db::WorkspacePhase::Restoring:
-    case db::WorkspacePhase::BackingUp:
-    case db::WorkspacePhase::Migrating: return ui::EngineStatus::Phase::Migrating;
+    case workspace::WorkspacePhase::WaitingForAnother: return ui::EngineStatus::Phase::Waiting;
+    case workspace::WorkspacePhase::Creating: return ui::EngineStatus::Phase::Creating;
+    case workspace::WorkspacePhase::Starting:
+    case workspace::WorkspacePhase::Recovering: return ui::EngineStatus::Phase::Starting;
+    case workspace::WorkspacePhase::Restoring:
+    case workspace::WorkspacePhase::BackingUp:
+    case workspace::WorkspacePhase::Migrating: return ui::EngineStatus::Phase::Migrating;
     }
     return ui::EngineStatus::Phase::Starting;
 }
@@ -141,11 +141,11 @@ bool ConsoleEngine::openWorkspace()
 {
     if (m_workspace)
         return true;
-    db::WorkspaceOptions options;
-    options.onPhase = [this](db::WorkspacePhase phase) {
+    workspace::WorkspaceOptions options;
+    options.onPhase = [this](workspace::WorkspacePhase phase) {
         set([phase](ui::EngineStatus& now) { now.phase = phaseOf(phase); });
     };
-    auto opened = db::Workspace::open(m_directory, options);
+    auto opened = workspace::Workspace::open(m_directory, options);
     if (!opened) {
         fail(opened.error());
         return false;
@@ -153,7 +153,7 @@ bool ConsoleEngine::openWorkspace()
     m_workspace.emplace(std::move(opened).value());
     logInto(m_workspace->directory());
     spdlog::info("tekil {} uses the workspace {}", TEKIL_VERSION, m_workspace->directory().string());
-    m_keeper = std::make_unique<engine::ServerKeeper>(*m_workspace);
+    m_keeper = std::make_unique<workspace::ServerKeeper>(*m_workspace);
     const std::string dsn = m_workspace->dsn("nobody");
     const auto server = db::Connection::open(m_workspace->dsn("tekil_engine"), {.applicationName = "tekil start"});
     const int major = server ? server->serverVersion() / 10'000 : 0;
@@ -172,8 +172,8 @@ bool ConsoleEngine::openWorkspace()
 void ConsoleEngine::countLeftBehind()
 {
     std::vector<std::int64_t> living;
-    if (const auto status = db::Workspace::status(m_directory))
-        for (const db::WorkspaceUser& user : status->users)
+    if (const auto status = workspace::Workspace::status(m_directory))
+        for (const workspace::WorkspaceUser& user : status->users)
             living.push_back(user.pid);
     auto owner = db::Connection::open(m_workspace->dsn("tekil_owner"), {.applicationName = "tekil start"});
     const auto left = owner ? recovery::findLeftBehind(*owner, living) : Result<recovery::LeftBehind>(owner.error());
@@ -195,8 +195,8 @@ bool ConsoleEngine::isUsedByOthers() const
 {
     if (m_workspace->report().started)
         return false;
-    const auto status = db::Workspace::status(m_directory);
-    return status && std::any_of(status->users.begin(), status->users.end(), [](const db::WorkspaceUser& user) {
+    const auto status = workspace::Workspace::status(m_directory);
+    return status && std::any_of(status->users.begin(), status->users.end(), [](const workspace::WorkspaceUser& user) {
                return user.pid != ::getpid();
            });
 }

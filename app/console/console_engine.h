@@ -1,10 +1,10 @@
 // The console's own engine: opens the local workspace and runs the engine on a thread of its own.
 #pragma once
 
-#include "core/db/workspace.h"
 #include "core/engine/engine.h"
-#include "core/engine/server_keeper.h"
 #include "core/sandbox/demo.h"
+#include "core/workspace/server_keeper.h"
+#include "core/workspace/workspace.h"
 #include "ui/shell/embedded_engine.h"
 
 #include <QTimer>
@@ -48,8 +48,8 @@ private:
     const bool m_demo;
     mutable std::mutex m_mutex; // guards the status and the engine's pointer
     ui::EngineStatus m_status;
-    std::optional<db::Workspace> m_workspace;
-    std::unique_ptr<engine::ServerKeeper> m_keeper; // ends before the workspace is left
+    std::optional<workspace::Workspace> m_workspace;
+    std::unique_ptr<workspace::ServerKeeper> m_keeper; // ends before the workspace is left
     std::unique_ptr<engine::Engine> m_engine;
     std::unique_ptr<sandbox::Demo> m_demonstration;
     std::thread m_thread;

@@ -97,7 +97,7 @@ ui::SignInPlace placeOf(const Options& options, const std::filesystem::path& dir
 int runDesk(const Options& options, const sigset_t& signals)
 {
     ui::applyAppearance(languageOf(options.language));
-    const std::filesystem::path directory = options.workspace.empty() ? db::Workspace::defaultDirectory()
+    const std::filesystem::path directory = options.workspace.empty() ? workspace::Workspace::defaultDirectory()
                                                                       : std::filesystem::absolute(options.workspace);
     std::unique_ptr<console::ConsoleEngine> engine;
     if (options.connect.empty())

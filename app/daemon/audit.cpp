@@ -100,7 +100,7 @@ int auditKey(const TargetOptions& targetOptions, const AuditOptions& options)
     if (!targetOptions.dsn.empty())
         return usage("a server's key is a file beside it: name it with --file, and leave --dsn out");
     const std::string directory = workspaceDirectory(targetOptions);
-    if (const auto there = db::Workspace::status(directory); !there)
+    if (const auto there = workspace::Workspace::status(directory); !there)
         return fail(there.error());
     const auto files = audit::filesIn(directory);
     const auto own = files ? audit::openKey(*files) : Result<audit::SigningKey>(files.error());

@@ -3,7 +3,6 @@
 
 #include "app/daemon/target.h"
 
-#include <array>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -11,10 +10,6 @@
 #include <vector>
 
 namespace tekil::daemon {
-
-// The roles of design section 2 that an instance may have.
-inline constexpr std::array kRoles{"api",       "relay",   "worker",  "recovery",
-                                   "reconcile", "actions", "metrics", "retention"};
 
 struct RunOptions {
     std::string listen = "127.0.0.1:8080";

@@ -1,6 +1,7 @@
 #include "app/daemon/config.h"
 
 #include "core/base/duration.h"
+#include "core/engine/roles.h"
 
 #include <toml++/toml.h>
 
@@ -93,10 +94,11 @@ bool readLease(const toml::node& node, std::chrono::milliseconds& lease)
 Result<void> checkRoles(const std::string& file, const std::vector<std::string>& roles)
 {
     std::string known;
-    for (const char* role : kRoles)
+    const std::vector<std::string> names = engine::roleNames();
+    for (const std::string& role : names)
         known += (known.empty() ? "" : ", ") + std::string(role);
     for (const std::string& role : roles)
-        if (std::find(kRoles.begin(), kRoles.end(), role) == kRoles.end())
+        if (std::ranges::find(names, role) == names.end())
             return wrong(file, "\"" + role + "\" is not a role; the roles are " + known);
     return {};
 }

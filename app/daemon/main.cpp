@@ -2,6 +2,7 @@
 #include "app/daemon/commands.h"
 #include "app/daemon/config.h"
 #include "core/base/json.h"
+#include "core/engine/roles.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/pattern_formatter.h>
@@ -68,7 +69,7 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
         ->capture_default_str();
     run->add_option("--roles", options.run.roles, "What this instance does, separated by commas; all by default")
         ->delimiter(',')
-        ->check(CLI::IsMember(std::vector<std::string>(kRoles.begin(), kRoles.end())));
+        ->check(CLI::IsMember(engine::roleNames()));
     run->add_option("--config", options.configFile, "A TOML file with the same options; the command line wins")
         ->check(CLI::ExistingFile);
     run->add_option(

@@ -3,9 +3,9 @@
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/engine/engine.h"
-#include "core/engine/server_keeper.h"
 #include "core/recovery/left_behind.h"
 #include "core/sandbox/demo.h"
+#include "core/workspace/server_keeper.h"
 
 #include <spdlog/spdlog.h>
 
@@ -97,8 +97,8 @@ void tellReady(const engine::Engine& engine, const std::string& dsn)
 void tellLeftBehind(const Target& target)
 {
     std::vector<std::int64_t> living;
-    if (const auto status = db::Workspace::status(target.workspace()->directory()))
-        for (const db::WorkspaceUser& user : status->users)
+    if (const auto status = workspace::Workspace::status(target.workspace()->directory()))
+        for (const workspace::WorkspaceUser& user : status->users)
             living.push_back(user.pid);
     auto connection = target.connectAsOwner();
     const auto left = connection ? recovery::findLeftBehind(*connection, living)
@@ -128,9 +128,9 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     auto target = Target::open(targetOptions, Target::Missing::IsCreated);
     if (!target)
         return fail(target.error());
-    std::unique_ptr<engine::ServerKeeper> keeper;
+    std::unique_ptr<workspace::ServerKeeper> keeper;
     if (target->workspace()) {
-        keeper = std::make_unique<engine::ServerKeeper>(*target->workspace());
+        keeper = std::make_unique<workspace::ServerKeeper>(*target->workspace());
         tellLeftBehind(*target);
     }
     auto starting = engineOptions(options, target->dsn("tekil_engine"));

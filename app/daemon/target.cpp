@@ -6,7 +6,7 @@ namespace tekil::daemon {
 
 std::string workspaceDirectory(const TargetOptions& options)
 {
-    return options.workspace.empty() ? db::Workspace::defaultDirectory().string() : options.workspace;
+    return options.workspace.empty() ? workspace::Workspace::defaultDirectory().string() : options.workspace;
 }
 
 Result<Target> Target::open(const TargetOptions& options, Missing missing)
@@ -19,9 +19,9 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
         return target;
     }
     if (missing == Missing::IsRefused)
-        if (const auto there = db::Workspace::status(workspaceDirectory(options)); !there)
+        if (const auto there = workspace::Workspace::status(workspaceDirectory(options)); !there)
             return there.error();
-    auto workspace = db::Workspace::open(workspaceDirectory(options));
+    auto workspace = workspace::Workspace::open(workspaceDirectory(options));
     if (!workspace)
         return workspace.error();
     target.m_workspace.emplace(*std::move(workspace));

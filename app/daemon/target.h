@@ -1,7 +1,7 @@
 // What a command works on: a local workspace, or a database named by its conninfo.
 #pragma once
 
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 
 #include <cstdint>
 #include <optional>
@@ -23,13 +23,13 @@ public:
     // The conninfo for a service's login; a --dsn is used as it was given.
     std::string dsn(std::string_view user) const;
     Result<db::Connection> connectAsOwner() const;
-    const std::optional<db::Workspace>& workspace() const { return m_workspace; }
-    std::optional<db::Workspace>& workspace() { return m_workspace; }
+    const std::optional<workspace::Workspace>& workspace() const { return m_workspace; }
+    std::optional<workspace::Workspace>& workspace() { return m_workspace; }
     // Leaves a workspace; the last user stops its server.
     Result<void> close();
 
 private:
-    std::optional<db::Workspace> m_workspace;
+    std::optional<workspace::Workspace> m_workspace;
     std::string m_dsn;
 };
 

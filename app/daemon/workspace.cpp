@@ -21,7 +21,7 @@ int onlyLocal()
 }
 
 // One word for a script.
-const char* stateOf(const db::WorkspaceStatus& status)
+const char* stateOf(const workspace::WorkspaceStatus& status)
 {
     if (status.running)
         return "running";
@@ -30,10 +30,10 @@ const char* stateOf(const db::WorkspaceStatus& status)
     return status.stoppedInOrder ? "stopped" : "ended-uncleanly";
 }
 
-std::string statusJson(const std::string& directory, const db::WorkspaceStatus& status)
+std::string statusJson(const std::string& directory, const workspace::WorkspaceStatus& status)
 {
     std::string users;
-    for (const db::WorkspaceUser& user : status.users)
+    for (const workspace::WorkspaceUser& user : status.users)
         users += (users.empty() ? "" : ",")
                  + JsonWriter().number("pid", user.pid).member("program", user.program).take();
     JsonWriter out;
@@ -55,7 +55,7 @@ std::string statusJson(const std::string& directory, const db::WorkspaceStatus& 
     return out.take();
 }
 
-void printStatus(const std::string& directory, const db::WorkspaceStatus& status)
+void printStatus(const std::string& directory, const workspace::WorkspaceStatus& status)
 {
     std::printf("%s: ", directory.c_str());
     if (status.running)
@@ -70,7 +70,7 @@ void printStatus(const std::string& directory, const db::WorkspaceStatus& status
     if (status.lastUncleanEnd)
         std::printf("  last unclean end, found %s: %s\n", status.lastUncleanEnd->foundAt.c_str(),
                     status.lastUncleanEnd->what.c_str());
-    for (const db::WorkspaceUser& user : status.users)
+    for (const workspace::WorkspaceUser& user : status.users)
         std::printf("  used by %s, pid %d\n", user.program.c_str(), user.pid);
 }
 
@@ -86,7 +86,7 @@ struct Restored {
 // The head of the data that is there now; nothing where there is none.
 Result<std::optional<audit::Head>> rememberedIn(const std::string& directory)
 {
-    if (!db::Workspace::status(directory))
+    if (!workspace::Workspace::status(directory))
         return std::optional<audit::Head>();
     const auto files = audit::filesIn(directory);
     return files ? audit::readHead(*files) : Result<std::optional<audit::Head>>(files.error());
@@ -162,7 +162,7 @@ Result<void> prepare(const std::string& ownerDsn, const std::string& file, Resto
     return {};
 }
 
-std::string restoredJson(const std::string& file, const db::RestoreReport& report, const Restored& restored)
+std::string restoredJson(const std::string& file, const workspace::RestoreReport& report, const Restored& restored)
 {
     std::string logins;
     for (const people::RemadeLogin& login : restored.logins)
@@ -186,7 +186,7 @@ std::string restoredJson(const std::string& file, const db::RestoreReport& repor
         .take();
 }
 
-void printRestored(const std::string& file, const db::RestoreReport& report, const Restored& restored)
+void printRestored(const std::string& file, const workspace::RestoreReport& report, const Restored& restored)
 {
     std::printf("restored %s, schema %d\n", file.c_str(), report.migration.to);
     if (!report.setAside.empty())
@@ -213,7 +213,7 @@ int workspaceStatus(const TargetOptions& options, bool json)
     if (!options.dsn.empty())
         return onlyLocal();
     const std::string directory = workspaceDirectory(options);
-    const auto status = db::Workspace::status(directory);
+    const auto status = workspace::Workspace::status(directory);
     if (!status)
         return fail(status.error());
     if (json)
@@ -228,7 +228,7 @@ int workspaceStop(const TargetOptions& options, bool json)
     if (!options.dsn.empty())
         return onlyLocal();
     const std::string directory = workspaceDirectory(options);
-    if (const auto stopped = db::Workspace::stop(directory); !stopped)
+    if (const auto stopped = workspace::Workspace::stop(directory); !stopped)
         return fail(stopped.error());
     std::printf("%s\n", json ? "{\"stopped\":true}" : (directory + ": stopped").c_str());
     return 0;
@@ -259,10 +259,10 @@ int workspaceRestore(const TargetOptions& options, const std::string& file, bool
     if (!before)
         return fail(before.error());
     restored.headBefore = *before;
-    const auto report = db::Workspace::restore(directory, file,
-                                               {.replace = replace, .beforeUse = [&](const std::string& ownerDsn) {
-                                                    return prepare(ownerDsn, file, restored);
-                                                }});
+    const auto report = workspace::Workspace::restore(
+        directory, file, {.replace = replace, .beforeUse = [&](const std::string& ownerDsn) {
+                              return prepare(ownerDsn, file, restored);
+                          }});
     if (!report)
         return fail(report.error());
     if (const auto moved = moveAuditOn(directory, report->setAside, restored); !moved)

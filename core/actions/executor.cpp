@@ -11,63 +11,17 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto kLook = 500ms;
 constexpr auto kLookSoon = 100ms; // while something was done or waits for its refund
 constexpr char kLease[] = "10 seconds"; // executing is one short transaction
 constexpr std::int64_t kBatch = 20;
 
-Result<void> runAll(db::Connection& connection, std::vector<payments::Chore>& chores)
-{
-    for (payments::Chore& chore : chores)
-        if (auto done = chore.run(connection); !done)
-            return done;
-    return {};
-}
-
 } // namespace
 
-Executor::Executor(http::Loop& loop, Options options)
-    : m_loop(loop), m_options(std::move(options)),
-      m_lane({.name = "actions", .dsn = m_options.dsn, .niceness = m_options.niceness, .patience = 2s}, runAll,
-             [](std::vector<payments::Chore>& chores, const Error& error) {
-                 for (payments::Chore& chore : chores)
-                     chore.failed(error);
-             })
-{
-}
-
-void Executor::start()
-{
-    look();
-}
-
-void Executor::stop()
-{
-    m_stopped = true;
-    m_lane.stop();
-}
-
-void Executor::look()
-{
-    if (m_stopped)
-        return;
-    const auto failed = [this](const Error& error) {
-        if (error.code != ErrorCode::Draining)
-            spdlog::warn("approved requests wait: {}", error.detail);
-        m_loop.after(kLook, [this] { look(); });
-    };
-    if (!m_options.mayWork()) {
-        m_loop.after(kLook, [this] { look(); });
-    } else if (!m_lane.push({[this](db::Connection& connection) { return step(connection); }, failed})) {
-        m_stopped = true; // the lane has ended
-    }
-}
-
-Result<void> Executor::step(db::Connection& connection)
+Result<jobs::NextRun> Executor::step(db::Connection& connection)
 {
     if (fault::at(fault::ActionTakeBefore))
         return fault::away();
-    const auto taken = connection.run(sql::actions::take, db::Params().add(m_options.instance).add(kLease).add(kBatch));
+    const auto taken = connection.run(sql::actions::take, db::Params().add(m_instance).add(kLease).add(kBatch));
     if (!taken)
         return taken.error();
     if (fault::at(fault::ActionTakeAfter))
@@ -89,8 +43,7 @@ Result<void> Executor::step(db::Connection& connection)
     if (fault::at(fault::ActionFollowAfter))
         return fault::inDoubt();
     more = more || followed->int64(0, 0) > 0;
-    m_loop.after(more ? kLookSoon : kLook, [this] { look(); });
-    return {};
+    return more ? jobs::NextRun(kLookSoon) : std::nullopt;
 }
 
 // What the books refuse is the request's end, told to people. Everything else is tried again, under the same lease or
@@ -99,8 +52,7 @@ Result<bool> Executor::execute(db::Connection& connection, Uuid request, std::in
 {
     if (fault::at(fault::ActionExecuteBefore))
         return fault::away();
-    const auto done = connection.run(sql::actions::execute,
-                                     db::Params().add(request).add(epoch).add(m_options.instance));
+    const auto done = connection.run(sql::actions::execute, db::Params().add(request).add(epoch).add(m_instance));
     if (done) {
         if (fault::at(fault::ActionExecuteAfter))
             return fault::inDoubt();
@@ -108,14 +60,14 @@ Result<bool> Executor::execute(db::Connection& connection, Uuid request, std::in
         if (state != "later" && state != "lost")
             spdlog::info("request {}, {}: {}", request.text(), kind, state);
         if (state == "executing")
-            m_options.refundStarted();
+            m_refundStarted();
         return true;
     }
     if (done.error().code != ErrorCode::ConstraintViolated)
         return done.error();
     spdlog::error("request {}, {}, is refused by the books: {}", request.text(), kind, done.error().detail);
-    const auto failed = connection.run(
-        sql::actions::fail, db::Params().add(request).add(epoch).add(m_options.instance).add(done.error().detail));
+    const auto failed = connection.run(sql::actions::fail,
+                                       db::Params().add(request).add(epoch).add(m_instance).add(done.error().detail));
     if (!failed)
         return failed.error();
     return false;

@@ -1,11 +1,11 @@
 #include "core/api/merchant_api.h"
 
+#include "core/api/idempotency_key.h"
+#include "core/api/prefer.h"
 #include "core/base/fault.h"
 #include "core/base/json.h"
+#include "core/http/content_type.h"
 #include "core/http/problem.h"
-#include "core/payments/content_type.h"
-#include "core/payments/idempotency_key.h"
-#include "core/payments/prefer.h"
 #include "openapi_json.h"
 
 #include <spdlog/spdlog.h>
@@ -67,15 +67,6 @@ std::string_view allowedFor(Target::Kind kind)
     return "";
 }
 
-std::string_view trimmed(std::string_view text)
-{
-    while (!text.empty() && (text.front() == ' ' || text.front() == '\t'))
-        text.remove_prefix(1);
-    while (!text.empty() && (text.back() == ' ' || text.back() == '\t'))
-        text.remove_suffix(1);
-    return text;
-}
-
 Result<std::string_view> readApiKey(const http::Headers& headers)
 {
     const Error missing{ErrorCode::Unauthorized, "send the header Authorization: Bearer <merchant API key>"};
@@ -85,7 +76,7 @@ Result<std::string_view> readApiKey(const http::Headers& headers)
     const std::size_t space = lines.front().find(' ');
     if (space == std::string_view::npos || !http::equalsIgnoringCase(lines.front().substr(0, space), "Bearer"))
         return missing;
-    const std::string_view key = trimmed(lines.front().substr(space + 1));
+    const std::string_view key = http::trimmed(lines.front().substr(space + 1));
     if (key.empty())
         return missing;
     return key;
@@ -109,7 +100,7 @@ http::ProblemExtra retryAfter(int seconds)
     return {.members = {}, .headers = {{"Retry-After", std::to_string(seconds)}}};
 }
 
-// The answer table of design section 3.
+// The answer table of docs/integration.md.
 http::Response responseOf(const Answer& answer)
 {
     switch (answer.kind) {
@@ -246,7 +237,7 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
 
 void MerchantApi::post(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
-    if (const auto json = checkJsonBody(request.headers); !json) {
+    if (const auto json = http::checkJsonBody(request.headers); !json) {
         refuse(exchange, json.error());
         return;
     }
@@ -273,7 +264,7 @@ void MerchantApi::post(const http::Request& request, const Exchange& exchange, c
 void MerchantApi::postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                              std::string_view payment)
 {
-    if (const auto json = checkJsonBody(request.headers); !json) {
+    if (const auto json = http::checkJsonBody(request.headers); !json) {
         refuse(exchange, json.error());
         return;
     }

@@ -1,8 +1,8 @@
-// The merchant API of design section 3: requests in, answers by its table.
+// The merchant API of docs/integration.md: requests in, answers by its table.
 #pragma once
 
+#include "core/api/merchant_directory.h"
 #include "core/http/server.h"
-#include "core/payments/merchant_directory.h"
 #include "core/refunds/refund_door.h"
 
 #include <array>
@@ -36,16 +36,16 @@ private:
 
     void reply(const Exchange& exchange, http::Response response);
     void refuse(const Exchange& exchange, const Error& error);
-    void post(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant);
-    void get(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant);
-    void postRefund(const http::Request& request, const Exchange& exchange, const payments::Merchant& merchant,
+    void post(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    void get(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    void postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                     std::string_view payment);
-    void getRefund(const Exchange& exchange, const payments::Merchant& merchant, std::string_view payment,
+    void getRefund(const Exchange& exchange, const Merchant& merchant, std::string_view payment,
                    std::string_view refund);
 
     payments::Pipeline& m_pipeline;
     refunds::RefundDoor& m_refunds;
-    payments::MerchantDirectory m_directory;
+    MerchantDirectory m_directory;
     std::atomic<bool> m_draining = false;
     std::atomic<std::uint64_t> m_requests = 0;
     std::array<std::atomic<std::uint64_t>, 600> m_answers{};

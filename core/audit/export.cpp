@@ -2,7 +2,7 @@
 
 #include "core/audit/store.h"
 #include "core/base/json.h"
-#include "core/db/workspace_files.h"
+#include "core/workspace/workspace_files.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -68,7 +68,7 @@ public:
     {
         if (std::fflush(m_out.get()) != 0 || std::ferror(m_out.get()) != 0 || ::fsync(::fileno(m_out.get())) != 0)
             return ioError(m_file);
-        return db::renameToNew(m_beside, m_file);
+        return workspace::renameToNew(m_beside, m_file);
     }
 
 private:

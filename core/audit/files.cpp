@@ -1,6 +1,6 @@
 #include "core/audit/files.h"
 
-#include "core/db/workspace_files.h"
+#include "core/workspace/workspace_files.h"
 
 #include <unistd.h>
 
@@ -14,7 +14,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Each of these touches files as their owner, for itself: db::FilesAs does not nest.
+// Each of these touches files as their owner, for itself: process::FilesAs does not nest.
 class AsOwner {
 public:
     explicit AsOwner(const Files& files)
@@ -24,7 +24,7 @@ public:
     }
 
 private:
-    std::optional<db::FilesAs> m_as;
+    std::optional<process::FilesAs> m_as;
 };
 
 bool isThere(const Files& files, const fs::path& file)
@@ -36,16 +36,16 @@ bool isThere(const Files& files, const fs::path& file)
 
 Result<std::string> contentOf(const Files& files, const fs::path& file)
 {
-    const auto account = files.account ? Result<db::Account>(*files.account) : db::accountOf(geteuid());
+    const auto account = files.account ? Result<process::Account>(*files.account) : process::accountOf(geteuid());
     if (!account)
         return account.error();
-    return db::readFile(file, *account);
+    return workspace::readFile(file, *account);
 }
 
 Result<void> write(const Files& files, const fs::path& file, std::string_view text)
 {
     const AsOwner as(files);
-    return db::replaceFile(file, text);
+    return workspace::replaceFile(file, text);
 }
 
 // Two programs may be at it: the first one's file stays.
@@ -53,9 +53,9 @@ Result<void> writeNew(const Files& files, const fs::path& file, std::string_view
 {
     const AsOwner as(files);
     const fs::path beside = file.string() + "." + std::to_string(getpid());
-    if (const auto written = db::replaceFile(beside, text); !written)
+    if (const auto written = workspace::replaceFile(beside, text); !written)
         return written;
-    const auto named = db::renameToNew(beside, file);
+    const auto named = workspace::renameToNew(beside, file);
     std::error_code ignored;
     if (!named)
         fs::remove(beside, ignored);
@@ -91,7 +91,7 @@ Result<void> addFrom(const Files& files, PublicKeys& keys)
 
 Result<Files> filesIn(const fs::path& workspace)
 {
-    auto account = db::ownerOf(workspace, db::DirectoryKind::Ours);
+    auto account = workspace::ownerOf(workspace, workspace::DirectoryKind::Ours);
     if (!account)
         return account.error();
     return Files{.key = workspace / "audit-key",
@@ -194,9 +194,9 @@ Result<void> advanceHead(const Files& files, const Head& head)
 {
     using namespace std::chrono_literals;
     constexpr int kTries = 200;
-    Result<db::FileLock> lock = [&] {
+    Result<workspace::FileLock> lock = [&] {
         const AsOwner as(files);
-        return db::FileLock::open(files.head.string() + ".lock");
+        return workspace::FileLock::open(files.head.string() + ".lock");
     }();
     if (!lock)
         return lock.error();

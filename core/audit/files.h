@@ -4,7 +4,7 @@
 
 #include "core/audit/entry.h"
 #include "core/audit/key.h"
-#include "core/db/process.h"
+#include "core/process/account.h"
 
 #include <filesystem>
 #include <optional>
@@ -15,7 +15,7 @@ struct Files {
     std::filesystem::path key;  // the private key, 0600
     std::filesystem::path keys; // public keys that are trusted beside it, such as of a restored backup; may be missing
     std::filesystem::path head; // of the last seal that this machine has written
-    std::optional<db::Account> account = {}; // whose they are, where that is not who runs this
+    std::optional<process::Account> account = {}; // whose they are, where that is not who runs this
     bool isOurs = false; // a local workspace's: the key is made at its first use
 };
 

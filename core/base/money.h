@@ -11,7 +11,7 @@
 
 namespace tekil {
 
-// The largest amount a request may carry (design: 10^15 minor units).
+// The largest amount a request may carry (10^15 minor units).
 inline constexpr std::int64_t kMaxAmountMinor = 1'000'000'000'000'000;
 
 // Reads exact decimal text (the JSON number grammar: "-12.50", "1e3") as minor units of `exponent` decimals.

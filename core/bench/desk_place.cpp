@@ -10,7 +10,7 @@ namespace tekil::bench {
 
 Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t keys)
 {
-    auto workspace = db::Workspace::open(directory);
+    auto workspace = workspace::Workspace::open(directory);
     if (!workspace)
         return workspace.error();
     auto owner = db::Connection::open(workspace->dsn("tekil_owner"));

@@ -1,7 +1,7 @@
 // A workspace that `seed` has filled, with a person who may look at it.
 #pragma once
 
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 
 #include <string>
 #include <vector>
@@ -9,7 +9,7 @@
 namespace tekil::bench {
 
 struct DeskPlace {
-    db::Workspace workspace;
+    workspace::Workspace workspace;
     std::string login, password; // of role support, made anew each time
     std::vector<std::string> keys; // of payments that are there
     std::int64_t payments = 0;     // how many there are, as the statistics say

@@ -63,12 +63,11 @@ public:
         const auto program = siblingProgram("tekild");
         if (!program)
             return program.error();
-        auto child = Child::start({*program, "settlement", "import", file.string(), "--provider",
-                                   site.parties().directProviderName, "--dsn", site.engineDsn(), "--json"},
-                                  {}, site.scratch() / "import.log");
-        if (!child)
-            return child.error();
-        return std::unique_ptr<Import>(new Import(*std::move(child), site.scratch() / "import.log"));
+        auto child = std::make_unique<Child>(std::vector<std::string>{*program, "settlement", "import", file.string(),
+                                                                      "--provider", site.parties().directProviderName,
+                                                                      "--dsn", site.engineDsn(), "--json"},
+                                             std::vector<std::string>(), site.scratch() / "import.log");
+        return std::unique_ptr<Import>(new Import(std::move(child), site.scratch() / "import.log"));
     }
     ~Import() { m_reader.join(); }
     Import(const Import&) = delete;

@@ -70,11 +70,9 @@ Result<PgbenchResult> runPgbench(const Site& site, const PgbenchRun& run)
                                       {"instance", Uuid::next().text()}})
         command.push_back("--define=" + name + "=" + value);
     command.push_back(site.engineDsn());
-    auto child = Child::start(command, {"PGOPTIONS=" + laneOptions(), "LC_ALL=C"}, site.scratch() / "pgbench.log");
-    if (!child)
-        return child.error();
+    Child child(command, {"PGOPTIONS=" + laneOptions(), "LC_ALL=C"}, site.scratch() / "pgbench.log");
     std::string output;
-    const auto code = (*child)->readToEnd(output, std::chrono::seconds(run.seconds) + kSpare);
+    const auto code = child.readToEnd(output, std::chrono::seconds(run.seconds) + kSpare);
     if (!code)
         return code.error();
     const std::int64_t transactions = milliAfter(output, "number of transactions actually processed: ");

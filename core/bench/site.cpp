@@ -148,7 +148,7 @@ Site::~Site()
 Result<void> Site::openWorkspace()
 {
     m_workspaceDirectory = m_options.keep.empty() ? m_directory / "workspace" : m_options.keep;
-    auto workspace = db::Workspace::open(m_workspaceDirectory);
+    auto workspace = workspace::Workspace::open(m_workspaceDirectory);
     if (!workspace)
         return workspace.error();
     m_workspace.emplace(*std::move(workspace));
@@ -160,10 +160,8 @@ Result<void> Site::startBank()
     const auto program = siblingProgram("tekil-bank");
     if (!program)
         return program.error();
-    auto child = Child::start({*program, "--listen", "127.0.0.1:0"}, {}, m_directory / "bank.log");
-    if (!child)
-        return child.error();
-    m_bank = *std::move(child);
+    m_bank = std::make_unique<Child>(std::vector<std::string>{*program, "--listen", "127.0.0.1:0"},
+                                     std::vector<std::string>(), m_directory / "bank.log");
     const auto ready = m_bank->readLine(kReadyTime);
     if (!ready)
         return ready.error();
@@ -285,12 +283,10 @@ Result<void> Site::startEngine()
     const auto program = siblingProgram("tekild");
     if (!program)
         return program.error();
-    auto child = Child::start({*program, "run", "--workspace", m_workspaceDirectory.string(), "--listen", "127.0.0.1:0",
-                               "--admin-listen", "127.0.0.1:0"},
-                              {}, m_directory / "engine.log");
-    if (!child)
-        return child.error();
-    m_engine = *std::move(child);
+    m_engine = std::make_unique<Child>(std::vector<std::string>{*program, "run", "--workspace",
+                                                                m_workspaceDirectory.string(), "--listen",
+                                                                "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
+                                       std::vector<std::string>(), m_directory / "engine.log");
     const auto ready = m_engine->readLine(kReadyTime);
     if (!ready)
         return ready.error();

@@ -8,7 +8,7 @@
 #include "core/bench/load.h"
 #include "core/bench/report.h"
 #include "core/db/connection.h"
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 
 #include <filesystem>
 #include <memory>
@@ -98,7 +98,7 @@ private:
     static std::string randomTag();
     std::filesystem::path m_directory, m_workspaceDirectory;
     bool m_madeDirectory = false;
-    std::optional<db::Workspace> m_workspace;
+    std::optional<workspace::Workspace> m_workspace;
     std::optional<db::Connection> m_owner;
     std::unique_ptr<Child> m_bank, m_engine;
     Endpoint m_engineAt, m_adminAt, m_bankAt;

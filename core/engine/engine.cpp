@@ -1,6 +1,5 @@
 #include "core/engine/engine.h"
 
-#include "core/actions/executor.h"
 #include "core/api/merchant_api.h"
 #include "core/base/clock.h"
 #include "core/base/fault.h"
@@ -8,17 +7,13 @@
 #include "core/db/migrator.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
-#include "core/engine/reconciler.h"
-#include "core/engine/settlement_folders.h"
-#include "core/engine/settlement_jobs.h"
+#include "core/engine/roles.h"
 #include "core/engine/upkeep.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
 #include "core/metrics/sampler.h"
-#include "core/payments/retention.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
-#include "core/recovery/recovery.h"
 #include "core/refunds/refund_worker.h"
 #include "sql_queries.h"
 
@@ -73,68 +68,46 @@ struct Engine::Impl {
           refundWorker(
               loop, pipeline, providers, refundJournal,
               {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
-          events(loop, options.dsn, instance, options.niceness), recovery(loop, pipeline, instance, options.lease),
+          events(options.dsn, instance, options.niceness),
           lostCommits(
               pipeline, restores,
               {.remembered = [this] { return refundJournal.ids(); },
                .restore = [this](db::Connection& connection) { return refundJournal.restore(connection, instance); }},
               instance),
-          upkeep(loop, options.dsn, instance, options.niceness, std::move(sealer)),
           // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
           sampler(pipeline.recorder(), {.dsn = options.dsn,
                                         .niceness = options.niceness,
-                                        .monitorsDatabase = has("metrics") || has("reconcile")})
+                                        .monitorsDatabase = has("metrics") || has("reconcile")}),
+          roleTasks(makeRoleTasks({options, instance, pipeline, refundWorker.task(), events.task()}))
     {
         restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
             return lostCommits.findMissing(connection, intactAt);
         });
-        if (has("retention"))
-            retention = std::make_unique<payments::Retention>(loop, options.dsn, options.niceness);
-        if (has("actions"))
-            executor = std::make_unique<actions::Executor>(
-                loop, actions::Executor::Options{.dsn = options.dsn,
-                                                 .instance = instance,
-                                                 .niceness = options.niceness,
-                                                 .mayWork = [this] { return !pipeline.halted(); },
-                                                 .refundStarted =
-                                                     [this] {
-                                                         if (has("recovery"))
-                                                             refundWorker.wake();
-                                                     }});
-        if (has("reconcile"))
-            reconciler = std::make_unique<Reconciler>(
-                loop, Reconciler::Options{
-                          .dsn = options.dsn, .instance = instance, .niceness = options.niceness, .mayWork = [this] {
-                              return !pipeline.halted();
-                          }});
-        if (has("reconcile"))
-            folders = std::make_unique<SettlementFolders>(
-                SettlementFolders::Options{.dsn = options.dsn, .niceness = options.niceness});
-        if (has("reconcile"))
-            jobs = std::make_unique<SettlementJobs>(
-                SettlementJobs::Options{.jobs = {.dsn = options.dsn, .instance = instance, .lease = options.lease},
-                                        .niceness = options.niceness,
-                                        .mayWork = [this] { return !pipeline.halted(); }});
-        if (has("recovery"))
-            refunds.onStarted([this] { refundWorker.wake(); });
+        refunds.onStarted([this] { refundWorker.task().wake(); });
+        const int niceness = options.niceness + kBackgroundNiceness;
+        ownTasks.add(std::make_unique<jobs::ChoreTask>("heartbeat", kHeartbeat, pipeline.chores(),
+                                                       std::bind_front(&Impl::beat, this)));
+        ownTasks.add(std::make_unique<jobs::PeriodicTask>(
+            jobs::PeriodicTask::Options{.name = "notify", .period = kDoorbell}, [this] { return ring(); }));
+        ownTasks.add(std::make_unique<Upkeep>(options.dsn, niceness, std::move(sealer)));
+        ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
     }
 
     payments::PipelineOptions pipelineOptions();
-    bool has(std::string_view role) const;
+    bool has(std::string_view role) const { return hasRole(options, role); }
     // A frozen server raises no error: what counts is that something was written lately.
     bool databaseUp() const
     {
         return pipeline.databaseUp() && bootTime() - std::chrono::nanoseconds(heardAt) < kHeartbeatLimit;
     }
-    std::vector<std::string> roles() const;
     Result<void> listen();
     Result<void> listenToMerchants();
-    void registerInstance();
-    void beat();
+    Result<void> registerInstance(db::Connection& connection);
+    Result<jobs::NextRun> beat(db::Connection& connection);
+    Result<void> ring();
     Result<void> makeGood(db::Connection& connection);
     Result<void> tellProviders(db::Connection& connection);
     void tellRefusals();
-    void ring();
     void tellDraining();
     void answerAdmin(const http::Request& request, const http::Responder& responder);
     std::string scrape();
@@ -157,15 +130,10 @@ struct Engine::Impl {
     api::MerchantApi api;
     refunds::RefundWorker refundWorker;
     recovery::ProviderEvents events;
-    recovery::Recovery recovery;
     recovery::LostCommits lostCommits; // of the chores' thread
-    Upkeep upkeep;
     metrics::Sampler sampler;
-    std::unique_ptr<payments::Retention> retention;
-    std::unique_ptr<actions::Executor> executor;
-    std::unique_ptr<Reconciler> reconciler;
-    std::unique_ptr<SettlementFolders> folders;
-    std::unique_ptr<SettlementJobs> jobs;
+    jobs::TaskGroup ownTasks; // of every engine; they continue while it drains
+    jobs::TaskGroup roleTasks;
     std::unique_ptr<http::Server> merchants;
     std::unique_ptr<http::Server> admin;
 };
@@ -183,20 +151,6 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
     made.admission.burst = options.queueTarget * 2;
     made.admission.longest = options.queueTarget * 4;
     return made;
-}
-
-std::vector<std::string> Engine::Impl::roles() const
-{
-    std::vector<std::string> here; // of the roles that were asked for, those that this version has work for
-    for (const char* role : {"api", "recovery", "reconcile", "actions", "metrics", "retention"})
-        if (has(role))
-            here.emplace_back(role);
-    return here;
-}
-
-bool Engine::Impl::has(std::string_view role) const
-{
-    return options.roles.empty() || std::find(options.roles.begin(), options.roles.end(), role) != options.roles.end();
 }
 
 Result<void> Engine::Impl::listen()
@@ -234,24 +188,19 @@ Result<void> Engine::Impl::listenToMerchants()
     return {};
 }
 
-void Engine::Impl::registerInstance()
+Result<void> Engine::Impl::registerInstance(db::Connection& connection)
 {
-    const bool taken = pipeline.push(payments::Chore{
-        [this](db::Connection& connection) -> Result<void> {
-            db::Params params;
-            params.add(instance).add(options.program).add(TEKIL_VERSION).add(hostName()).add(getpid()).add(roles());
-            params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
-            const auto done = connection.run(sql::engine::registerInstance, params);
-            registered = done.ok();
-            if (!done)
-                return done.error();
-            heardAt = bootTime().count();
-            pipeline.watch().registered(done->int64(0, 0), done->int64(0, 1));
-            return {};
-        },
-        [](const Error& error) { spdlog::warn("the instance could not be registered: {}", error.detail); }});
-    if (!taken)
-        spdlog::warn("the instance could not be registered: too much waits");
+    db::Params params;
+    params.add(instance).add(options.program).add(TEKIL_VERSION).add(hostName()).add(getpid());
+    params.add(activeRoles(options));
+    params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
+    const auto done = connection.run(sql::engine::registerInstance, params);
+    registered = done.ok();
+    if (!done)
+        return done.error();
+    heardAt = bootTime().count();
+    pipeline.watch().registered(done->int64(0, 0), done->int64(0, 1));
+    return {};
 }
 
 // What was refused before a key was claimed leaves no row: it is counted, and told here when the counts have changed.
@@ -266,22 +215,19 @@ void Engine::Impl::tellRefusals()
     toldRefusals = text;
 }
 
-void Engine::Impl::beat()
+Result<jobs::NextRun> Engine::Impl::beat(db::Connection& connection)
 {
     if (++beats % kBeatsToTell == 0)
         tellRefusals();
-    if (!registered) {
-        registerInstance();
-    } else {
-        [[maybe_unused]] const bool taken = pipeline.push(
-            payments::Chore{[this](db::Connection& connection) -> Result<void> {
-                if (const auto done = pipeline.settle(connection); !done)
-                    return done;
-                heardAt = bootTime().count();
-                return pipeline.halted() ? makeGood(connection) : tellProviders(connection);
-            }});
+    const bool wasRegistered = registered;
+    Result<void> done = wasRegistered ? pipeline.settle(connection) : registerInstance(connection);
+    if (done && wasRegistered) {
+        heardAt = bootTime().count();
+        done = pipeline.halted() ? makeGood(connection) : tellProviders(connection);
     }
-    loop.after(kHeartbeat, [this] { beat(); });
+    if (!done)
+        return done.error();
+    return jobs::NextRun();
 }
 
 // Commits were lost. The instance's own row may be among them.
@@ -317,16 +263,15 @@ Result<void> Engine::Impl::tellProviders(db::Connection& connection)
     return {};
 }
 
-void Engine::Impl::ring()
+Result<void> Engine::Impl::ring()
 {
-    if (pipeline.takeChanged()) {
-        [[maybe_unused]] const bool taken = pipeline.push(
-            payments::Chore{[](db::Connection& connection) -> Result<void> {
-                const auto done = connection.run(sql::engine::doorbell, {}, db::Mode::Reads);
-                return done ? Result<void>() : done.error();
-            }});
-    }
-    loop.after(kDoorbell, [this] { ring(); });
+    const auto notify = [](db::Connection& connection) {
+        const auto done = connection.run(sql::engine::doorbell, {}, db::Mode::Reads);
+        return done ? Result<void>() : done.error();
+    };
+    if (pipeline.takeChanged() && !pipeline.push({notify}))
+        return Error{ErrorCode::Overloaded, "its worker's queue is full"};
+    return {};
 }
 
 std::string Engine::Impl::scrape()
@@ -363,11 +308,10 @@ void Engine::Impl::answerAdmin(const http::Request& request, const http::Respond
 
 void Engine::Impl::tellDraining()
 {
-    [[maybe_unused]] const bool taken = pipeline.push(
-        payments::Chore{[this](db::Connection& connection) -> Result<void> {
-            const auto done = connection.run(sql::engine::draining, db::Params().add(instance));
-            return done ? Result<void>() : done.error();
-        }});
+    [[maybe_unused]] const bool taken = pipeline.push(jobs::Chore{[this](db::Connection& connection) -> Result<void> {
+        const auto done = connection.run(sql::engine::draining, db::Params().add(instance));
+        return done ? Result<void>() : done.error();
+    }});
 }
 
 bool Engine::Impl::drain(std::chrono::milliseconds within)
@@ -378,15 +322,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     api.drain();
     if (merchants)
         merchants->beginDrain();
-    recovery.stop();
-    if (executor)
-        executor->hold();
-    if (reconciler)
-        reconciler->hold();
-    if (folders)
-        folders->hold();
-    if (jobs)
-        jobs->hold();
+    roleTasks.hold();
     tellDraining();
     fault::at(fault::Drain);
     const bool refundsEnded = refundWorker.drain(within / 2);
@@ -402,34 +338,25 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
         if (server)
             server->drain(std::max<std::chrono::milliseconds>(left, 100ms));
     std::atomic<bool> told = false;
-    const bool taken = pipeline.push(payments::Chore{[this, &told](db::Connection& connection) -> Result<void> {
-                                                         auto flushed = pipeline.flushEvents(connection);
-                                                         const auto done = connection.run(sql::engine::end,
-                                                                                          db::Params().add(instance));
-                                                         told = true;
-                                                         if (!flushed)
-                                                             return flushed;
-                                                         return done ? Result<void>() : done.error();
-                                                     },
-                                                     [&told](const Error&) { told = true; }});
+    const bool taken = pipeline.push(jobs::Chore{[this, &told](db::Connection& connection) -> Result<void> {
+                                                     auto flushed = pipeline.flushEvents(connection);
+                                                     const auto done = connection.run(sql::engine::end,
+                                                                                      db::Params().add(instance));
+                                                     told = true;
+                                                     if (!flushed)
+                                                         return flushed;
+                                                     return done ? Result<void>() : done.error();
+                                                 },
+                                                 [&told](const Error&) { told = true; }});
     while (taken && !told && std::chrono::steady_clock::now() < end + 1s)
         std::this_thread::sleep_for(5ms);
     loop.stop();
     sampler.stop(told && databaseUp());
-    upkeep.stop();
+    ownTasks.stop();
+    roleTasks.stop();
     refunds.stop();
     refundWorker.stop();
     events.stop();
-    if (retention)
-        retention->stop();
-    if (executor)
-        executor->stop();
-    if (reconciler)
-        reconciler->stop();
-    if (folders)
-        folders->stop();
-    if (jobs)
-        jobs->stop();
     pipeline.stop(); // after this nothing refers to `told`
     return ended && refundsEnded;
 }
@@ -468,25 +395,9 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
         impl->drain(0ms);
         return listening.error();
     }
-    impl->beat();
+    impl->ownTasks.start();
     impl->sampler.start();
-    impl->ring();
-    impl->upkeep.start();
-    if (impl->has("recovery")) {
-        impl->recovery.start();
-        impl->refundWorker.start();
-        impl->events.start();
-    }
-    if (impl->retention)
-        impl->retention->start();
-    if (impl->executor)
-        impl->executor->start();
-    if (impl->reconciler)
-        impl->reconciler->start();
-    if (impl->folders)
-        impl->folders->start();
-    if (impl->jobs)
-        impl->jobs->start();
+    impl->roleTasks.start();
     return std::unique_ptr<Engine>(new Engine(std::move(impl)));
 }
 

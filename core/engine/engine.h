@@ -20,7 +20,7 @@ struct EngineOptions {
     std::string listen = "127.0.0.1:8080";       // merchants; port 0 takes any free one
     std::string adminListen = "127.0.0.1:9090";  // health and metrics
     std::string program = "tekild";              // as engine_instance shows it
-    std::vector<std::string> roles; // of design section 2; empty: all. Without "api" no merchant is served
+    std::vector<std::string> roles; // see roles.cpp; empty: all. Without "api" no merchant is served
     int niceness = 0; // added to the engine's threads; the console's uses 5
     std::chrono::milliseconds lease{30'000}; // how long a payment is ours before another engine may go on
     std::optional<http::TlsFiles> tls;    // merchants are served over HTTPS only

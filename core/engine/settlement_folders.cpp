@@ -4,10 +4,7 @@
 #include "core/reconciliation/settlement_import.h"
 #include "sql_queries.h"
 
-#include <pthread.h>
 #include <spdlog/spdlog.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <algorithm>
 
@@ -19,7 +16,7 @@ using namespace std::chrono_literals;
 using reconciliation::WatchedFolder;
 
 constexpr auto kLook = 500ms;
-constexpr int kNicer = 5; // payments come first
+constexpr auto kSettled = 2s; // a file that has not changed for so long is whole
 
 std::string number(std::int64_t count)
 {
@@ -49,90 +46,49 @@ std::string refusal(const Result<reconciliation::ImportReport>& report)
 
 } // namespace
 
-SettlementFolders::SettlementFolders(Options options) : m_options(std::move(options)) {}
-
-void SettlementFolders::start()
+SettlementFolders::SettlementFolders(const std::string& dsn, int niceness)
+    : DatabaseTask({.name = "folders",
+                    .period = kLook,
+                    .dsn = dsn,
+                    .niceness = niceness,
+                    .settings = reconciliation::importSettings(),
+                    .cancelsAtShutdown = true},
+                   std::bind_front(&SettlementFolders::look, this))
 {
-    m_thread = std::thread([this] { serve(); });
 }
 
-void SettlementFolders::hold()
+Result<jobs::NextRun> SettlementFolders::look(db::Connection& connection)
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_stopping = true;
-        if (m_connection)
-            m_connection->cancel();
-    }
-    m_changed.notify_all();
-}
-
-void SettlementFolders::stop()
-{
-    hold();
-    if (m_thread.joinable())
-        m_thread.join();
-}
-
-void SettlementFolders::serve()
-{
-    pthread_setname_np(pthread_self(), "folders");
-    setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), m_options.niceness + kNicer);
-    while (true) {
-        if (const auto looked = look(); !looked)
-            tell("", looked.error().detail);
-        std::unique_lock lock(m_mutex);
-        if (m_changed.wait_for(lock, kLook, [this] { return m_stopping; }))
-            return;
-    }
-}
-
-Result<void> SettlementFolders::look()
-{
-    if (m_connection && !m_connection->healthy()) {
-        const std::lock_guard lock(m_mutex);
-        m_connection.reset();
-    }
-    if (!m_connection) {
-        auto opened = reconciliation::connectForImport(m_options.dsn);
-        if (!opened)
-            return opened.error();
-        const std::lock_guard lock(m_mutex);
-        m_connection.emplace(*std::move(opened));
-    }
-    const auto rows = m_connection->run(sql::settlement::folders, {}, db::Mode::Reads);
+    const auto rows = connection.run(sql::settlement::folders, {}, db::Mode::Reads);
     if (!rows)
         return rows.error();
-    tell("", "");
     for (int row = 0; row < rows->count(); ++row) {
         const auto text = [&](int column) {
             const auto value = rows->optionalText(row, column);
             return value ? std::optional(std::string(*value)) : std::nullopt;
         };
-        lookInto({*text(0), *text(1), text(2).value_or(""), text(3), text(4)});
+        lookInto(connection, {*text(0), *text(1), text(2).value_or(""), text(3), text(4)});
     }
-    return {};
+    return jobs::NextRun();
 }
 
-void SettlementFolders::lookInto(const Source& source)
+void SettlementFolders::lookInto(db::Connection& connection, const Source& source)
 {
-    WatchedFolder& folder = m_folders.try_emplace(source.folder, source.folder, m_options.settled).first->second;
-    const auto taken = folder.look([&](int fd, const std::string& name) { return take(source, fd, name); });
+    WatchedFolder& folder = m_folders.try_emplace(source.folder, source.folder, kSettled).first->second;
+    const auto taken = folder.look([&](int fd, const std::string& name) { return take(connection, source, fd, name); });
     tell(source.folder, taken ? "" : taken.error().detail);
 }
 
-WatchedFolder::Outcome SettlementFolders::take(const Source& source, int fd, const std::string& name)
+WatchedFolder::Outcome SettlementFolders::take(db::Connection& connection, const Source& source, int fd,
+                                               const std::string& name)
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        if (m_stopping)
-            return {WatchedFolder::Fate::Later, {}};
-    }
+    if (isHeld())
+        return {WatchedFolder::Fate::Later, {}};
     reconciliation::ImportOptions options{
         .provider = source.provider, .name = name, .channel = reconciliation::Channel::Folder, .by = "folder"};
     std::optional<reconciliation::Profile> profile;
     if (!source.profile.empty()) {
-        auto named = reconciliation::findProfile(*m_connection, source.profile);
+        auto named = reconciliation::findProfile(connection, source.profile);
         if (!named) {
             spdlog::warn("{} of {} waits: {}", name, source.provider, named.error().detail);
             return {WatchedFolder::Fate::Later, {}};
@@ -143,7 +99,7 @@ WatchedFolder::Outcome SettlementFolders::take(const Source& source, int fd, con
             profile->cutOffMinute = reconciliation::readCutOff(*source.cutOff).value_or(profile->cutOffMinute);
         options.profile = &*profile;
     }
-    const auto report = reconciliation::importFile(*m_connection, fd, options);
+    const auto report = reconciliation::importFile(connection, fd, options);
     if (!report && !reconciliation::isTheFiles(report.error().code)) {
         spdlog::warn("{} of {} waits and is tried again: {}", name, source.provider, report.error().detail);
         return {WatchedFolder::Fate::Later, {}};

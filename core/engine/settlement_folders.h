@@ -2,34 +2,18 @@
 // connection of its own. Any number of engines may: one at a time looks into a folder.
 #pragma once
 
-#include "core/db/connection.h"
+#include "core/jobs/database_task.h"
 #include "core/reconciliation/watched_folder.h"
 
-#include <chrono>
-#include <condition_variable>
 #include <map>
-#include <mutex>
-#include <optional>
-#include <string>
-#include <thread>
 
 namespace tekil::engine {
 
-class SettlementFolders {
+// hold() rolls back a running import; its file stays for the next engine.
+class SettlementFolders : public jobs::DatabaseTask {
 public:
-    struct Options {
-        std::string dsn;
-        int niceness = 0;
-        std::chrono::milliseconds settled{2'000}; // a file that has not changed for so long is whole
-    };
-    explicit SettlementFolders(Options options);
-    ~SettlementFolders() { stop(); }
-    SettlementFolders(const SettlementFolders&) = delete;
-    SettlementFolders& operator=(const SettlementFolders&) = delete;
-
-    void start();
-    void hold(); // begins nothing more; an import that runs is taken back, and its file stays for the next engine
-    void stop();
+    SettlementFolders(const std::string& dsn, int niceness);
+    ~SettlementFolders() override { stop(); }
 
 private:
     struct Source {
@@ -37,20 +21,14 @@ private:
         std::optional<std::string> cutOff, zone;
     };
 
-    void serve();
-    Result<void> look();
-    void lookInto(const Source& source);
-    reconciliation::WatchedFolder::Outcome take(const Source& source, int fd, const std::string& name);
+    Result<jobs::NextRun> look(db::Connection& connection);
+    void lookInto(db::Connection& connection, const Source& source);
+    reconciliation::WatchedFolder::Outcome take(db::Connection& connection, const Source& source, int fd,
+                                                const std::string& name);
     void tell(const std::string& folder, const std::string& problem);
 
-    const Options m_options;
-    std::mutex m_mutex; // of the two below
-    std::optional<db::Connection> m_connection;
-    bool m_stopping = false;
-    std::condition_variable m_changed;
     std::map<std::string, reconciliation::WatchedFolder> m_folders; // by path
     std::map<std::string, std::string> m_told;                      // the last problem of each
-    std::thread m_thread;
 };
 
 } // namespace tekil::engine

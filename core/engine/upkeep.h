@@ -4,56 +4,32 @@
 #pragma once
 
 #include "core/audit/sealer.h"
-#include "core/base/uuid.h"
-#include "core/http/loop.h"
-#include "core/payments/lane.h"
-
-#include <atomic>
-#include <chrono>
-#include <condition_variable>
-#include <functional>
-#include <mutex>
-#include <string>
+#include "core/jobs/database_task.h"
 
 namespace tekil::engine {
 
-class Upkeep {
+class Upkeep : public jobs::DatabaseTask {
 public:
-    Upkeep(http::Loop& loop, const std::string& dsn, Uuid instance, int niceness, audit::Sealer sealer);
-
-    void start();
-    void stop(); // the loop has ended before
-
-    // What does not hold in the books, as the last check found; -1 until this engine has made one.
-    std::int64_t problems() const { return m_problems; }
+    Upkeep(const std::string& dsn, int niceness, audit::Sealer sealer);
+    ~Upkeep() override { stop(); }
 
 private:
-    using Work = std::function<Result<void>(db::Connection&)>;
+    Result<jobs::NextRun> foldAndSeal(db::Connection& connection);
 
-    // One thread for works that wait for each other; `waiting` counts them.
-    payments::Lane<Work> lane(std::string name, std::chrono::milliseconds longest, std::atomic<int>& waiting) const;
-    void look();
-    Result<void> fold(db::Connection& connection);
-    Result<void> foldCredits(db::Connection& connection);
-    Result<void> checkBooks(db::Connection& connection);
-    void endCheck();
+    audit::Sealer m_sealer;
+    unsigned m_runs = 0;
+};
 
-    http::Loop& m_loop;
-    const std::string m_dsn;
+class LedgerCheck : public jobs::DatabaseTask {
+public:
+    LedgerCheck(const std::string& dsn, int niceness, Uuid instance);
+    ~LedgerCheck() override { stop(); }
+
+private:
+    Result<jobs::NextRun> check(db::Connection& connection);
+
     const Uuid m_instance;
-    const int m_niceness;
-    audit::Sealer m_sealer; // of the lane's thread
-    int m_looks = 0;
-    std::atomic<std::int64_t> m_problems = -1;
-    std::atomic<bool> m_stopped = false;
-    std::mutex m_mutex; // guards m_checking
-    std::condition_variable m_checked;
-    db::Connection* m_checking = nullptr; // the connection of a check that runs
-    std::chrono::steady_clock::time_point m_notBefore; // of the checks' thread
-    std::atomic<int> m_waiting = 0;
-    std::atomic<int> m_checksWaiting = 0;
-    payments::Lane<Work> m_lane;
-    payments::Lane<Work> m_checks;
+    std::int64_t m_problems = 0; // found by the last check
 };
 
 } // namespace tekil::engine

@@ -11,6 +11,7 @@ namespace tekil::http {
 
 // ASCII only, whatever the locale: "IDEMPOTENCY-KEY" is "Idempotency-Key" under tr_TR too.
 bool equalsIgnoringCase(std::string_view a, std::string_view b);
+std::string_view trimmed(std::string_view text); // without leading and trailing spaces and tabs
 
 // Names and values in the order and spelling of the wire. Values have no white space around them.
 class Headers {

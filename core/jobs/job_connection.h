@@ -3,15 +3,21 @@
 
 #include "core/db/connection.h"
 
+#include <chrono>
 #include <mutex>
 
 namespace tekil::jobs {
+
+// Session settings for short, set-based statements that must use indexes.
+db::ConnectionSettings batchSettings(const std::string& name,
+                                     std::chrono::milliseconds statementTimeout = std::chrono::seconds(5));
 
 class JobConnection {
 public:
     JobConnection(std::string dsn, db::ConnectionSettings settings);
 
-    // From one thread at a time.
+    // These two from one thread at a time.
+    Result<db::Connection*> get();
     Result<db::Rows> run(const sql::Statement& statement, const db::Params& params = {},
                          db::Mode mode = db::Mode::Writes);
     // Cancels the running statement; later ones fail with Draining. From any thread.

@@ -5,6 +5,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <utility>
+
 namespace tekil::jobs {
 
 namespace {
@@ -27,7 +29,30 @@ PeriodicTask::~PeriodicTask()
 void PeriodicTask::start()
 {
     TEKIL_CHECK(!m_thread.joinable());
+    runIn(m_options.startsAtOnce ? std::chrono::milliseconds(0) : m_options.period);
     m_thread = std::thread([this] { run(); });
+}
+
+void PeriodicTask::runIn(std::chrono::nanoseconds delay)
+{
+    const std::lock_guard lock(m_mutex);
+    m_due = std::chrono::steady_clock::now() + delay;
+    m_changed.notify_all();
+}
+
+Result<void> PeriodicTask::reschedule(const Result<NextRun>& next)
+{
+    if (next && *next)
+        runIn(**next);
+    return next ? Result<void>() : next.error();
+}
+
+void PeriodicTask::logOutcome(const Result<void>& outcome)
+{
+    const std::lock_guard lock(m_mutex);
+    if (!outcome && outcome.error().detail != m_lastFailure && !m_stopping)
+        spdlog::warn("{} task failed and will be retried: {}", m_options.name, outcome.error().detail);
+    m_lastFailure = outcome ? std::string() : outcome.error().detail;
 }
 
 Result<void> PeriodicTask::step()
@@ -36,11 +61,26 @@ Result<void> PeriodicTask::step()
     return m_work();
 }
 
-void PeriodicTask::stop()
+void PeriodicTask::hold()
 {
     std::unique_lock lock(m_mutex);
-    m_stopping = true;
+    const bool abandons = !std::exchange(m_stopping, true) && m_running;
     m_changed.notify_all();
+    lock.unlock();
+    if (abandons && m_options.onHold)
+        m_options.onHold();
+}
+
+bool PeriodicTask::isHeld() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_stopping;
+}
+
+void PeriodicTask::stop()
+{
+    hold();
+    std::unique_lock lock(m_mutex);
     while (!m_changed.wait_for(lock, kInterruptAfter, [this] { return !m_running; }))
         if (m_options.interrupt)
             m_options.interrupt();
@@ -54,20 +94,19 @@ void PeriodicTask::run()
     pthread_setname_np(pthread_self(), m_options.name.substr(0, kThreadNameLength).c_str());
     if (m_options.niceness != 0)
         setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), m_options.niceness);
-    std::string lastFailure;
-    auto due = std::chrono::steady_clock::now() + m_options.period;
     std::unique_lock lock(m_mutex);
-    while (!m_changed.wait_until(lock, due, [this] { return m_stopping; })) {
+    while (!m_stopping) {
+        const auto due = m_due;
+        if (m_changed.wait_until(lock, due, [&] { return m_stopping || m_due != due; }))
+            continue;
         m_running = true;
         lock.unlock();
-        const Result<void> done = step();
+        logOutcome(step());
         lock.lock();
         m_running = false;
         m_changed.notify_all();
-        if (!done && done.error().detail != lastFailure && !m_stopping)
-            spdlog::warn("{} task failed and will be retried: {}", m_options.name, done.error().detail);
-        lastFailure = done ? std::string() : done.error().detail;
-        due += m_options.period * ((std::chrono::steady_clock::now() - due) / m_options.period + 1);
+        if (m_due == due)
+            m_due += m_options.period * ((std::chrono::steady_clock::now() - due) / m_options.period + 1);
     }
 }
 

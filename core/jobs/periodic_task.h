@@ -7,32 +7,49 @@
 #include <condition_variable>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
 namespace tekil::jobs {
 
+// The result of one run of a polling job: the delay before its next run, or nothing for the usual period.
+using NextRun = std::optional<std::chrono::nanoseconds>;
+
+// A subclass whose work uses its own members calls stop() in its destructor.
 class PeriodicTask {
 public:
     struct Options {
         std::string name; // of the thread and in the log
         std::chrono::milliseconds period{1'000};
         int niceness = 0;
+        bool startsAtOnce = false; // otherwise the first run is one period after start()
+        std::function<void()> onHold = {}; // called once if a run is under way, to abandon long work
         std::function<void()> interrupt = {}; // called by stop(), repeatedly, until a running step returns
     };
     using Work = std::function<Result<void>()>;
 
     PeriodicTask(Options options, Work work);
-    ~PeriodicTask();
+    virtual ~PeriodicTask();
     PeriodicTask(const PeriodicTask&) = delete;
     PeriodicTask& operator=(const PeriodicTask&) = delete;
 
-    // The first run is one period later. A failure is logged once, and the task continues.
-    void start();
+    // A failure is logged once, and the task continues.
+    virtual void start();
+    // Moves the next run. From any thread; it has no effect on a task that is not started.
+    void runIn(std::chrono::nanoseconds delay);
+    void wake() { runIn({}); }
     // Runs the work once on the calling thread, whether or not the task was started.
     Result<void> step();
-    // Waits for the thread. Idempotent.
+    // Starts no further run, and returns at once.
+    void hold();
+    bool isHeld() const;
+    // Holds the task and waits for its thread. Idempotent.
     void stop();
+
+protected:
+    Result<void> reschedule(const Result<NextRun>& next);
+    void logOutcome(const Result<void>& outcome);
 
 private:
     void run();
@@ -40,7 +57,9 @@ private:
     const Options m_options;
     const Work m_work;
     std::mutex m_stepMutex;
-    std::mutex m_mutex; // guards the two flags
+    mutable std::mutex m_mutex; // guards what follows
+    std::chrono::steady_clock::time_point m_due;
+    std::string m_lastFailure;
     std::condition_variable m_changed;
     bool m_stopping = false;
     bool m_running = false;

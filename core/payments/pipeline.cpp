@@ -27,12 +27,6 @@ constexpr int kProviderTicks = 5; // providers' rows are read again every fifth 
 
 } // namespace
 
-void Pipeline::failChores(std::vector<Chore>& chores, const Error& error)
-{
-    for (Chore& chore : chores)
-        chore.failed(error);
-}
-
 Result<void> Pipeline::settle(db::Connection& connection)
 {
     if (auto settled = m_watch.settle(connection); !settled)
@@ -40,49 +34,33 @@ Result<void> Pipeline::settle(db::Connection& connection)
     return m_options.checkServer ? m_options.checkServer(connection) : Result<void>();
 }
 
-Result<void> Pipeline::runChores(db::Connection& connection, std::vector<Chore>& chores)
+jobs::LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds patience)
 {
-    // One at a time, and only what concerns all of them ends the batch: a chore that fails takes no other with it.
-    while (!chores.empty()) {
-        if (const auto done = chores.front().run(connection); !done) {
-            const ErrorCode code = done.error().code;
-            if (code == ErrorCode::DatabaseUnavailable || code == ErrorCode::CommitInDoubt
-                || code == ErrorCode::SerializationFailed)
-                return done;
-            chores.front().failed(done.error());
-        }
-        chores.erase(chores.begin());
-    }
-    return {};
+    return jobs::LaneOptions{.name = std::move(name),
+                             .dsn = m_options.dsn,
+                             .niceness = m_options.niceness,
+                             .patience = patience,
+                             .settle = [this](db::Connection& connection) { return settle(connection); }};
 }
 
-LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds patience)
+jobs::LaneOptions Pipeline::stepLane(std::string name, std::chrono::milliseconds patience)
 {
-    return LaneOptions{.name = std::move(name),
-                       .dsn = m_options.dsn,
-                       .niceness = m_options.niceness,
-                       .patience = patience,
-                       .settle = [this](db::Connection& connection) { return settle(connection); }};
-}
-
-LaneOptions Pipeline::stepLane(std::string name, std::chrono::milliseconds patience)
-{
-    LaneOptions options = lane(std::move(name), patience);
+    jobs::LaneOptions options = lane(std::move(name), patience);
     options.worthwhile = kWorthwhile;
     return options;
 }
 
-LaneOptions Pipeline::finishLane()
+jobs::LaneOptions Pipeline::finishLane()
 {
-    LaneOptions options = stepLane("finish", 0ms);
+    jobs::LaneOptions options = stepLane("finish", 0ms);
     options.runsRestOnStop = true; // a provider's answer is not thrown away
     return options;
 }
 
 // Few at a time: what cannot be looked up at once is refused at once.
-LaneOptions Pipeline::replayLane()
+jobs::LaneOptions Pipeline::replayLane()
 {
-    LaneOptions options = lane("replays", kClaimPatience);
+    jobs::LaneOptions options = lane("replays", kClaimPatience);
     options.maxBatch = kReplays;
     options.capacity = kReplays;
     return options;
@@ -90,8 +68,8 @@ LaneOptions Pipeline::replayLane()
 
 Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, PipelineOptions options)
     : m_loop(loop), m_providers(providers), m_options(std::move(options)), m_watch(m_options.instance),
-      m_admission(m_options.admission), m_chores(lane("chores", kClaimPatience), runChores, failChores),
-      m_doors(lane("doors", kClaimPatience), runChores, failChores),
+      m_admission(m_options.admission), m_chores(lane("chores", kClaimPatience)),
+      m_doors(lane("doors", kClaimPatience)),
       m_views(
           lane("views", kClaimPatience),
           [this](db::Connection& connection, std::vector<PaymentQuery>& queries) { return view(connection, queries); },
@@ -182,7 +160,7 @@ void Pipeline::releaseLeft(Batch left)
         return done ? Result<void>() : done.error();
     };
     const auto failed = [](const Error& error) { spdlog::warn("leases end by themselves: {}", error.detail); };
-    if (!m_chores.push(Chore{release, failed}))
+    if (!m_chores.push(jobs::Chore{release, failed}))
         failed(Error{ErrorCode::Overloaded, "too much waits"});
 }
 
@@ -381,14 +359,15 @@ std::vector<Uuid> Pipeline::withOldLease() const
 void Pipeline::tick()
 {
     const int rest = restPercent(processorPressure());
-    for (Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
+    for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
         lane->setRest(rest);
     renewLeases();
     const auto failed = [](const Error& error) { spdlog::warn("upkeep failed: {}", error.detail); };
-    bool taken = m_chores.push(Chore{[this](db::Connection& connection) { return flushEvents(connection); }, failed});
+    bool taken = m_chores.push(
+        jobs::Chore{[this](db::Connection& connection) { return flushEvents(connection); }, failed});
     if (++m_ticks % kProviderTicks == 0)
         taken = m_chores.push(
-                    Chore{[this](db::Connection& connection) { return m_providers.refresh(connection); }, failed})
+                    jobs::Chore{[this](db::Connection& connection) { return m_providers.refresh(connection); }, failed})
                 && taken;
     if (!taken)
         spdlog::warn("upkeep waits: too much to do");
@@ -427,7 +406,7 @@ void Pipeline::renewLeases()
         return {};
     };
     const auto failed = [](const Error& error) { spdlog::warn("leases could not be renewed: {}", error.detail); };
-    if (!m_chores.push(Chore{run, failed}))
+    if (!m_chores.push(jobs::Chore{run, failed}))
         spdlog::warn("leases could not be renewed: too much waits");
 }
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "core/http/loop.h"
+#include "core/jobs/chore_lane.h"
 #include "core/metrics/recorder.h"
 #include "core/payments/admission.h"
 #include "core/payments/commit_watch.h"
 #include "core/payments/key_events.h"
-#include "core/payments/lane.h"
 #include "core/payments/operation.h"
 #include "core/payments/retry_after.h"
 #include "core/providers/provider_registry.h"
@@ -88,12 +88,6 @@ struct ProviderCondition {
     std::chrono::milliseconds usual{};
 };
 
-// Work for the side lane: one statement of its own each.
-struct Chore {
-    std::function<Result<void>(db::Connection&)> run;
-    std::function<void(const Error&)> failed = [](const Error&) {};
-};
-
 class Pipeline {
 public:
     Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, PipelineOptions options);
@@ -109,9 +103,10 @@ public:
     {
         m_events.note(merchantId, key, operationId, kind);
     }
-    [[nodiscard]] bool push(Chore chore) { return m_chores.push(std::move(chore)); }
+    [[nodiscard]] bool push(jobs::Chore chore) { return m_chores.push(std::move(chore)); }
+    jobs::ChoreLane& chores() { return m_chores; }
     // Look-ups for requests at the door: on a lane of their own, so that a flood of them delays no lease.
-    [[nodiscard]] bool pushLookUp(Chore chore) { return m_doors.push(std::move(chore)); }
+    [[nodiscard]] bool pushLookUp(jobs::Chore chore) { return m_doors.push(std::move(chore)); }
 
     // Goes on with an operation that was taken over. From any thread.
     void resume(Resumed resumed, ResumeAt step);
@@ -154,9 +149,6 @@ public:
     Result<void> settle(db::Connection& connection);
     // The refusal for new work at this provider, if its breaker is open or it has too much in flight.
     std::optional<Answer> notTakenOn(std::int64_t providerId) const;
-    // Runs chores in order. One that fails alone does not fail the others.
-    static Result<void> runChores(db::Connection& connection, std::vector<Chore>& chores);
-    static void failChores(std::vector<Chore>& chores, const Error& error);
     // Writes again what this engine remembers and the records have lost; the operations that are to be asked for.
     Result<std::vector<Uuid>> restoreLost(db::Connection& connection);
     // Ends the lanes; the loop has ended before.
@@ -165,10 +157,10 @@ public:
 private:
     using Batch = std::vector<OperationPtr>;
 
-    LaneOptions lane(std::string name, std::chrono::milliseconds patience);
-    LaneOptions stepLane(std::string name, std::chrono::milliseconds patience);
-    LaneOptions finishLane();
-    LaneOptions replayLane();
+    jobs::LaneOptions lane(std::string name, std::chrono::milliseconds patience);
+    jobs::LaneOptions stepLane(std::string name, std::chrono::milliseconds patience);
+    jobs::LaneOptions finishLane();
+    jobs::LaneOptions replayLane();
 
     Result<void> claim(db::Connection& connection, Batch& batch);
     Result<void> readBack(db::Connection& connection, const Batch& losers);
@@ -240,14 +232,14 @@ private:
     CommitWatch m_watch;
     KeyEvents m_events;
     Admission m_admission;
-    Lane<Chore> m_chores;
-    Lane<Chore> m_doors;
-    Lane<PaymentQuery> m_views;
-    Lane<OperationPtr> m_replays; // retries of what is known, while the engine is too busy for anything new
-    Lane<OperationPtr> m_finishes;
-    Lane<OperationPtr> m_attempts;
-    Lane<OperationPtr> m_accepts;
-    Lane<OperationPtr> m_claims;
+    jobs::ChoreLane m_chores;
+    jobs::ChoreLane m_doors;
+    jobs::Lane<PaymentQuery> m_views;
+    jobs::Lane<OperationPtr> m_replays; // retries of what is known, while the engine is too busy for anything new
+    jobs::Lane<OperationPtr> m_finishes;
+    jobs::Lane<OperationPtr> m_attempts;
+    jobs::Lane<OperationPtr> m_accepts;
+    jobs::Lane<OperationPtr> m_claims;
 };
 
 } // namespace tekil::payments

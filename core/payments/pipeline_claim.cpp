@@ -334,16 +334,17 @@ void Pipeline::dropClaim(const OperationPtr& operation, std::string_view why, An
         spdlog::warn("claim {} stays until its lease ends: {}", operation->id.text(), error.detail);
         operation->answer(refused(ErrorCode::Overloaded, "the request is being worked on; send it again"));
     };
-    Chore chore{.run = [this, operation, why, answer = std::move(answer)](db::Connection& connection) -> Result<void> {
-                    db::Params params;
-                    params.add(operation->id).add(operation->epoch).add(m_options.instance).add(why);
-                    const auto dropped = connection.run(sql::payments::dropClaim, params);
-                    if (!dropped)
-                        return dropped.error();
-                    operation->answer(answer);
-                    return {};
-                },
-                .failed = stays};
+    jobs::Chore chore{
+        .run = [this, operation, why, answer = std::move(answer)](db::Connection& connection) -> Result<void> {
+            db::Params params;
+            params.add(operation->id).add(operation->epoch).add(m_options.instance).add(why);
+            const auto dropped = connection.run(sql::payments::dropClaim, params);
+            if (!dropped)
+                return dropped.error();
+            operation->answer(answer);
+            return {};
+        },
+        .failed = stays};
     if (!m_chores.push(std::move(chore)))
         stays(Error{ErrorCode::Overloaded, "too much waits"});
 }

@@ -45,14 +45,15 @@ void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& us
         return;
     }
     const auto failed = [this, operation](const Error& error) { notReached(operation, error.detail); };
-    const bool taken = m_chores.push(Chore{[this, operation, use](db::Connection& connection) -> Result<void> {
-                                               const auto sender = m_providers.load(connection, operation->providerId);
-                                               if (!sender)
-                                                   return sender.error();
-                                               use(*sender);
-                                               return {};
-                                           },
-                                           failed});
+    const bool taken = m_chores.push(jobs::Chore{[this, operation, use](db::Connection& connection) -> Result<void> {
+                                                     const auto sender = m_providers.load(connection,
+                                                                                          operation->providerId);
+                                                     if (!sender)
+                                                         return sender.error();
+                                                     use(*sender);
+                                                     return {};
+                                                 },
+                                                 failed});
     if (!taken)
         failed(Error{ErrorCode::Overloaded, "too much waits"});
 }

@@ -1,4 +1,4 @@
-// What an answer of a provider proves (design, section 4), read from its bytes alone.
+// What an answer of a provider proves (docs/providers.md), read from its bytes alone.
 #pragma once
 
 #include "core/http/client.h"

@@ -1,4 +1,4 @@
-// The generic adapter: the provider protocol of design section 7 over HTTP.
+// The generic adapter: the provider protocol of docs/providers.md over HTTP.
 #pragma once
 
 #include "core/http/client.h"

@@ -37,7 +37,7 @@ struct ProviderRow {
 // What a provider is asked to do, and asked about.
 enum class Call : std::uint8_t { Charge, Refund };
 
-// What an attempt proved (design, section 4, "What an answer proves").
+// What an attempt proved (docs/providers.md).
 enum class Proof : std::uint8_t {
     Captured, // the provider charged, or gave back, exactly this
     Declined, // the provider said no

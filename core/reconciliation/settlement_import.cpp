@@ -526,14 +526,19 @@ std::string_view nameOf(ImportState state)
 
 Result<db::Connection> connectForImport(const std::string& dsn)
 {
+    return db::Connection::open(dsn, importSettings());
+}
+
+db::ConnectionSettings importSettings()
+{
     // The file is read between two statements; a reader that stands still must not hold others up for ever.
     constexpr int kMostIdleMs = 600'000;
     // And who was killed must not go on in the server, with the provider's turn.
-    return db::Connection::open(dsn, {.applicationName = "tekil settlement",
-                                      .statementTimeoutMs = 0,
-                                      .lockTimeoutMs = 0,
-                                      .idleInTransactionTimeoutMs = kMostIdleMs,
-                                      .extra = {{"client_connection_check_interval", "5000"}}});
+    return {.applicationName = "tekil settlement",
+            .statementTimeoutMs = 0,
+            .lockTimeoutMs = 0,
+            .idleInTransactionTimeoutMs = kMostIdleMs,
+            .extra = {{"client_connection_check_interval", "5000"}}};
 }
 
 Result<ImportReport> importFile(db::Connection& connection, int fd, const ImportOptions& options)

@@ -87,6 +87,7 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
 
 // A connection that waits for other imports of the same provider instead of failing.
 Result<db::Connection> connectForImport(const std::string& dsn);
+db::ConnectionSettings importSettings();
 
 struct ConsequenceReport {
     std::map<std::string, std::int64_t> outcomes; // "charged", "late_capture", …: as ImportReport::consequences

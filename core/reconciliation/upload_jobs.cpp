@@ -1,6 +1,7 @@
 #include "core/reconciliation/upload_jobs.h"
 
 #include "core/base/json.h"
+#include "core/jobs/periodic_task.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
 #include "sql_queries.h"
@@ -13,7 +14,6 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
-#include <thread>
 
 namespace tekil::reconciliation {
 
@@ -101,14 +101,11 @@ db::Params endOf(db::Params params, const ImportReport& report, bool imports)
 
 void UploadJobs::stop()
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_isStopping = true;
-        m_halt = Halt::Stopped;
-        if (m_importer)
-            m_importer->cancel();
-    }
-    m_changed.notify_all();
+    const std::lock_guard lock(m_mutex);
+    m_isStopping = true;
+    m_halt = Halt::Stopped;
+    if (m_importer)
+        m_importer->cancel();
 }
 
 Result<void> UploadJobs::connect()
@@ -156,15 +153,14 @@ Result<bool> UploadJobs::doNext()
     if (!*taken)
         return false;
     const Job& job = **taken;
-    std::thread heart([this, &job] { beat(job); });
+    jobs::PeriodicTask heart({.name = "job lease", .period = m_options.beat}, [&] { return beat(job); });
+    heart.start();
     const auto report = work(job);
     {
         const std::lock_guard lock(m_mutex);
-        m_isWorking = false;
         m_importer.reset();
     }
-    m_changed.notify_all();
-    heart.join();
+    heart.stop();
     if (const auto concluded = conclude(job, report); !concluded)
         return concluded.error();
     return true;
@@ -200,7 +196,6 @@ Result<std::optional<UploadJobs::Job>> UploadJobs::take()
             .tries = rows->int64(0, 10)};
     const std::lock_guard lock(m_mutex);
     m_standing = {.totalBytes = job.bytes};
-    m_isWorking = true;
     return std::optional(std::move(job));
 }
 
@@ -282,19 +277,18 @@ bool UploadJobs::goesOn(Standing standing)
     return m_halt == Halt::None;
 }
 
-void UploadJobs::beat(const Job& job)
+Result<void> UploadJobs::beat(const Job& job)
 {
     std::unique_lock lock(m_mutex);
-    while (!m_changed.wait_for(lock, m_options.beat, [this] { return !m_isWorking; })) {
-        const Standing standing = m_standing;
-        lock.unlock();
-        const Halt heard = listen(job, standing);
-        lock.lock();
-        if (m_halt == Halt::None)
-            m_halt = heard;
-        if (m_halt != Halt::None && m_importer)
-            m_importer->cancel(); // each time: it may be between two statements
-    }
+    const Standing standing = m_standing;
+    lock.unlock();
+    const Halt heard = listen(job, standing);
+    lock.lock();
+    if (m_halt == Halt::None)
+        m_halt = heard;
+    if (m_halt != Halt::None && m_importer)
+        m_importer->cancel(); // each time: it may be between two statements
+    return {};
 }
 
 // Tells how far the job is. While the database does not answer the job goes on: its end is fenced.

@@ -8,7 +8,6 @@
 #include "core/reconciliation/settlement_import.h"
 
 #include <chrono>
-#include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -56,7 +55,7 @@ private:
     Result<std::optional<Job>> take();
     Result<ImportReport> work(const Job& job);
     Result<void> fetch(const Job& job, int fd);
-    void beat(const Job& job);
+    Result<void> beat(const Job& job);
     Halt listen(const Job& job, const Standing& standing);
     bool goesOn(Standing standing);
     Result<void> conclude(const Job& job, const Result<ImportReport>& report);
@@ -65,11 +64,10 @@ private:
     const Options m_options;
     std::optional<db::Connection> m_desk; // takes jobs, tells of them and ends them
     std::mutex m_mutex; // of all below
-    std::condition_variable m_changed;
     std::optional<db::Connection> m_importer; // of the job that runs
     Standing m_standing;
     Halt m_halt = Halt::None;
-    bool m_isWorking = false, m_isStopping = false;
+    bool m_isStopping = false;
 };
 
 } // namespace tekil::reconciliation

@@ -3,8 +3,8 @@
 #include "core/base/clock.h"
 #include "core/base/digest.h"
 #include "core/base/json.h"
+#include "core/http/content_type.h"
 #include "core/http/problem.h"
-#include "core/payments/content_type.h"
 #include "core/providers/answer_rules.h"
 #include "core/recovery/event_signature.h"
 #include "sql_queries.h"
@@ -44,47 +44,17 @@ http::Response notSigned(std::string_view detail)
                          http::RetryAdvice::Never);
 }
 
-Result<void> runAll(db::Connection& connection, std::vector<payments::Chore>& chores)
-{
-    while (!chores.empty()) {
-        if (const auto done = chores.front().run(connection); !done) {
-            const ErrorCode code = done.error().code;
-            if (code == ErrorCode::DatabaseUnavailable || code == ErrorCode::CommitInDoubt
-                || code == ErrorCode::SerializationFailed)
-                return done;
-            chores.front().failed(done.error());
-        }
-        chores.erase(chores.begin());
-    }
-    return {};
-}
-
 } // namespace
 
-ProviderEvents::ProviderEvents(http::Loop& loop, std::string dsn, Uuid instance, int niceness)
-    : m_loop(loop), m_instance(instance), m_lane({.name = "events",
-                                                  .dsn = std::move(dsn),
-                                                  .niceness = niceness,
-                                                  .maxBatch = 16,
-                                                  .capacity = 2'000,
-                                                  .patience = kPatience},
-                                                 runAll, [](std::vector<payments::Chore>& chores, const Error& error) {
-                                                     for (payments::Chore& chore : chores)
-                                                         chore.failed(error);
-                                                 })
+ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness)
+    : m_instance(instance), m_lane({.name = "events",
+                                    .dsn = std::move(dsn),
+                                    .niceness = niceness,
+                                    .maxBatch = 16,
+                                    .capacity = 2'000,
+                                    .patience = kPatience}),
+      m_task("event poll", kLook, m_lane, std::bind_front(&ProviderEvents::applyWaiting, this))
 {
-}
-
-void ProviderEvents::start()
-{
-    m_applies = true;
-    look();
-}
-
-void ProviderEvents::stop()
-{
-    m_stopped = true;
-    m_lane.stop();
 }
 
 void ProviderEvents::handle(const http::Request& request, const http::Responder& responder)
@@ -99,15 +69,15 @@ void ProviderEvents::handle(const http::Request& request, const http::Responder&
                                        {.members = {}, .headers = {{"Allow", "POST"}}}));
         return;
     }
-    if (const auto json = payments::checkJsonBody(request.headers); !json) {
+    if (const auto json = http::checkJsonBody(request.headers); !json) {
         responder.answer(http::problemOf(json.error()));
         return;
     }
     const auto failed = [responder](const Error& error) { responder.answer(http::problemOf(error)); };
-    if (!m_lane.push(payments::Chore{[this, name = *provider, request, responder](db::Connection& connection) {
-                                         return store(connection, name, request, responder);
-                                     },
-                                     failed}))
+    if (!m_lane.push(jobs::Chore{[this, name = *provider, request, responder](db::Connection& connection) {
+                                     return store(connection, name, request, responder);
+                                 },
+                                 failed}))
         failed(Error{ErrorCode::Overloaded, "too many events wait; send again later"});
 }
 
@@ -139,45 +109,11 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
     if (!stored)
         return stored.error();
     responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
-    wake();
+    m_task.wake();
     return {};
 }
 
-void ProviderEvents::wake()
-{
-    if (!m_applies || m_woken.exchange(true))
-        return;
-    m_loop.post([this] {
-        [[maybe_unused]] const bool taken = m_stopped
-                                            || m_lane.push(payments::Chore{[this](db::Connection& connection) {
-                                                   m_woken = false;
-                                                   return applyWaiting(connection);
-                                               }});
-    });
-}
-
-void ProviderEvents::look()
-{
-    if (m_stopped)
-        return;
-    m_woken = false; // a wake-up may have been lost with the database
-    const auto again = [this] { m_loop.after(kLook, [this] { look(); }); };
-    const auto failed = [again](const Error& error) {
-        if (error.code != ErrorCode::Draining)
-            spdlog::warn("no event was applied: {}", error.detail);
-        again();
-    };
-    if (!m_lane.push(payments::Chore{[this, again](db::Connection& connection) -> Result<void> {
-                                         if (const auto done = applyWaiting(connection); !done)
-                                             return done;
-                                         again();
-                                         return {};
-                                     },
-                                     failed}))
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
-}
-
-Result<void> ProviderEvents::applyWaiting(db::Connection& connection)
+Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 {
     const auto rows = connection.run(sql::events::take, db::Params().add(kAtATime));
     if (!rows)
@@ -187,9 +123,9 @@ Result<void> ProviderEvents::applyWaiting(db::Connection& connection)
         if (!done && done.error().code == ErrorCode::ConstraintViolated)
             spdlog::error("event {} cannot be applied: {}", rows->int64(row, 0), done.error().detail);
         else if (!done)
-            return done; // it waits, and is taken again
+            return done.error(); // it waits, and is taken again
     }
-    return {};
+    return jobs::NextRun();
 }
 
 Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t event, std::int64_t provider,

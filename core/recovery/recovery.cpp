@@ -46,37 +46,14 @@ enum Column {
 
 } // namespace
 
-Recovery::Recovery(http::Loop& loop, payments::Pipeline& pipeline, Uuid instance, std::chrono::milliseconds lease)
-    : m_loop(loop), m_pipeline(pipeline), m_instance(instance), m_lease(lease)
+Recovery::Recovery(payments::Pipeline& pipeline, Uuid instance, std::chrono::milliseconds lease)
+    : ChoreTask("recovery", kLook, pipeline.chores(), std::bind_front(&Recovery::takeOver, this)), m_pipeline(pipeline),
+      m_instance(instance), m_lease(lease)
 {
 }
 
-void Recovery::start()
+Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
 {
-    look();
-}
-
-void Recovery::look()
-{
-    if (m_stopped)
-        return;
-    const auto failed = [this](const Error& error) {
-        spdlog::warn("no takeover: {}", error.detail);
-        lookAgain(kLook);
-    };
-    if (!m_pipeline.push(payments::Chore{[this](db::Connection& connection) { return takeOver(connection); }, failed}))
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
-}
-
-void Recovery::lookAgain(std::chrono::milliseconds pause)
-{
-    m_loop.after(pause, [this] { look(); });
-}
-
-Result<void> Recovery::takeOver(db::Connection& connection)
-{
-    if (m_stopped)
-        return {};
     std::vector<std::int64_t> providers, rooms;
     std::map<std::int64_t, std::int64_t> roomOf;
     bool more = false;
@@ -122,11 +99,9 @@ Result<void> Recovery::takeOver(db::Connection& connection)
         const auto room = roomOf.find(provider);
         more = more || count >= std::max(room == roomOf.end() ? TakeoverSize::kSmallest : room->second, kShutRoom + 1);
     }
-    const auto asked = askFailed(connection);
-    lookAgain(more ? kLookSoon : kLook);
-    if (!asked)
+    if (const auto asked = askFailed(connection); !asked)
         spdlog::warn("failed payments were not asked for: {}", asked.error().detail);
-    return {};
+    return jobs::NextRun(more ? kLookSoon : kLook);
 }
 
 Result<void> Recovery::askFailed(db::Connection& connection)

@@ -1,4 +1,4 @@
-// What to do next with a payment that was taken over, decided from its rows alone (design, section 4).
+// What to do next with a payment that was taken over, decided from its rows alone (docs/guarantees.md).
 #pragma once
 
 #include "core/base/payment_state.h"

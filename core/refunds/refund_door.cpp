@@ -49,8 +49,7 @@ RefundDoor::RefundDoor(http::Loop& loop, Pipeline& pipeline, RefundJournal& jour
               .maxBatch = 16,
               .capacity = 2'000,
               .patience = kPatience,
-              .settle = [&pipeline](db::Connection& connection) { return pipeline.settle(connection); }},
-             Pipeline::runChores, Pipeline::failChores)
+              .settle = [&pipeline](db::Connection& connection) { return pipeline.settle(connection); }})
 {
 }
 
@@ -80,7 +79,8 @@ void RefundDoor::submit(RefundSubmission submission)
         const bool cannotBe = error.code == ErrorCode::ConstraintViolated;
         refuse(asked, cannotBe ? Error{ErrorCode::RequestInvalid, "the refund cannot be booked as it is"} : error);
     };
-    if (!m_lane.push(Chore{[this, asked](db::Connection& connection) { return begin(connection, asked); }, failed}))
+    if (!m_lane.push(
+            jobs::Chore{[this, asked](db::Connection& connection) { return begin(connection, asked); }, failed}))
         failed(Error{ErrorCode::Overloaded, "too many refunds wait; send again later"});
 }
 
@@ -223,16 +223,16 @@ void RefundDoor::poll()
             refuse(asked, error);
         again();
     };
-    if (!m_lane.push(Chore{[this, again](db::Connection& connection) -> Result<void> {
-                               if (const auto told = tellEnded(connection); !told)
-                                   return told;
-                               const std::lock_guard lock(m_mutex);
-                               m_polls = !m_waiting.empty();
-                               if (m_polls)
-                                   again();
-                               return {};
-                           },
-                           failed}))
+    if (!m_lane.push(jobs::Chore{[this, again](db::Connection& connection) -> Result<void> {
+                                     if (const auto told = tellEnded(connection); !told)
+                                         return told;
+                                     const std::lock_guard lock(m_mutex);
+                                     m_polls = !m_waiting.empty();
+                                     if (m_polls)
+                                         again();
+                                     return {};
+                                 },
+                                 failed}))
         failed(Error{ErrorCode::Overloaded, "too much waits"});
 }
 
@@ -285,7 +285,7 @@ void RefundDoor::lookUp(RefundQuery query)
         shared->onBody(rows->count() == 0 ? std::optional<std::string>() : std::string(rows->text(0, 0)));
         return {};
     };
-    if (!m_lane.push(Chore{run, failed}))
+    if (!m_lane.push(jobs::Chore{run, failed}))
         failed(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
 }
 

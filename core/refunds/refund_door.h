@@ -77,7 +77,7 @@ private:
     std::mutex m_mutex;
     std::map<Uuid, AskedPtr> m_waiting; // for their end, by refund
     bool m_polls = false;
-    payments::Lane<payments::Chore> m_lane; // last: it uses all of the above
+    jobs::ChoreLane m_lane; // last: it uses all of the above
 };
 
 } // namespace tekil::refunds

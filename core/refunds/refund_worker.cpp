@@ -53,24 +53,9 @@ RefundWorker::RefundWorker(http::Loop& loop, payments::Pipeline& pipeline, provi
               .niceness = m_options.niceness,
               .maxBatch = 8,
               .settle = [&pipeline](db::Connection& connection) { return pipeline.settle(connection); },
-              .runsRestOnStop = true}, // a provider's answer is not thrown away
-             payments::Pipeline::runChores, payments::Pipeline::failChores)
+              .runsRestOnStop = true}), // a provider's answer is not thrown away
+      m_task("refund poll", kLook, m_lane, std::bind_front(&RefundWorker::take, this))
 {
-}
-
-void RefundWorker::start()
-{
-    look();
-}
-
-void RefundWorker::wake()
-{
-    if (!m_woken.exchange(true))
-        m_loop.post([this] {
-            [[maybe_unused]] const bool taken = m_stopped
-                                                || m_lane.push(payments::Chore{
-                                                    [this](db::Connection& connection) { return take(connection); }});
-        });
 }
 
 bool RefundWorker::drain(std::chrono::milliseconds within)
@@ -100,38 +85,11 @@ void RefundWorker::leave(const HeldPtr& held)
     m_held.erase(held->id);
 }
 
-void RefundWorker::look()
+Result<jobs::NextRun> RefundWorker::take(db::Connection& connection)
 {
-    if (m_stopped)
-        return;
-    const auto failed = [this](const Error& error) {
-        if (error.code != ErrorCode::Draining)
-            spdlog::warn("no refund was taken: {}", error.detail);
-        lookAgain(kLook);
-    };
-    const bool taken = m_lane.push(payments::Chore{[this](db::Connection& connection) -> Result<void> {
-                                                       const std::size_t before = inHand().size();
-                                                       if (const auto done = take(connection); !done)
-                                                           return done;
-                                                       lookAgain(inHand().size() > before ? kLookSoon : kLook);
-                                                       return {};
-                                                   },
-                                                   failed});
-    if (!taken)
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
-}
-
-void RefundWorker::lookAgain(std::chrono::milliseconds pause)
-{
-    m_loop.after(pause, [this] { look(); });
-}
-
-Result<void> RefundWorker::take(db::Connection& connection)
-{
-    m_woken = false;
     const std::vector<Uuid> mine = inHand();
     if (m_stopped || m_pipeline.halted() || mine.size() >= kMostHeld)
-        return {};
+        return jobs::NextRun();
     db::Params params;
     params.add(m_options.instance).add(payments::milliseconds(m_options.lease)).add(mine).add(kMostHeld - mine.size());
     if (fault::at(fault::RefundTakeBefore))
@@ -143,7 +101,7 @@ Result<void> RefundWorker::take(db::Connection& connection)
         return fault::inDoubt(); // what was taken comes back when its lease ends
     for (int row = 0; row < rows->count(); ++row)
         goOn(connection, *rows, row);
-    return {};
+    return inHand().size() > mine.size() ? jobs::NextRun(kLookSoon) : std::nullopt;
 }
 
 void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int row)
@@ -199,7 +157,7 @@ void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int ro
 void RefundWorker::push(const HeldPtr& held, std::function<Result<void>(db::Connection&)> run,
                         std::function<void(const Error&)> failed)
 {
-    if (!m_lane.push(payments::Chore{std::move(run), std::move(failed)}))
+    if (!m_lane.push(jobs::Chore{std::move(run), std::move(failed)}))
         leave(held); // this engine ends; its lease does too
 }
 

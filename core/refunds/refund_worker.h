@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/http/loop.h"
-#include "core/payments/lane.h"
+#include "core/jobs/chore_task.h"
 #include "core/payments/pipeline.h"
 #include "core/refunds/refund_journal.h"
 
@@ -26,8 +26,8 @@ public:
     RefundWorker(http::Loop& loop, payments::Pipeline& pipeline, providers::ProviderRegistry& providers,
                  RefundJournal& journal, RefundWorkerOptions options);
 
-    void start();
-    void wake(); // something is due: looks at once. From any thread.
+    // Polls for due refunds. Unless it is started, this engine sends none.
+    jobs::PeriodicTask& task() { return m_task; }
     // Takes nothing more and waits for what is on its way. False: the time was over; the leases end by themselves.
     bool drain(std::chrono::milliseconds within);
     void stop(); // the loop has ended before
@@ -56,9 +56,7 @@ private:
         bool sentLate = false;
     };
 
-    void look();
-    void lookAgain(std::chrono::milliseconds pause);
-    Result<void> take(db::Connection& connection);
+    Result<jobs::NextRun> take(db::Connection& connection);
     void goOn(db::Connection& connection, const db::Rows& rows, int row);
     void send(const HeldPtr& held);
     Result<void> openAttempt(db::Connection& connection, const HeldPtr& held, std::unique_ptr<providers::Slot>& slot);
@@ -77,10 +75,10 @@ private:
     RefundJournal& m_journal;
     const RefundWorkerOptions m_options;
     std::atomic<bool> m_stopped = false;
-    std::atomic<bool> m_woken = false;
     mutable std::mutex m_mutex;
     std::set<Uuid> m_held;
-    payments::Lane<payments::Chore> m_lane; // last: it uses all of the above
+    jobs::ChoreLane m_lane; // it uses all of the above
+    jobs::ChoreTask m_task;
 };
 
 } // namespace tekil::refunds

@@ -1,10 +1,10 @@
 // Bytes as a socket gives them → requests → key, preference, body → canonical hash. The way in, without network or
 // database.
+#include "core/api/idempotency_key.h"
+#include "core/api/prefer.h"
 #include "core/base/json.h"
+#include "core/http/content_type.h"
 #include "core/http/request_reader.h"
-#include "core/payments/content_type.h"
-#include "core/payments/idempotency_key.h"
-#include "core/payments/prefer.h"
 #include "core/payments/request.h"
 #include "tests/fuzz/property.h"
 
@@ -107,10 +107,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         http::Query query;
         if (http::parseTarget(request.target, path, query))
             fuzz::holds(path.find('\0') == std::string::npos, "a path has no NUL");
-        const auto wait = payments::readWait(request.headers.values("Prefer"));
-        fuzz::holds(wait.count() >= 0 && wait <= payments::kLongestWait, "a wait is in its bounds");
-        (void)payments::readIdempotencyKey(request.headers.values("Idempotency-Key"));
-        if (payments::checkJsonBody(request.headers))
+        const auto wait = api::readWait(request.headers.values("Prefer"));
+        fuzz::holds(wait.count() >= 0 && wait <= api::kLongestWait, "a wait is in its bounds");
+        (void)api::readIdempotencyKey(request.headers.values("Idempotency-Key"));
+        if (http::checkJsonBody(request.headers))
             readBody(request.body);
     }
     return 0;

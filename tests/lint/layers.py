@@ -59,8 +59,8 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
     if target in ("tests/support", folder):
         return True
     if folder == "tests/support":
-        return target == "core/base" or path.startswith("tests/support/ui_") and target.startswith("ui/") \
-            or path.startswith("tests/support/template/") and target == "core/db"
+        return target in ("core/base", "core/process") or path.startswith("tests/support/ui_") and target.startswith("ui/") \
+            or path.startswith("tests/support/template/") and target in ("core/db", "core/workspace")
     return target == "core/base" or target.startswith("ui/" if folder == "tests/ui" else "core/")
 
 

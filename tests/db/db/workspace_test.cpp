@@ -1,5 +1,5 @@
 // The local workspace: who creates, joins, stops and refuses, also when processes die. Other users are forked children.
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -17,6 +17,7 @@
 
 using namespace tekil;
 using namespace tekil::db;
+using namespace tekil::workspace;
 namespace fs = std::filesystem;
 
 namespace {

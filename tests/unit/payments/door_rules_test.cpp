@@ -1,13 +1,14 @@
 // The small rules at the door: Prefer, the body's type, a merchant's rate, and when the engine takes no more.
+#include "core/api/prefer.h"
+#include "core/api/token_bucket.h"
+#include "core/http/content_type.h"
 #include "core/payments/admission.h"
-#include "core/payments/content_type.h"
-#include "core/payments/prefer.h"
-#include "core/payments/token_bucket.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
 using namespace tekil;
+using namespace tekil::api;
 using namespace tekil::payments;
 using namespace std::chrono_literals;
 
@@ -106,7 +107,7 @@ void DoorRulesTest::aBodyMustBePlainJsonInUtf8()
     http::Headers given;
     for (qsizetype i = 0; i + 1 < headers.size(); i += 2)
         given.add(headers[i].toStdString(), headers[i + 1].toStdString());
-    const auto checked = checkJsonBody(given);
+    const auto checked = http::checkJsonBody(given);
     QCOMPARE(checked.ok(), taken);
     if (!taken)
         QCOMPARE(checked.error().code, ErrorCode::UnsupportedMediaType);

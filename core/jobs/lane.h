@@ -23,7 +23,7 @@
 #include <utility>
 #include <vector>
 
-namespace tekil::payments {
+namespace tekil::jobs {
 
 struct LaneOptions {
     std::string name; // of the thread and the connection, at most 15 characters count
@@ -226,4 +226,4 @@ private:
     std::thread m_thread; // last: it uses all of the above
 };
 
-} // namespace tekil::payments
+} // namespace tekil::jobs

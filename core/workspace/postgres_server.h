@@ -1,11 +1,11 @@
 // One PostgreSQL cluster in a directory of its own, worked by PostgreSQL's own programs as the account that owns it.
 #pragma once
 
-#include "core/db/process.h"
+#include "core/process/account.h"
 
 #include <functional>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 // What postmaster.pid says. It may be left over from a crash.
 struct PostmasterFile {
@@ -17,7 +17,7 @@ class PostgresServer {
 public:
     // With the programs of the major version that made the cluster, or the newest one from 15 on for a new cluster.
     // Refused, with the way out, where they are not installed.
-    static Result<PostgresServer> find(const std::filesystem::path& cluster, const Account& account);
+    static Result<PostgresServer> find(const std::filesystem::path& cluster, const process::Account& account);
 
     int major() const { return m_major; }
     // initdb: C.UTF-8, checksums, no TCP, peer for the services, SCRAM for people.
@@ -47,7 +47,7 @@ public:
                                 std::string_view user);
 
 private:
-    PostgresServer(std::filesystem::path cluster, Account account, std::filesystem::path bin, int major);
+    PostgresServer(std::filesystem::path cluster, process::Account account, std::filesystem::path bin, int major);
     Result<void> run(const std::string& program, std::vector<std::string> arguments, std::chrono::seconds limit,
                      int outputFd = -1, int inputFd = -1) const;
     std::vector<int> processes() const;
@@ -57,9 +57,9 @@ private:
     std::string reasonAfter(std::uintmax_t before) const;
 
     std::filesystem::path m_cluster;
-    Account m_account;
+    process::Account m_account;
     std::filesystem::path m_bin;
     int m_major;
 };
 
-} // namespace tekil::db
+} // namespace tekil::workspace

@@ -4,9 +4,9 @@
 #include "core/base/result.h"
 #include "core/http/message.h"
 
-namespace tekil::payments {
+namespace tekil::http {
 
 // UnsupportedMediaType: another Content-Type or none, a charset that is not UTF-8, or a Content-Encoding.
-Result<void> checkJsonBody(const http::Headers& headers);
+Result<void> checkJsonBody(const Headers& headers);
 
-} // namespace tekil::payments
+} // namespace tekil::http

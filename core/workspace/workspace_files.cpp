@@ -1,9 +1,9 @@
-#include "core/db/workspace_files.h"
+#include "core/workspace/workspace_files.h"
 
 #include "core/base/clock.h"
 #include "core/base/digest.h"
 #include "core/base/json.h"
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 
 #include <chrono>
 #include <fcntl.h>
@@ -22,7 +22,7 @@
 #include <sstream>
 #include <utility>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 namespace fs = std::filesystem;
 
@@ -245,39 +245,39 @@ Result<DirectoryKind> kindOf(const fs::path& directory)
     return kind;
 }
 
-Result<Account> ownerOf(const fs::path& directory, DirectoryKind kind)
+Result<process::Account> ownerOf(const fs::path& directory, DirectoryKind kind)
 {
     struct stat about{};
     const bool exists = kind != DirectoryKind::Missing && stat(directory.c_str(), &about) == 0;
     if (exists && geteuid() != 0 && about.st_uid != geteuid()) {
-        const Result<Account> owner = accountOf(about.st_uid);
+        const Result<process::Account> owner = process::accountOf(about.st_uid);
         return refused(directory.string() + " belongs to " + (owner ? owner->name : std::to_string(about.st_uid))
                        + ": run this as that account, or name another directory with --workspace");
     }
     if (geteuid() != 0)
-        return accountOf(geteuid());
+        return process::accountOf(geteuid());
     if (exists && about.st_uid != 0)
-        return accountOf(about.st_uid);
+        return process::accountOf(about.st_uid);
     if (kind == DirectoryKind::Ours || kind == DirectoryKind::Unfinished)
         return refused(directory.string()
                        + " belongs to root, and PostgreSQL does not run as root: give it to the "
                          "account that is to run it (chown -R postgres "
                        + directory.string() + ")");
-    Result<Account> postgres = accountNamed("postgres");
+    Result<process::Account> postgres = process::accountNamed("postgres");
     if (!postgres)
         return refused("PostgreSQL does not run as root, and this system has no account postgres: install the package "
                        "postgresql-15, or run this as another account");
     return postgres;
 }
 
-Result<void> makeDirectory(const fs::path& directory, const Account& account)
+Result<void> makeDirectory(const fs::path& directory, const process::Account& account)
 {
     std::error_code failed;
     const fs::path parent = directory.parent_path();
     fs::create_directories(parent, failed);
     if (failed)
         return refused("cannot create " + parent.string() + ": " + failed.message());
-    if (const auto closed = firstUnreachable(account, parent))
+    if (const auto closed = process::firstUnreachable(account, parent))
         return refused("the account " + account.name + ", which runs PostgreSQL, cannot enter " + closed->string()
                        + ": allow it (chmod o+x " + closed->string() + "), or name another directory with --workspace");
     const fs::space_info space = fs::space(parent, failed);
@@ -291,7 +291,7 @@ Result<void> makeDirectory(const fs::path& directory, const Account& account)
     if (lstat(directory.c_str(), &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == 0 && account.uid != 0
         && lchown(directory.c_str(), account.uid, account.gid) != 0)
         return ioError("cannot give " + directory.string() + " to " + account.name, errno);
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     if (chmod(directory.c_str(), 0700) != 0)
         return ioError("cannot use " + directory.string(), errno);
     return {};
@@ -421,7 +421,7 @@ std::uintmax_t sizeOf(const fs::path& directory)
     return sum;
 }
 
-Result<fs::path> makeSocketDirectory(const fs::path& directory, const Account& account,
+Result<fs::path> makeSocketDirectory(const fs::path& directory, const process::Account& account,
                                      const fs::path& runtimeDirectory)
 {
     const fs::path base = runtimeDirectory.empty() ? runtimeBase() : runtimeDirectory;
@@ -441,18 +441,18 @@ Result<fs::path> makeSocketDirectory(const fs::path& directory, const Account& a
         || (about.st_mode & 022) != 0)
         return refused(place.string() + " is not " + account.name
                        + "'s own directory, so the database's socket would not be safe there: remove it");
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     if (chmod(place.c_str(), 0755) != 0) // whatever the umask was
         return ioError("cannot use " + place.string(), errno);
-    if (const auto closed = firstUnreachable(account, place))
+    if (const auto closed = process::firstUnreachable(account, place))
         return refused("the account " + account.name + " cannot enter " + closed->string()
                        + ", where the database's socket would be: allow it, or set XDG_RUNTIME_DIR");
     return place;
 }
 
-Result<std::string> readFile(const fs::path& file, const Account& account, Part part)
+Result<std::string> readFile(const fs::path& file, const process::Account& account, Part part)
 {
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     return readAll(file, part);
 }
 
@@ -478,4 +478,4 @@ Result<void> replaceFile(const fs::path& file, std::string_view text)
     return syncDirectory(file.parent_path());
 }
 
-} // namespace tekil::db
+} // namespace tekil::workspace

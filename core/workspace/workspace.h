@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 // What open() is busy with, for a window that shows it.
 enum class WorkspacePhase : std::uint8_t {
@@ -27,7 +27,7 @@ enum class WorkspacePhase : std::uint8_t {
 };
 
 struct WorkspaceOptions {
-    Schema schema = embeddedSchema();
+    db::Schema schema = db::embeddedSchema();
     // Where the socket's directory is made. Empty: XDG_RUNTIME_DIR, for root /run/tekil, else /tmp.
     std::filesystem::path runtimeDirectory = {};
     std::function<void(WorkspacePhase)> onPhase = {}; // called on the thread of open()
@@ -45,7 +45,7 @@ struct WorkspaceReport {
     bool started = false;    // this process started the server
     bool uncleanEnd = false; // the server, or a creation, had not ended in order; PostgreSQL recovers by itself
     std::string uncleanWhat; // in words, which of them
-    MigrationReport migration;
+    db::MigrationReport migration;
     std::string backupFile; // written before the migration; empty where there was nothing to save
 };
 
@@ -68,7 +68,7 @@ struct WorkspaceStatus {
 };
 
 struct RestoreOptions {
-    Schema schema = embeddedSchema();
+    db::Schema schema = db::embeddedSchema();
     std::filesystem::path runtimeDirectory = {}; // as WorkspaceOptions
     bool replace = false; // a workspace that is there already is set aside
     std::function<void(WorkspacePhase)> onPhase = {};
@@ -78,7 +78,7 @@ struct RestoreOptions {
 };
 
 struct RestoreReport {
-    MigrationReport migration;
+    db::MigrationReport migration;
     std::string setAside; // a whole workspace with what was there before; empty where nothing was
 };
 
@@ -129,4 +129,4 @@ private:
     std::unique_ptr<State> m_state;
 };
 
-} // namespace tekil::db
+} // namespace tekil::workspace

@@ -1,6 +1,6 @@
-#include "core/db/workspace.h"
+#include "core/workspace/workspace.h"
 
-#include "core/db/workspace_state.h"
+#include "core/workspace/workspace_state.h"
 #include "sql_queries.h"
 
 #include <algorithm>
@@ -15,7 +15,7 @@
 #include <ctime>
 #include <thread>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 namespace fs = std::filesystem;
 
@@ -70,13 +70,13 @@ std::string describe(const std::vector<LockHolder>& holders)
     return holders.front().program + " (pid " + std::to_string(holders.front().pid) + ")";
 }
 
-Result<FileLock> openAs(const Account& account, const fs::path& file)
+Result<FileLock> openAs(const process::Account& account, const fs::path& file)
 {
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     return FileLock::open(file);
 }
 
-Result<FileLock> takeLock(const fs::path& directory, const Account& account, seconds limit,
+Result<FileLock> takeLock(const fs::path& directory, const process::Account& account, seconds limit,
                           const std::function<void()>& onWait)
 {
     const fs::path file = directory / kLockFile;
@@ -99,9 +99,9 @@ Result<FileLock> takeLock(const fs::path& directory, const Account& account, sec
 
 namespace {
 
-ConnectionSettings patient()
+db::ConnectionSettings patient()
 {
-    ConnectionSettings settings;
+    db::ConnectionSettings settings;
     settings.applicationName = "tekil workspace";
     settings.statementTimeoutMs = 0;
     return settings;
@@ -120,7 +120,7 @@ Result<void> Workspace::State::enter(DirectoryKind kind)
     if (!alone && !users.tryShared())
         return refused("cannot lock " + (directory / kUsersFile).string());
     if (kind == DirectoryKind::Ours) {
-        const FilesAs as(account);
+        const process::FilesAs as(account);
         if (Result<void> marker = checkMarker(directory); !marker)
             return marker;
     }
@@ -148,7 +148,7 @@ Result<void> Workspace::State::clear()
             return stopped;
     if (Result<void> discarded = discardRestoring(directory, account); !discarded)
         return discarded;
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     Result<void> removed = removeUnfinished(directory);
     for (int attempt = 0; attempt < kClearAttempts && !removed; ++attempt) {
         std::this_thread::sleep_for(milliseconds(100));
@@ -161,7 +161,7 @@ Result<void> Workspace::State::create()
 {
     tell(WorkspacePhase::Creating);
     {
-        const FilesAs as(account);
+        const process::FilesAs as(account);
         if (Result<void> marked = writeMarker(directory, server->major()); !marked)
             return marked;
         for (const char* const name : {"log", "backups"})
@@ -169,7 +169,7 @@ Result<void> Workspace::State::create()
                 return Error{ErrorCode::IoFailed, "cannot write into " + directory.string()};
     }
     Result<void> done = fill();
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     if (done)
         done = completeMarker(directory);
     report.created = done.ok();
@@ -187,10 +187,10 @@ Result<void> Workspace::State::fill()
         return started;
     if (Result<void> roles = runRoles(); !roles)
         return roles;
-    Result<Connection> connection = Connection::open(conninfo("postgres", "postgres"), patient());
+    Result<db::Connection> connection = db::Connection::open(conninfo("postgres", "postgres"), patient());
     if (!connection)
         return connection.error();
-    if (Result<Rows> made = connection->run(sql::db::databaseCreate); !made)
+    if (Result<db::Rows> made = connection->run(sql::db::databaseCreate); !made)
         return made.error();
     return {};
 }
@@ -217,7 +217,7 @@ void Workspace::State::noteUncleanEnd(const std::string& what)
 {
     report.uncleanEnd = true;
     report.uncleanWhat = what;
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     recordUncleanEnd(directory, what);
 }
 
@@ -253,10 +253,10 @@ Result<void> Workspace::State::ensureServer()
 
 Result<void> Workspace::State::runRoles()
 {
-    Result<Connection> connection = Connection::open(conninfo("postgres", "postgres"), patient());
+    Result<db::Connection> connection = db::Connection::open(conninfo("postgres", "postgres"), patient());
     if (!connection)
         return connection.error();
-    if (Result<Rows> done = connection->exec(options.schema.bootstrapRoles); !done)
+    if (Result<db::Rows> done = connection->exec(options.schema.bootstrapRoles); !done)
         return Error{done.error().code, "sql/bootstrap/roles.sql: " + done.error().detail, done.error().sqlState};
     return {};
 }
@@ -269,35 +269,35 @@ Error Workspace::State::othersInTheWay(int version) const
 
 Result<void> Workspace::State::makeCurrent()
 {
-    Result<Connection> owner = Connection::open(conninfo("tekil", "tekil_owner"), patient());
+    Result<db::Connection> owner = db::Connection::open(conninfo("tekil", "tekil_owner"), patient());
     if (!owner)
         return owner.error();
-    Result<SchemaState> schema = checkSchema(*owner, options.schema);
+    Result<db::SchemaState> schema = db::checkSchema(*owner, options.schema);
     if (!schema)
         return schema.error();
     switch (*schema) {
-    case SchemaState::Newer:
+    case db::SchemaState::Newer:
         return Error{ErrorCode::SchemaMismatch, directory.string()
                                                     + " was made by a newer Tekil (this one knows schema version "
                                                     + std::to_string(options.schema.version())
                                                     + "): start it with that one, or restore a "
                                                       "backup from "
                                                     + (directory / "backups").string()};
-    case SchemaState::Current:
+    case db::SchemaState::Current:
         report.migration.from = report.migration.to = options.schema.version();
         return keepSchema();
-    case SchemaState::Empty:
-    case SchemaState::Older: break;
+    case db::SchemaState::Empty:
+    case db::SchemaState::Older: break;
     }
     if (!alone)
         return othersInTheWay(options.schema.version());
-    if (*schema == SchemaState::Older)
+    if (*schema == db::SchemaState::Older)
         if (Result<void> saved = saveBefore(options.schema.version()); !saved)
             return saved;
     tell(WorkspacePhase::Migrating);
     if (Result<void> roles = runRoles(); !roles)
         return roles;
-    Result<MigrationReport> migrated = migrate(*owner, options.schema);
+    Result<db::MigrationReport> migrated = db::migrate(*owner, options.schema);
     if (!migrated)
         return migrated.error();
     report.migration = std::move(*migrated);
@@ -306,7 +306,7 @@ Result<void> Workspace::State::makeCurrent()
 
 Result<void> Workspace::State::keepSchema() const
 {
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     std::error_code ignored;
     return fs::exists(directory / kMarkerFile, ignored) ? recordSchema(directory, server->major(), report.migration.to)
                                                         : Result<void>();
@@ -353,7 +353,7 @@ Result<void> Workspace::State::saveBefore(int version)
     tell(WorkspacePhase::BackingUp);
     const fs::path file = directory / "backups"
                           / ("before-version-" + std::to_string(version) + "-" + timestamp() + ".dump");
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     if (mkdir(file.parent_path().c_str(), 0700) != 0 && errno != EEXIST)
         return Error{ErrorCode::IoFailed, "cannot create " + file.parent_path().string()};
     if (Result<void> saved = dumpTo(*server, file); !saved)
@@ -407,7 +407,7 @@ Result<Workspace> Workspace::open(const fs::path& directory, const WorkspaceOpti
         return kind.error();
     if (*kind == DirectoryKind::Foreign)
         return foreignError(state->directory);
-    Result<Account> account = ownerOf(state->directory, *kind);
+    Result<process::Account> account = ownerOf(state->directory, *kind);
     if (!account)
         return account.error();
     state->account = *account;
@@ -461,7 +461,7 @@ Result<WorkspaceStatus> Workspace::status(const fs::path& directory)
         return kind.error();
     if (*kind != DirectoryKind::Ours)
         return notThere(full, *kind);
-    Result<Account> account = ownerOf(full, *kind);
+    Result<process::Account> account = ownerOf(full, *kind);
     if (!account)
         return account.error();
     Result<PostgresServer> server = PostgresServer::find(full / "data", *account);
@@ -478,7 +478,7 @@ Result<WorkspaceStatus> Workspace::status(const fs::path& directory)
     status.postgresMajor = server->major();
     status.sizeBytes = sizeOf(full);
     {
-        const FilesAs as(*account);
+        const process::FilesAs as(*account);
         status.schemaVersion = recordedSchema(full);
         status.lastUncleanEnd = lastUncleanEnd(full);
     }
@@ -496,7 +496,7 @@ Result<void> Workspace::stop(const fs::path& directory)
         return kind.error();
     if (*kind != DirectoryKind::Ours)
         return notThere(state.directory, *kind);
-    Result<Account> account = ownerOf(state.directory, *kind);
+    Result<process::Account> account = ownerOf(state.directory, *kind);
     if (!account)
         return account.error();
     state.account = *account;
@@ -562,7 +562,7 @@ Result<bool> Workspace::revive()
     if (!inOrder)
         return inOrder.error();
     {
-        const FilesAs as(state.account);
+        const process::FilesAs as(state.account);
         recordUncleanEnd(state.directory, *inOrder ? "PostgreSQL was stopped under the programs that use it"
                                                    : "PostgreSQL was killed under the programs that use it");
     }
@@ -595,4 +595,4 @@ Result<void> Workspace::close()
     return m_state->leave(kStopAtLeaving);
 }
 
-} // namespace tekil::db
+} // namespace tekil::workspace

@@ -1,18 +1,17 @@
-// Runs the programs of PostgreSQL, as another user where asked, away from our terminal.
+// System accounts, for running PostgreSQL and creating its files as another user.
 #pragma once
 
 #include "core/base/result.h"
 
 #include <sys/types.h>
 
-#include <chrono>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace tekil::db {
+namespace tekil::process {
 
 // Whom a program runs as, and whom its files belong to.
 struct Account {
@@ -25,23 +24,9 @@ struct Account {
 Result<Account> accountOf(uid_t uid);
 Result<Account> accountNamed(const std::string& name);
 
-struct Program {
-    std::filesystem::path file;
-    std::vector<std::string> arguments;
-    Account account;   // taken on only where this process is root
-    int outputFd = -1; // where its standard output goes; -1: into the result
-    int inputFd = -1;  // its standard input; -1: empty
-};
-
-struct ProgramEnd {
-    int exitCode = -1;  // -1: ended by a signal
-    std::string output; // what it printed, the first 64 KiB
-};
-
-// Runs it to its end, in a session of its own, with no other descriptor of ours, and an environment
-// of PATH, LC_ALL=C and TZ=UTC. It dies with the calling thread; a server that it started does not. IoFailed where it
-// cannot be started, or does not end in time and is killed.
-Result<ProgramEnd> runProgram(const Program& program, std::chrono::seconds limit);
+std::vector<gid_t> groupsOf(const Account& account);
+// Switches a forked child of root to the account. Async-signal-safe.
+bool become(const Account& account, const std::vector<gid_t>& groups);
 
 // The first directory on the way to, and with, the given one that the account cannot enter.
 std::optional<std::filesystem::path> firstUnreachable(const Account& account, const std::filesystem::path& directory);
@@ -59,4 +44,4 @@ private:
     bool m_changed;
 };
 
-} // namespace tekil::db
+} // namespace tekil::process

@@ -1,11 +1,11 @@
 // The workspace's own files: whose directory it is, its two locks, its marker, and where its socket goes.
 #pragma once
 
-#include "core/db/process.h"
+#include "core/process/account.h"
 
 #include <vector>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 // DIR/tekil-workspace.lock is held while anything is created, started, migrated or stopped; DIR/users, shared, for as
 // long as a process uses the workspace. Whoever takes both takes the lock first.
@@ -48,10 +48,10 @@ enum class DirectoryKind : std::uint8_t { Missing, Empty, Unfinished, Ours, Fore
 // Looks only. Foreign is whatever is not provably ours.
 Result<DirectoryKind> kindOf(const std::filesystem::path& directory);
 // The account that owns the directory, or that would own it once made.
-Result<Account> ownerOf(const std::filesystem::path& directory, DirectoryKind kind);
+Result<process::Account> ownerOf(const std::filesystem::path& directory, DirectoryKind kind);
 // Makes the directory (0700) for that account, and its missing parents. Refused, naming it, where a parent cannot be
 // entered by the account or written by us, or the disk has less than 200 MB.
-Result<void> makeDirectory(const std::filesystem::path& directory, const Account& account);
+Result<void> makeDirectory(const std::filesystem::path& directory, const process::Account& account);
 // Takes away what an unfinished creation left. The lock file stays.
 Result<void> removeUnfinished(const std::filesystem::path& directory);
 
@@ -65,7 +65,7 @@ Result<void> recordSchema(const std::filesystem::path& directory, int postgresMa
 // The schema's version as last recorded; nothing where it is not known.
 std::optional<int> recordedSchema(const std::filesystem::path& directory);
 
-struct UncleanEnd; // core/db/workspace.h
+struct UncleanEnd; // core/workspace/workspace.h
 void recordUncleanEnd(const std::filesystem::path& directory, const std::string& what);
 std::optional<UncleanEnd> lastUncleanEnd(const std::filesystem::path& directory);
 
@@ -76,13 +76,15 @@ Result<void> renameToNew(const std::filesystem::path& from, const std::filesyste
 std::uintmax_t sizeOf(const std::filesystem::path& directory);
 
 // A directory for the socket, 0755 and the account's, named after a hash of the workspace's path.
-Result<std::filesystem::path> makeSocketDirectory(const std::filesystem::path& directory, const Account& account,
+Result<std::filesystem::path> makeSocketDirectory(const std::filesystem::path& directory,
+                                                  const process::Account& account,
                                                   const std::filesystem::path& runtimeDirectory);
 
 // The whole of a small file, read as the account; of a large one, its beginning or its end.
 enum class Part : std::uint8_t { Beginning, End };
-Result<std::string> readFile(const std::filesystem::path& file, const Account& account, Part part = Part::Beginning);
+Result<std::string> readFile(const std::filesystem::path& file, const process::Account& account,
+                             Part part = Part::Beginning);
 // Writes a file beside and puts it in place, durably.
 Result<void> replaceFile(const std::filesystem::path& file, std::string_view text);
 
-} // namespace tekil::db
+} // namespace tekil::workspace

@@ -1,4 +1,4 @@
-#include "core/payments/merchant_directory.h"
+#include "core/api/merchant_directory.h"
 
 #include "core/base/clock.h"
 #include "sql_queries.h"
@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 namespace {
 
@@ -83,8 +83,8 @@ void MerchantDirectory::read(const Sha256& hash, OnMerchant onMerchant)
         return {};
     };
     const auto failed = [onMerchant](const Error& error) { onMerchant({error}); };
-    if (!m_pipeline.pushLookUp(Chore{run, failed}))
+    if (!m_pipeline.pushLookUp(jobs::Chore{run, failed}))
         failed(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
 }
 
-} // namespace tekil::payments
+} // namespace tekil::api

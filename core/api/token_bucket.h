@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 class TokenBucket {
 public:
@@ -29,4 +29,4 @@ private:
     std::chrono::nanoseconds m_countedAt{};
 };
 
-} // namespace tekil::payments
+} // namespace tekil::api

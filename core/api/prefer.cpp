@@ -1,4 +1,4 @@
-#include "core/payments/prefer.h"
+#include "core/api/prefer.h"
 
 #include "core/http/message.h"
 
@@ -7,20 +7,11 @@
 #include <optional>
 #include <string>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 namespace {
 
 using Milliseconds = std::chrono::milliseconds;
-
-std::string_view trimmed(std::string_view text)
-{
-    while (!text.empty() && (text.front() == ' ' || text.front() == '\t'))
-        text.remove_prefix(1);
-    while (!text.empty() && (text.back() == ' ' || text.back() == '\t'))
-        text.remove_suffix(1);
-    return text;
-}
 
 // Takes what stands before the next separator outside quotation marks.
 std::string_view takePart(std::string_view& text, char separator)
@@ -33,7 +24,7 @@ std::string_view takePart(std::string_view& text, char separator)
         else if (text[at] == '"')
             quoted = !quoted;
     }
-    const std::string_view part = trimmed(text.substr(0, at));
+    const std::string_view part = http::trimmed(text.substr(0, at));
     text.remove_prefix(std::min(at + 1, text.size()));
     return part;
 }
@@ -76,9 +67,9 @@ std::chrono::milliseconds readWait(const std::vector<std::string_view>& lines)
             const std::string_view name = takePart(pair, '=');
             async = async || http::equalsIgnoringCase(name, "respond-async");
             if (!wait && http::equalsIgnoringCase(name, "wait"))
-                wait = readSeconds(valueOf(trimmed(pair)));
+                wait = readSeconds(valueOf(http::trimmed(pair)));
         }
     return wait.value_or(async ? Milliseconds(0) : Milliseconds(kDefaultWait));
 }
 
-} // namespace tekil::payments
+} // namespace tekil::api

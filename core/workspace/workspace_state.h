@@ -1,14 +1,14 @@
-// What a Workspace holds, and the steps of opening, reviving, restoring and leaving one; for core/db/workspace*.cpp
-// only.
+// What a Workspace holds, and the steps of opening, reviving, restoring and leaving one; for
+// core/workspace/workspace*.cpp only.
 #pragma once
 
-#include "core/db/postgres_server.h"
-#include "core/db/workspace.h"
-#include "core/db/workspace_files.h"
+#include "core/workspace/postgres_server.h"
+#include "core/workspace/workspace.h"
+#include "core/workspace/workspace_files.h"
 
 #include <chrono>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 // How long one waits for another process that is at work on the workspace.
 inline constexpr std::chrono::seconds kWaitForOther{900}; // it may be recovering or migrating
@@ -16,7 +16,7 @@ inline constexpr std::chrono::seconds kStopLimit{60};
 
 struct Workspace::State {
     std::filesystem::path directory;
-    Account account;
+    process::Account account;
     WorkspaceOptions options;
     std::optional<PostgresServer> server;
     std::filesystem::path socketDirectory;
@@ -57,15 +57,15 @@ struct Workspace::State {
 std::filesystem::path fullPath(const std::filesystem::path& directory);
 Error foreignError(const std::filesystem::path& directory);
 std::string describe(const std::vector<LockHolder>& holders);
-Result<FileLock> openAs(const Account& account, const std::filesystem::path& file);
+Result<FileLock> openAs(const process::Account& account, const std::filesystem::path& file);
 // Refused, naming who is at work, where it does not come to an end within the limit.
-Result<FileLock> takeLock(const std::filesystem::path& directory, const Account& account, std::chrono::seconds limit,
-                          const std::function<void()>& onWait);
+Result<FileLock> takeLock(const std::filesystem::path& directory, const process::Account& account,
+                          std::chrono::seconds limit, const std::function<void()>& onWait);
 // Refused where PostgreSQL's programs could not be given the path.
 Result<void> checkPath(const std::filesystem::path& directory);
 // For a file's name: 20260305T140709Z.
 std::string timestamp();
 // Stops what runs in DIR/restoring and takes it away.
-Result<void> discardRestoring(const std::filesystem::path& directory, const Account& account);
+Result<void> discardRestoring(const std::filesystem::path& directory, const process::Account& account);
 
-} // namespace tekil::db
+} // namespace tekil::workspace

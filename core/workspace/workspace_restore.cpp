@@ -1,6 +1,6 @@
 // Brings a backup back: it is filled, upgraded and checked in a cluster of its own beside the present one, and takes
 // its place at once. Until then nothing of the present one is touched; after it the old data is a workspace of its own.
-#include "core/db/workspace_state.h"
+#include "core/workspace/workspace_state.h"
 #include "sql_queries.h"
 
 #include <fcntl.h>
@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <cstring>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 namespace fs = std::filesystem;
 
@@ -65,7 +65,7 @@ Result<void> emptyOfUsers(FileLock& users, const fs::path& directory)
 
 } // namespace
 
-Result<void> discardRestoring(const fs::path& directory, const Account& account)
+Result<void> discardRestoring(const fs::path& directory, const process::Account& account)
 {
     const fs::path place = directory / kRestoringDirectory;
     std::error_code failed;
@@ -75,7 +75,7 @@ Result<void> discardRestoring(const fs::path& directory, const Account& account)
     if (server && server->isAlive())
         if (Result<void> stopped = server->stop(kStopLimit); !stopped)
             return stopped;
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     fs::remove_all(place, failed);
     return failed
                ? Result<void>(Error{ErrorCode::IoFailed, "cannot remove " + place.string() + ": " + failed.message()})
@@ -87,7 +87,7 @@ Result<void> Workspace::State::fillFrom(int fd, const RestoreOptions& restore)
 {
     tell(WorkspacePhase::Creating);
     {
-        const FilesAs as(account);
+        const process::FilesAs as(account);
         for (const fs::path& each : {directory, directory / "log", directory / "backups"})
             if (mkdir(each.c_str(), 0700) != 0)
                 return Error{ErrorCode::IoFailed, "cannot create " + each.string() + ": " + std::strerror(errno)};
@@ -108,7 +108,7 @@ Result<void> Workspace::State::fillFrom(int fd, const RestoreOptions& restore)
             done = stopped;
     std::error_code ignored;
     fs::remove(socketDirectory, ignored);
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     return done ? completeMarker(directory) : done;
 }
 
@@ -116,7 +116,7 @@ Result<void> Workspace::State::fillFrom(int fd, const RestoreOptions& restore)
 // removed.
 Result<void> Workspace::State::putInPlace(State& restored, DirectoryKind kind, RestoreReport& told)
 {
-    const FilesAs as(account);
+    const process::FilesAs as(account);
     std::error_code failed;
     if (kind == DirectoryKind::Ours) {
         const fs::path aside = directory / ("before-restore-" + timestamp());
@@ -153,7 +153,7 @@ Result<RestoreReport> Workspace::restore(const fs::path& directory, const fs::pa
         return refused(state.directory.string()
                        + " is a workspace already: name a new directory with --workspace, or set its data aside with "
                          "--replace. Nothing was changed");
-    Result<Account> account = ownerOf(state.directory, *kind);
+    Result<process::Account> account = ownerOf(state.directory, *kind);
     if (!account)
         return account.error();
     state.account = *account;
@@ -197,7 +197,7 @@ Result<RestoreReport> Workspace::restoreLocked(State& state, int fd, const Resto
     if (Result<void> discarded = discardRestoring(state.directory, state.account); !discarded)
         return discarded.error();
     if (*kind != DirectoryKind::Ours) {
-        const FilesAs as(state.account);
+        const process::FilesAs as(state.account);
         if (Result<void> marked = writeMarker(state.directory, state.server->major()); !marked)
             return marked.error();
     }
@@ -225,4 +225,4 @@ Result<RestoreReport> Workspace::restoreLocked(State& state, int fd, const Resto
     return done.error();
 }
 
-} // namespace tekil::db
+} // namespace tekil::workspace

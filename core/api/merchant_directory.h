@@ -1,9 +1,9 @@
 // Who a request is from: merchants by the hash of their API key, remembered for a moment, with their rate.
 #pragma once
 
+#include "core/api/token_bucket.h"
 #include "core/base/digest.h"
 #include "core/payments/pipeline.h"
-#include "core/payments/token_bucket.h"
 
 #include <chrono>
 #include <cstdint>
@@ -13,7 +13,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 struct Merchant {
     std::int64_t id = 0;
@@ -29,7 +29,7 @@ using OnMerchant = std::function<void(Admitted)>;
 
 class MerchantDirectory {
 public:
-    explicit MerchantDirectory(Pipeline& pipeline) : m_pipeline(pipeline) {}
+    explicit MerchantDirectory(payments::Pipeline& pipeline) : m_pipeline(pipeline) {}
 
     // The callback runs at once where the key is remembered, else on a lane's thread.
     void find(std::string_view apiKey, OnMerchant onMerchant);
@@ -47,9 +47,9 @@ private:
     static Admitted admit(Entry& entry);
     void read(const Sha256& hash, OnMerchant onMerchant);
 
-    Pipeline& m_pipeline;
+    payments::Pipeline& m_pipeline;
     std::mutex m_mutex;
     std::unordered_map<std::string, Entry> m_entries; // by the hash's bytes
 };
 
-} // namespace tekil::payments
+} // namespace tekil::api

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 inline constexpr std::chrono::seconds kDefaultWait{10};
 inline constexpr std::chrono::seconds kLongestWait{30};
@@ -14,4 +14,4 @@ inline constexpr std::chrono::seconds kLongestWait{30};
 // it `respond-async` is a wait of nothing. What cannot be read, and every other preference, is passed over.
 std::chrono::milliseconds readWait(const std::vector<std::string_view>& lines);
 
-} // namespace tekil::payments
+} // namespace tekil::api

@@ -1,5 +1,6 @@
-#include "core/payments/lane.h"
+#include "core/jobs/lane.h"
 
+#include "core/jobs/job_connection.h"
 #include "sql_queries.h"
 
 #include <pthread.h>
@@ -10,7 +11,7 @@
 #include <algorithm>
 #include <random>
 
-namespace tekil::payments {
+namespace tekil::jobs {
 
 namespace {
 
@@ -46,24 +47,7 @@ Result<void> LaneCore::connect()
             return again.error();
         return {};
     }
-    db::ConnectionSettings settings;
-    settings.applicationName = "tekil " + m_options.name;
-    settings.connectTimeoutSeconds = 3;
-    settings.statementTimeoutMs = static_cast<int>(m_options.statementTimeout.count());
-    settings.lockTimeoutMs = 1'000;
-    // Plans for arrays of any length, made once: the rows of a batch first, then what they need by key. What is worked
-    // on is in memory, so that pages cost nothing and rows cost all; with the usual costs, a batch's look-ups seem
-    // dearer than reading a young table whole.
-    settings.extra = {{"plan_cache_mode", "force_generic_plan"},
-                      {"seq_page_cost", "0"},
-                      {"random_page_cost", "0"},
-                      {"cpu_tuple_cost", "1"},
-                      {"cpu_index_tuple_cost", "1"},
-                      {"enable_seqscan", "off"},
-                      {"enable_hashjoin", "off"},
-                      {"enable_mergejoin", "off"},
-                      {"jit", "off"}};
-    auto opened = db::Connection::open(m_options.dsn, settings);
+    auto opened = db::Connection::open(m_options.dsn, batchSettings(m_options.name, m_options.statementTimeout));
     if (!opened)
         return opened.error();
     m_connection.emplace(*std::move(opened));
@@ -126,4 +110,4 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
     }
 }
 
-} // namespace tekil::payments
+} // namespace tekil::jobs

@@ -1,6 +1,7 @@
-#include "core/payments/idempotency_key.h"
+#include "core/api/idempotency_key.h"
+#include "core/http/message.h"
 
-namespace tekil::payments {
+namespace tekil::api {
 
 namespace {
 
@@ -12,15 +13,6 @@ bool isPrintable(char c)
 Error invalid(const char* why)
 {
     return Error{ErrorCode::KeyInvalid, why};
-}
-
-std::string_view trimmed(std::string_view text)
-{
-    while (!text.empty() && (text.front() == ' ' || text.front() == '\t'))
-        text.remove_prefix(1);
-    while (!text.empty() && (text.back() == ' ' || text.back() == '\t'))
-        text.remove_suffix(1);
-    return text;
 }
 
 // RFC 8941, section 3.3.3: a string item, without parameters.
@@ -67,7 +59,7 @@ Result<std::string> readIdempotencyKey(const std::vector<std::string_view>& line
                      "and the same value with every retry of it"};
     if (lines.size() > 1)
         return invalid("send the header Idempotency-Key once");
-    const std::string_view text = trimmed(lines.front());
+    const std::string_view text = http::trimmed(lines.front());
     auto key = !text.empty() && text.front() == '"' ? readQuoted(text) : readBare(text);
     if (!key)
         return key;
@@ -76,4 +68,4 @@ Result<std::string> readIdempotencyKey(const std::vector<std::string_view>& line
     return key;
 }
 
-} // namespace tekil::payments
+} // namespace tekil::api

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace tekil::payments {
+namespace tekil::api {
 
 inline constexpr std::size_t kMaxKeyLength = 255;
 
@@ -16,4 +16,4 @@ inline constexpr std::size_t kMaxKeyLength = 255;
 // character. A key with a comma, a semicolon or a quotation mark can only be sent in the quoted form.
 Result<std::string> readIdempotencyKey(const std::vector<std::string_view>& lines);
 
-} // namespace tekil::payments
+} // namespace tekil::api

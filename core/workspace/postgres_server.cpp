@@ -1,6 +1,7 @@
-#include "core/db/postgres_server.h"
+#include "core/workspace/postgres_server.h"
 
-#include "core/db/workspace_files.h"
+#include "core/workspace/program.h"
+#include "core/workspace/workspace_files.h"
 
 #include <libpq-fe.h>
 #include <signal.h>
@@ -13,7 +14,7 @@
 #include <sstream>
 #include <thread>
 
-namespace tekil::db {
+namespace tekil::workspace {
 
 namespace fs = std::filesystem;
 
@@ -102,12 +103,12 @@ std::string inQuotes(std::string_view text, char quote)
 
 } // namespace
 
-PostgresServer::PostgresServer(fs::path cluster, Account account, fs::path bin, int major)
+PostgresServer::PostgresServer(fs::path cluster, process::Account account, fs::path bin, int major)
     : m_cluster(std::move(cluster)), m_account(std::move(account)), m_bin(std::move(bin)), m_major(major)
 {
 }
 
-Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const Account& account)
+Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const process::Account& account)
 {
     const Result<std::string> version = readFile(cluster / "PG_VERSION", account);
     const std::optional<int> made = version ? leadingNumber(*version) : std::nullopt;
@@ -168,7 +169,7 @@ Result<void> PostgresServer::configure() const
     for (const std::string& account : {m_account.name, std::string("root")})
         for (const char* const service : {"postgres", "tekil_owner", "tekil_engine"})
             people += "tekil " + inQuotes(account, '"') + " " + service + "\n";
-    const FilesAs as(m_account);
+    const process::FilesAs as(m_account);
     std::ofstream main(m_cluster / "postgresql.conf", std::ios::app);
     main << "\ninclude = 'tekil.conf'\n";
     main.close();
@@ -224,7 +225,7 @@ Result<void> PostgresServer::clearRemains(const fs::path& socketDirectory) const
     }
     const fs::path file = m_cluster / "postmaster.pid";
     const Result<std::string> text = readFile(file, m_account);
-    const FilesAs as(m_account);
+    const process::FilesAs as(m_account);
     std::error_code ignored;
     fs::remove(socketDirectory / ".s.PGSQL.5432.lock", ignored);
     if (!text)
@@ -249,7 +250,7 @@ Result<void> PostgresServer::start(const fs::path& socketDirectory) const
                                               + " MB free): make room, at least "
                                               + std::to_string(kSpaceToStart / 1'000'000) + " MB, and start again"};
     {
-        const FilesAs as(m_account);
+        const process::FilesAs as(m_account);
         const std::string setting = "unix_socket_directories = "
                                     + inQuotes(inQuotes(socketDirectory.string(), '"'), '\'') + "\n";
         if (Result<void> written = replaceFile(m_cluster / "tekil-socket.conf", setting); !written)
@@ -425,4 +426,4 @@ std::string PostgresServer::conninfo(const fs::path& socketDirectory, std::strin
     return "host=" + host + " port=5432 dbname=" + std::string(database) + " user=" + std::string(user);
 }
 
-} // namespace tekil::db
+} // namespace tekil::workspace

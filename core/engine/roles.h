@@ -1,0 +1,29 @@
+// The roles that an engine can have, and the background tasks of each. A role is one row in roles.cpp.
+#pragma once
+
+#include "core/engine/engine.h"
+#include "core/jobs/task_group.h"
+
+namespace tekil::payments {
+class Pipeline;
+} // namespace tekil::payments
+
+namespace tekil::engine {
+
+inline constexpr int kBackgroundNiceness = 5; // added for work that must yield to payments
+
+// What a role's tasks may use. Everything it refers to outlives them.
+struct RoleContext {
+    const EngineOptions& options;
+    Uuid instance;
+    payments::Pipeline& pipeline;
+    jobs::PeriodicTask& refundPoll;
+    jobs::PeriodicTask& eventPoll;
+};
+
+std::vector<std::string> roleNames(); // all that --roles accepts
+bool hasRole(const EngineOptions& options, std::string_view role);
+std::vector<std::string> activeRoles(const EngineOptions& options); // the chosen ones that do something
+jobs::TaskGroup makeRoleTasks(const RoleContext& context);
+
+} // namespace tekil::engine
