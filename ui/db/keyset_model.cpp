@@ -76,7 +76,7 @@ void KeysetModel::setQuery(const PageQuery& query)
 {
     forget();
     m_sameRows = m_sameRows && query == m_query;
-    m_failed = false;
+    m_failed = m_outdated = false;
     m_query = query;
     setHeld({});
     m_total.reset();
@@ -110,7 +110,8 @@ void KeysetModel::readAgain()
 
 void KeysetModel::refresh()
 {
-    if (m_failed || isAsking(Job::First))
+    m_outdated = isAsking(Job::First) || isAsking(Job::Refresh);
+    if (m_failed || m_outdated)
         return;
     const int limit = std::min(rowCount() + kRefreshSpare, kWindowRows);
     if (m_atHead || m_rows.empty())
@@ -178,7 +179,10 @@ void KeysetModel::onPage(const Page& page)
         break;
     case Job::Refresh: {
         QVector<RecordRow> rows = page.rows;
-        m_tailMore = page.more;
+        // The spare rows are for arrivals. Kept at the tail, they would lengthen the window at every refresh.
+        while (m_tailMore && rows.size() > std::max(rowCount(), kPageRows) && !m_ids.contains(rows.back().id))
+            rows.removeLast();
+        m_tailMore = page.more || rows.size() < page.rows.size();
         QVector<RecordRow> fresh;
         if (m_atHead && !m_following && !m_rows.empty())
             while (!rows.isEmpty() && !m_ids.contains(rows.front().id))
@@ -198,6 +202,8 @@ void KeysetModel::onPage(const Page& page)
         break;
     }
     setStatus(isAsking(Job::First) ? m_status : RecordStatus{});
+    if (m_outdated)
+        refresh();
 }
 
 void KeysetModel::onFailure(const PageFailure& failure)

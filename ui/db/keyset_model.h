@@ -88,6 +88,7 @@ public:
     // By the clock and by a live feed: nothing is asked where the query has failed, or was stopped, until reload().
     void refresh(); // reads the window again and applies the difference
     void growHead(); // asks for what stands before the first row
+    bool hasFailed() const { return m_failed; }
     void readAgain(); // by hand: also what has failed
 
     // The same columns in the words of another language: nothing is read for it, and nothing goes.
@@ -149,6 +150,7 @@ private:
     bool m_atHead = true; // nothing was dropped before the first row
     bool m_tailMore = false;
     bool m_following = true;
+    bool m_outdated = false; // a refresh was requested during a read, which may predate the change
     bool m_failed = false; // the first page of the query
     bool m_sameRows = true; // those in the window are the query's
     RecordStatus m_status;

@@ -77,6 +77,20 @@ QVector<Column> columns()
 class KeysetModelTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aRefreshDuringAReadIsRepeatedOnceAndAddsNoPage()
+    {
+        FakeSource source(300);
+        KeysetModel model(columns(), &source);
+        const QSignalSpy pages(&source, &PageSource::pageReady);
+        model.setQuery({});
+        model.refresh();
+        model.refresh();
+        source.answerAll();
+        QCOMPARE(pages.count(), 2);
+        QCOMPARE(model.rowCount(), 200);
+        QVERIFY(model.canFetchMore({}));
+    }
+
     void pagesFollowEachOtherWithoutAGap()
     {
         FakeSource source(450);
