@@ -568,24 +568,7 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::recovery::RiskLine</name>
-    <message numerus="yes">
-        <source>%1: %n payments, %2</source>
-        <translation>
-            <numerusform>%1: %n payment, %2</numerusform>
-            <numerusform>%1: %n payments, %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::UnknownPage</name>
-    <message numerus="yes">
-        <source>%n payments wait for proof</source>
-        <translation>
-            <numerusform>%n payment waits for proof</numerusform>
-            <numerusform>%n payments wait for proof</numerusform>
-        </translation>
-    </message>
+    <name>tekil::ui::recovery::PaymentsPanel</name>
     <message numerus="yes">
         <source>%n of one cause</source>
         <translation>
@@ -614,12 +597,24 @@
             <numerusform>%n payments, exact</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>tekil::ui::recovery::RiskLine</name>
     <message numerus="yes">
-        <source>%n selected: %1</source>
-        <comment>how many, their sum</comment>
+        <source>%1: %n payments, %2</source>
         <translation>
-            <numerusform>%n selected: %1</numerusform>
-            <numerusform>%n selected: %1</numerusform>
+            <numerusform>%1: %n payment, %2</numerusform>
+            <numerusform>%1: %n payments, %2</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::recovery::UnknownPage</name>
+    <message numerus="yes">
+        <source>%n payments wait for proof</source>
+        <translation>
+            <numerusform>%n payment waits for proof</numerusform>
+            <numerusform>%n payments wait for proof</numerusform>
         </translation>
     </message>
 </context>

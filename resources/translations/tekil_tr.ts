@@ -780,47 +780,72 @@
     </message>
 </context>
 <context>
-    <name>ActionWords</name>
+    <name>ActionKinds</name>
     <message>
-        <source>invoice %1</source>
-        <translation>fatura %1</translation>
+        <source>Match by hand</source>
+        <translation>Elle eşleştir</translation>
     </message>
     <message>
-        <source>Reversal</source>
-        <translation>Ters kayıt</translation>
+        <source>Take the %1 that came to the bank account as the payout of %2.</source>
+        <comment>an amount, a case</comment>
+        <translation>Banka hesabına gelen %1, %2 için beklenen para sayılır.</translation>
+    </message>
+    <message>
+        <source>Take the charge of %1 at %2 that case %3 is about as that of invoice %4.</source>
+        <translation>%3 numaralı vakadaki %1 tutarlı %2 tahsilatı, %4 faturasınınki sayılsın.</translation>
+    </message>
+    <message>
+        <source>Match to a deposit…</source>
+        <translation>Yatırmayla eşleştir…</translation>
+    </message>
+    <message>
+        <source>Match to a payment…</source>
+        <translation>Ödemeyle eşleştir…</translation>
+    </message>
+    <message>
+        <source>Request a match</source>
+        <translation>Eşleştirme iste</translation>
+    </message>
+    <message>
+        <source>%1 at %2 belongs to %3.</source>
+        <comment>an amount, a provider, a reference</comment>
+        <translation>%2, %1: karşılığı %3.</translation>
+    </message>
+    <message>
+        <source>Request match of %1</source>
+        <translation>%1 eşleştirmesini iste</translation>
+    </message>
+    <message>
+        <source>Charge given back</source>
+        <translation>Geri verilen tahsilat</translation>
+    </message>
+    <message>
+        <source>Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.</source>
+        <translation>%2 numaralı vakanın konusu olan %1 tutarındaki tahsilat, sağlayıcısı geri vermiş sayılır. Kayıt yazılmaz.</translation>
+    </message>
+    <message>
+        <source>It was given back…</source>
+        <translation>Geri verildi…</translation>
+    </message>
+    <message>
+        <source>Request: the charge was given back</source>
+        <translation>Talep: tahsilat geri verildi</translation>
+    </message>
+    <message>
+        <source>%1 has given back the charge that this case is about. No payment here is changed.</source>
+        <translation>%1, bu vakanın konusu olan tahsilatı geri verdi. Buradaki hiçbir ödeme değişmez.</translation>
+    </message>
+    <message>
+        <source>Request: it was given back</source>
+        <translation>Talep et: geri verildi</translation>
     </message>
     <message>
         <source>Resolve as charged</source>
         <translation>Tahsil edildi olarak sonuçlandır</translation>
     </message>
     <message>
-        <source>Resolve as not charged</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır</translation>
-    </message>
-    <message>
-        <source>Apply a settlement file</source>
-        <translation>Mutabakat dosyasını uygula</translation>
-    </message>
-    <message>
-        <source>Match by hand</source>
-        <translation>Elle eşleştir</translation>
-    </message>
-    <message>
-        <source>Write-off</source>
-        <translation>Zarar yazma</translation>
-    </message>
-    <message>
-        <source>Change of a limit</source>
-        <translation>Sınır değişikliği</translation>
-    </message>
-    <message>
-        <source>Change of a person</source>
-        <translation>Kişi değişikliği</translation>
-    </message>
-    <message>
-        <source>reversal of %1, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>ters kayıt: %1, %2</translation>
+        <source>Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).</source>
+        <translation>%1 numaralı fatura %2 tarafında tahsil edilmiş sayılır: %3, %4 hesabından %5 tahsilat (%6) hesabına geçer.</translation>
     </message>
     <message>
         <source>%1 as charged, %2</source>
@@ -828,9 +853,238 @@
         <translation>tahsil edildi: %1, %2</translation>
     </message>
     <message>
+        <source>Resolve as charged…</source>
+        <translation>Tahsil edildi olarak sonuçlandır…</translation>
+    </message>
+    <message>
+        <source>Request: it was charged</source>
+        <translation>Talep: tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Request: %1 was charged</source>
+        <translation>Talep et: %1 tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Resolve as not charged</source>
+        <translation>Tahsil edilmedi olarak sonuçlandır</translation>
+    </message>
+    <message>
+        <source>Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.</source>
+        <translation>%1 numaralı fatura %2 tarafında tahsil edilmemiş sayılır: ödeme başarısız olur ve %4 hesabındaki %3 serbest kalır.</translation>
+    </message>
+    <message>
         <source>%1 as not charged, %2</source>
         <comment>an amount, an invoice</comment>
         <translation>tahsil edilmedi: %1, %2</translation>
+    </message>
+    <message>
+        <source>Resolve as not charged…</source>
+        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
+    </message>
+    <message>
+        <source>Request: it was not charged</source>
+        <translation>Talep: tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Request: %1 was not charged</source>
+        <translation>Talep et: %1 tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Reversal</source>
+        <translation>Ters kayıt</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.</source>
+        <translation>%2 numaralı faturanın %1 tutarı %3 üzerinden iade edilir ve %4 tahsilat (%5) hesabından %6 hesabına geri alınır.</translation>
+    </message>
+    <message>
+        <source>reversal of %1, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>ters kayıt: %1, %2</translation>
+    </message>
+    <message>
+        <source>Reverse the payment…</source>
+        <translation>Ödemeyi ters kaydet…</translation>
+    </message>
+    <message>
+        <source>Request reversal</source>
+        <translation>Ters kayıt talebi</translation>
+    </message>
+    <message>
+        <source>Request reversal of %1</source>
+        <translation>%1 ters kaydını talep et</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2, sent to %3.</source>
+        <translation>Fatura %2, iade %1, sağlayıcı %3.</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>Onaya gönder</translation>
+    </message>
+    <message>
+        <source>Mark as refunded</source>
+        <translation>İade edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark the %1 refund of invoice %2 as refunded by %3, and post it.</source>
+        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmış sayılacak ve muhasebeleştirilecek.</translation>
+    </message>
+    <message>
+        <source>Mark as not refunded</source>
+        <translation>İade edilmedi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.</source>
+        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmamış sayılacak. Tutar yeniden iade edilebilir.</translation>
+    </message>
+    <message>
+        <source>Book the difference</source>
+        <translation>Farkı muhasebeleştir</translation>
+    </message>
+    <message>
+        <source>Post %1 for case %2, so that the ledger matches the provider. The provider is not called.</source>
+        <translation>Defterin sağlayıcıyla tutması için %2 numaralı vakaya %1 kaydedilecek. Sağlayıcıya istek gönderilmez.</translation>
+    </message>
+    <message>
+        <source>Book the difference…</source>
+        <translation>Farkı muhasebeleştir…</translation>
+    </message>
+    <message>
+        <source>The entries below make the ledger match %1. The provider is not called.</source>
+        <translation>Aşağıdaki kayıtlar defteri %1 ile eşitler. Sağlayıcıya istek gönderilmez.</translation>
+    </message>
+    <message>
+        <source>%1 at %2: this money will not come.</source>
+        <translation>%2, %1: bu para gelmeyecek.</translation>
+    </message>
+    <message>
+        <source>%1 at %2 was written off, and was charged after all: it is no loss.</source>
+        <translation>%2: %1 zarar yazılmıştı, oysa tahsil edilmiş; zarar değil.</translation>
+    </message>
+    <message>
+        <source>%1 at %2 came beyond what was expected. It makes up for what was written off of it; the rest is owed to somebody yet unknown.</source>
+        <translation>%2: beklenenden %1 fazla geldi. Önce zarar yazılan kısmı kapatır; kalanı henüz bilinmeyen birine borçtur.</translation>
+    </message>
+    <message>
+        <source>Write-off</source>
+        <translation>Zarar yazma</translation>
+    </message>
+    <message>
+        <source>Take the write-off back…</source>
+        <translation>Zarar kaydını geri al…</translation>
+    </message>
+    <message>
+        <source>Write off…</source>
+        <translation>Zarar yaz…</translation>
+    </message>
+    <message>
+        <source>Request a write-off</source>
+        <translation>Zarar yazma iste</translation>
+    </message>
+    <message>
+        <source>Request write-off of %1</source>
+        <translation>%1 zarar yazmayı iste</translation>
+    </message>
+    <message>
+        <source>Match taken back</source>
+        <translation>Eşleştirmeyi geri alma</translation>
+    </message>
+    <message>
+        <source>Take back that %1 on the bank account were this payout. It is looked for again.</source>
+        <translation>Banka hesabına gelen %1 sağlayıcının ödediği para değildir; o para yeniden aranır.</translation>
+    </message>
+    <message>
+        <source>Take the match back…</source>
+        <translation>Eşleştirmeyi geri al…</translation>
+    </message>
+    <message>
+        <source>Request to take a match back</source>
+        <translation>Eşleştirmeyi geri alma talebi</translation>
+    </message>
+    <message>
+        <source>What came to the bank account is not this payout of %1. It is looked for again.</source>
+        <translation>Banka hesabına gelen, %1 sağlayıcısının ödediği para değil. O para yeniden aranır.</translation>
+    </message>
+    <message>
+        <source>Request to take it back</source>
+        <translation>Geri alınmasını iste</translation>
+    </message>
+    <message>
+        <source>Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is open again.</source>
+        <translation>%3 numaralı vakanın konusu olan, %2 sağlayıcısındaki %1 tutarındaki tahsilat %4 numaralı faturanın değildir; eşleştirmesi geri alınır ve vaka yeniden açılır.</translation>
+    </message>
+    <message>
+        <source>This charge at %1 is not that of the payment it was matched to. Its case will be open again.</source>
+        <translation>%1 sağlayıcısındaki bu tahsilat, eşleştirildiği ödemenin değildir. Vakası yeniden açılır.</translation>
+    </message>
+    <message>
+        <source>Case closed with a reason</source>
+        <translation>Vakayı gerekçeyle kapatma</translation>
+    </message>
+    <message>
+        <source>Close case %1 for the reason that is given. Nothing is posted.</source>
+        <translation>%1 numaralı vaka yazılan gerekçeyle kapanır. Kayıt yazılmaz.</translation>
+    </message>
+    <message>
+        <source>Close with a reason…</source>
+        <translation>Gerekçeyle kapat…</translation>
+    </message>
+    <message>
+        <source>Request to close a case</source>
+        <translation>Vaka kapatma talebi</translation>
+    </message>
+    <message>
+        <source>Nothing is posted. Say what was found out: the person who decides has only your words.</source>
+        <translation>Kayıt yazılmaz. Ne öğrendiğinizi yazın: karar verecek kişinin elinde yalnızca sizin sözünüz var.</translation>
+    </message>
+    <message>
+        <source>Request to close it</source>
+        <translation>Kapatılmasını iste</translation>
+    </message>
+    <message>
+        <source>Apply a settlement file</source>
+        <translation>Mutabakat dosyasını uygula</translation>
+    </message>
+    <message>
+        <source>Let settlement file %1 take effect: what it proves ends the payments below.</source>
+        <translation>Mutabakat dosyası %1 geçerli olsun: kanıtladığı şey aşağıdaki ödemeleri bitirir.</translation>
+    </message>
+    <message>
+        <source>release of %1</source>
+        <comment>a file</comment>
+        <translation>%1 için serbest bırakma</translation>
+    </message>
+    <message>
+        <source>Request the release of a file</source>
+        <translation>Dosyanın serbest bırakılmasını iste</translation>
+    </message>
+    <message>
+        <source>%1 of %2. What it proves waits until another person has decided.</source>
+        <translation>%1, %2. Kanıtladığı şey, başka bir kişi karar verene kadar bekler.</translation>
+    </message>
+    <message>
+        <source>Request release</source>
+        <translation>Serbest bırakma iste</translation>
+    </message>
+    <message>
+        <source>Change of a limit</source>
+        <translation>Sınır değişikliği</translation>
+    </message>
+    <message>
+        <source>Change the threshold of the alarm “%1”.</source>
+        <translation>“%1” alarmının eşiği değiştirilecek.</translation>
+    </message>
+    <message>
+        <source>Change of a person</source>
+        <translation>Kişi değişikliği</translation>
+    </message>
+</context>
+<context>
+    <name>ActionWords</name>
+    <message>
+        <source>invoice %1</source>
+        <translation>fatura %1</translation>
     </message>
     <message>
         <source>approve %1</source>
@@ -847,18 +1101,6 @@
     <message>
         <source>withdraw %1</source>
         <translation>%1 için geri çekme</translation>
-    </message>
-    <message>
-        <source>Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.</source>
-        <translation>%2 numaralı faturanın %1 tutarı %3 üzerinden iade edilir ve %4 tahsilat (%5) hesabından %6 hesabına geri alınır.</translation>
-    </message>
-    <message>
-        <source>Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).</source>
-        <translation>%1 numaralı fatura %2 tarafında tahsil edilmiş sayılır: %3, %4 hesabından %5 tahsilat (%6) hesabına geçer.</translation>
-    </message>
-    <message>
-        <source>Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.</source>
-        <translation>%1 numaralı fatura %2 tarafında tahsil edilmemiş sayılır: ödeme başarısız olur ve %4 hesabındaki %3 serbest kalır.</translation>
     </message>
     <message>
         <source>%1: %2.</source>
@@ -1131,21 +1373,8 @@
         <translation>vaka %1</translation>
     </message>
     <message>
-        <source>Let settlement file %1 take effect: what it proves ends the payments below.</source>
-        <translation>Mutabakat dosyası %1 geçerli olsun: kanıtladığı şey aşağıdaki ödemeleri bitirir.</translation>
-    </message>
-    <message>
-        <source>Take the charge of %1 at %2 that case %3 is about as that of invoice %4.</source>
-        <translation>%3 numaralı vakadaki %1 tutarlı %2 tahsilatı, %4 faturasınınki sayılsın.</translation>
-    </message>
-    <message>
         <source>The file says nothing of itself that could be checked.</source>
         <translation>Dosya kendisi hakkında denetlenebilecek bir şey söylemiyor.</translation>
-    </message>
-    <message>
-        <source>release of %1</source>
-        <comment>a file</comment>
-        <translation>%1 için serbest bırakma</translation>
     </message>
     <message>
         <source>match …%1</source>
@@ -1155,67 +1384,6 @@
     <message>
         <source>proposal %1</source>
         <translation>öneri %1</translation>
-    </message>
-    <message>
-        <source>Charge given back</source>
-        <translation>Geri verilen tahsilat</translation>
-    </message>
-    <message>
-        <source>Match taken back</source>
-        <translation>Eşleştirmeyi geri alma</translation>
-    </message>
-    <message>
-        <source>Case closed with a reason</source>
-        <translation>Vakayı gerekçeyle kapatma</translation>
-    </message>
-    <message>
-        <source>Take the %1 that came to the bank account as the payout of %2.</source>
-        <comment>an amount, a case</comment>
-        <translation>Banka hesabına gelen %1, %2 için beklenen para sayılır.</translation>
-    </message>
-    <message>
-        <source>Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.</source>
-        <translation>%2 numaralı vakanın konusu olan %1 tutarındaki tahsilat, sağlayıcısı geri vermiş sayılır. Kayıt yazılmaz.</translation>
-    </message>
-    <message>
-        <source>Close case %1 for the reason that is given. Nothing is posted.</source>
-        <translation>%1 numaralı vaka yazılan gerekçeyle kapanır. Kayıt yazılmaz.</translation>
-    </message>
-    <message>
-        <source>Take back that %1 on the bank account were this payout. It is looked for again.</source>
-        <translation>Banka hesabına gelen %1 sağlayıcının ödediği para değildir; o para yeniden aranır.</translation>
-    </message>
-    <message>
-        <source>Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is open again.</source>
-        <translation>%3 numaralı vakanın konusu olan, %2 sağlayıcısındaki %1 tutarındaki tahsilat %4 numaralı faturanın değildir; eşleştirmesi geri alınır ve vaka yeniden açılır.</translation>
-    </message>
-    <message>
-        <source>Change the threshold of the alarm “%1”.</source>
-        <translation>“%1” alarmının eşiği değiştirilecek.</translation>
-    </message>
-    <message>
-        <source>Mark as refunded</source>
-        <translation>İade edildi olarak işaretle</translation>
-    </message>
-    <message>
-        <source>Mark as not refunded</source>
-        <translation>İade edilmedi olarak işaretle</translation>
-    </message>
-    <message>
-        <source>Book the difference</source>
-        <translation>Farkı muhasebeleştir</translation>
-    </message>
-    <message>
-        <source>Mark the %1 refund of invoice %2 as refunded by %3, and post it.</source>
-        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmış sayılacak ve muhasebeleştirilecek.</translation>
-    </message>
-    <message>
-        <source>Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.</source>
-        <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmamış sayılacak. Tutar yeniden iade edilebilir.</translation>
-    </message>
-    <message>
-        <source>Post %1 for case %2, so that the ledger matches the provider. The provider is not called.</source>
-        <translation>Defterin sağlayıcıyla tutması için %2 numaralı vakaya %1 kaydedilecek. Sağlayıcıya istek gönderilmez.</translation>
     </message>
     <message>
         <source>The database was restored or promoted. Check with the provider before you request it again.</source>
@@ -1664,26 +1832,6 @@
         <translation>vaka %1, fatura %2</translation>
     </message>
     <message>
-        <source>Match to a payment…</source>
-        <translation>Ödemeyle eşleştir…</translation>
-    </message>
-    <message>
-        <source>Write off…</source>
-        <translation>Zarar yaz…</translation>
-    </message>
-    <message>
-        <source>Reverse the payment…</source>
-        <translation>Ödemeyi ters kaydet…</translation>
-    </message>
-    <message>
-        <source>Resolve as charged…</source>
-        <translation>Tahsil edildi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>Resolve as not charged…</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
     </message>
@@ -1739,26 +1887,6 @@
     <message>
         <source>Take the write-off back: this money is no loss.</source>
         <translation>Zarar kaydını geri alın: bu para zarar değil.</translation>
-    </message>
-    <message>
-        <source>Match to a deposit…</source>
-        <translation>Yatırmayla eşleştir…</translation>
-    </message>
-    <message>
-        <source>It was given back…</source>
-        <translation>Geri verildi…</translation>
-    </message>
-    <message>
-        <source>Take the write-off back…</source>
-        <translation>Zarar kaydını geri al…</translation>
-    </message>
-    <message>
-        <source>Take the match back…</source>
-        <translation>Eşleştirmeyi geri al…</translation>
-    </message>
-    <message>
-        <source>Close with a reason…</source>
-        <translation>Gerekçeyle kapat…</translation>
     </message>
     <message>
         <source>Refund missing at the provider</source>
@@ -1851,10 +1979,6 @@
     <message>
         <source>Book the difference to return the money.</source>
         <translation>Tutarı geri aktarmak için farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
-        <source>Book the difference…</source>
-        <translation>Farkı muhasebeleştir…</translation>
     </message>
     <message>
         <source>Resolve the payment&apos;s other cases and Unknown refunds, then book the difference. If the refund failed or is already booked, close the case.</source>
@@ -4565,18 +4689,10 @@
     </message>
 </context>
 <context>
-    <name>RefundRequest</name>
+    <name>RequestColumns</name>
     <message>
-        <source>Refund %1 of invoice %2, sent to %3.</source>
-        <translation>Fatura %2, iade %1, sağlayıcı %3.</translation>
-    </message>
-    <message>
-        <source>Request approval</source>
-        <translation>Onaya gönder</translation>
-    </message>
-    <message>
-        <source>refund of invoice %1</source>
-        <translation>%1 faturasının iadesi</translation>
+        <source>Request</source>
+        <translation>Talep</translation>
     </message>
 </context>
 <context>
@@ -4647,106 +4763,6 @@
     <message>
         <source>sets up, decides nothing</source>
         <translation>kurar, hiçbir şeye karar vermez</translation>
-    </message>
-</context>
-<context>
-    <name>SettlementRequests</name>
-    <message>
-        <source>Request a match</source>
-        <translation>Eşleştirme iste</translation>
-    </message>
-    <message>
-        <source>Request match of %1</source>
-        <translation>%1 eşleştirmesini iste</translation>
-    </message>
-    <message>
-        <source>Request a write-off</source>
-        <translation>Zarar yazma iste</translation>
-    </message>
-    <message>
-        <source>%1 at %2: this money will not come.</source>
-        <translation>%2, %1: bu para gelmeyecek.</translation>
-    </message>
-    <message>
-        <source>Request write-off of %1</source>
-        <translation>%1 zarar yazmayı iste</translation>
-    </message>
-    <message>
-        <source>Request the release of a file</source>
-        <translation>Dosyanın serbest bırakılmasını iste</translation>
-    </message>
-    <message>
-        <source>%1 of %2. What it proves waits until another person has decided.</source>
-        <translation>%1, %2. Kanıtladığı şey, başka bir kişi karar verene kadar bekler.</translation>
-    </message>
-    <message>
-        <source>Request release</source>
-        <translation>Serbest bırakma iste</translation>
-    </message>
-    <message>
-        <source>%1 at %2 belongs to %3.</source>
-        <comment>an amount, a provider, a reference</comment>
-        <translation>%2, %1: karşılığı %3.</translation>
-    </message>
-    <message>
-        <source>%1 at %2 was written off, and was charged after all: it is no loss.</source>
-        <translation>%2: %1 zarar yazılmıştı, oysa tahsil edilmiş; zarar değil.</translation>
-    </message>
-    <message>
-        <source>%1 at %2 came beyond what was expected. It makes up for what was written off of it; the rest is owed to somebody yet unknown.</source>
-        <translation>%2: beklenenden %1 fazla geldi. Önce zarar yazılan kısmı kapatır; kalanı henüz bilinmeyen birine borçtur.</translation>
-    </message>
-    <message>
-        <source>Request: the charge was given back</source>
-        <translation>Talep: tahsilat geri verildi</translation>
-    </message>
-    <message>
-        <source>%1 has given back the charge that this case is about. No payment here is changed.</source>
-        <translation>%1, bu vakanın konusu olan tahsilatı geri verdi. Buradaki hiçbir ödeme değişmez.</translation>
-    </message>
-    <message>
-        <source>Request: it was given back</source>
-        <translation>Talep et: geri verildi</translation>
-    </message>
-    <message>
-        <source>Request to take a match back</source>
-        <translation>Eşleştirmeyi geri alma talebi</translation>
-    </message>
-    <message>
-        <source>What came to the bank account is not this payout of %1. It is looked for again.</source>
-        <translation>Banka hesabına gelen, %1 sağlayıcısının ödediği para değil. O para yeniden aranır.</translation>
-    </message>
-    <message>
-        <source>Request to take it back</source>
-        <translation>Geri alınmasını iste</translation>
-    </message>
-    <message>
-        <source>Request to close a case</source>
-        <translation>Vaka kapatma talebi</translation>
-    </message>
-    <message>
-        <source>Nothing is posted. Say what was found out: the person who decides has only your words.</source>
-        <translation>Kayıt yazılmaz. Ne öğrendiğinizi yazın: karar verecek kişinin elinde yalnızca sizin sözünüz var.</translation>
-    </message>
-    <message>
-        <source>Request to close it</source>
-        <translation>Kapatılmasını iste</translation>
-    </message>
-    <message>
-        <source>This charge at %1 is not that of the payment it was matched to. Its case will be open again.</source>
-        <translation>%1 sağlayıcısındaki bu tahsilat, eşleştirildiği ödemenin değildir. Vakası yeniden açılır.</translation>
-    </message>
-    <message>
-        <source>Book the difference</source>
-        <translation>Farkı muhasebeleştir</translation>
-    </message>
-    <message>
-        <source>The entries below make the ledger match %1. The provider is not called.</source>
-        <translation>Aşağıdaki kayıtlar defteri %1 ile eşitler. Sağlayıcıya istek gönderilmez.</translation>
-    </message>
-    <message>
-        <source>Request approval</source>
-        <translation>Onaya gönder</translation>
     </message>
 </context>
 <context>
@@ -5157,6 +5173,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::DeskPage</name>
+    <message>
+        <source>Columns</source>
+        <translation>Sütunlar</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::EntriesBlock</name>
     <message>
         <source>Entries</source>
@@ -5187,6 +5210,13 @@
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::FilterBar</name>
+    <message>
+        <source>Filter</source>
+        <translation>Süzgeç</translation>
     </message>
 </context>
 <context>
@@ -5273,6 +5303,40 @@
     <message>
         <source>A request waits for it.</source>
         <translation>Bunun için bir talep bekliyor.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::ListPage</name>
+    <message>
+        <source>What was done last is on its way.</source>
+        <translation>Son yapılan iş hâlâ yolda.</translation>
+    </message>
+    <message>
+        <source>Not connected: nothing can be done now.</source>
+        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>%1 itibarıyla</translation>
+    </message>
+    <message>
+        <source>%1 selected: %2</source>
+        <translation>%1 seçili: %2</translation>
+    </message>
+    <message>
+        <source>searching</source>
+        <translation>aranıyor</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::ListSource</name>
+    <message>
+        <source>The filter cannot be read.</source>
+        <translation>Süzgeç okunamadı.</translation>
+    </message>
+    <message>
+        <source>Write it again, or clear it.</source>
+        <translation>Yeniden yazın ya da temizleyin.</translation>
     </message>
 </context>
 <context>
@@ -5465,6 +5529,13 @@
     <message>
         <source>Pages</source>
         <translation>Sayfalar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::RecordHead</name>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
     </message>
 </context>
 <context>
@@ -5928,6 +5999,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::TabbedPage</name>
+    <message>
+        <source>Parts of the page</source>
+        <translation>Sayfanın bölümleri</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::Timeline</name>
     <message>
         <source>Timeline</source>
@@ -6026,10 +6104,6 @@
         <translation>Talepler bir ödemenin kaydından yapılır.</translation>
     </message>
     <message>
-        <source>The requests could not be read.</source>
-        <translation>Talepler okunamadı.</translation>
-    </message>
-    <message>
         <source>Nothing else waits.</source>
         <translation>Başka bekleyen yok.</translation>
     </message>
@@ -6098,10 +6172,6 @@
         </translation>
     </message>
     <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
-    </message>
-    <message>
         <source>For you</source>
         <translation>Bekleyen</translation>
     </message>
@@ -6126,24 +6196,8 @@
         <translation>Hangi talepler</translation>
     </message>
     <message>
-        <source>Requests</source>
-        <translation>Talepler</translation>
-    </message>
-    <message>
         <source>request</source>
         <translation>talep</translation>
-    </message>
-    <message>
-        <source>could not be read</source>
-        <translation>okunamadı</translation>
-    </message>
-    <message>
-        <source>being read</source>
-        <translation>okunuyor</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>Yeniden dene</translation>
     </message>
 </context>
 <context>
@@ -6349,18 +6403,6 @@
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
     <message>
-        <source>Request reversal</source>
-        <translation>Ters kayıt talebi</translation>
-    </message>
-    <message>
-        <source>Request: it was charged</source>
-        <translation>Talep: tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Request: it was not charged</source>
-        <translation>Talep: tahsil edilmedi</translation>
-    </message>
-    <message>
         <source>Invoice %1 of %2, %3. Left to give back: %4.</source>
         <translation>%2 işyerinin %1 faturası, %3. İade edilebilecek kalan: %4.</translation>
     </message>
@@ -6463,18 +6505,6 @@
     <message>
         <source>Nothing moves now: another person decides. You cannot approve your own request.</source>
         <translation>Şimdi para hareketi olmaz: başka biri karar verir. Kendi talebinizi onaylayamazsınız.</translation>
-    </message>
-    <message>
-        <source>Request reversal of %1</source>
-        <translation>%1 ters kaydını talep et</translation>
-    </message>
-    <message>
-        <source>Request: %1 was charged</source>
-        <translation>Talep et: %1 tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Request: %1 was not charged</source>
-        <translation>Talep et: %1 tahsil edilmedi</translation>
     </message>
     <message>
         <source>Sending…</source>
@@ -6737,14 +6767,6 @@
 <context>
     <name>tekil::ui::ledger::AccountSource</name>
     <message>
-        <source>The filter cannot be read.</source>
-        <translation>Süzgeç okunamadı.</translation>
-    </message>
-    <message>
-        <source>Write it again, or clear it.</source>
-        <translation>Yeniden yazın ya da temizleyin.</translation>
-    </message>
-    <message>
         <source>closed · %1</source>
         <comment>an account&apos;s owner</comment>
         <translation>kapalı · %1</translation>
@@ -6786,10 +6808,6 @@
         <translation>Süzgeci temizle</translation>
     </message>
     <message>
-        <source>searching</source>
-        <translation>aranıyor</translation>
-    </message>
-    <message>
         <source>more than %1</source>
         <translation>%1&apos;den çok</translation>
     </message>
@@ -6812,10 +6830,6 @@
     <message>
         <source>Number, owner, currency</source>
         <translation>Numara, sahibi, para birimi</translation>
-    </message>
-    <message>
-        <source>Filter</source>
-        <translation>Süzgeç</translation>
     </message>
     <message>
         <source>account: owner: kind: currency: state:</source>
@@ -6856,14 +6870,6 @@
         <translation>
             <numerusform>%n hesap</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The filter cannot be read.</source>
-        <translation>Süzgeç okunamadı.</translation>
-    </message>
-    <message>
-        <source>Write it again, or clear it.</source>
-        <translation>Yeniden yazın ya da temizleyin.</translation>
     </message>
 </context>
 <context>
@@ -7364,25 +7370,10 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::payments::PaymentSource</name>
-    <message>
-        <source>The filter cannot be read.</source>
-        <translation>Süzgeç okunamadı.</translation>
-    </message>
-    <message>
-        <source>Write it again, or clear it.</source>
-        <translation>Yeniden yazın ya da temizleyin.</translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::payments::PaymentsPage</name>
     <message>
         <source>Payments</source>
         <translation>Ödemeler</translation>
-    </message>
-    <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
     </message>
     <message>
         <source>newest first</source>
@@ -7417,10 +7408,6 @@
         <translation>Hepsini görmek için süzgeci Esc ile temizleyin.</translation>
     </message>
     <message>
-        <source>searching</source>
-        <translation>aranıyor</translation>
-    </message>
-    <message>
         <source>%1 match</source>
         <translation>%1 eşleşme</translation>
     </message>
@@ -7437,10 +7424,6 @@
         <translation>%1 ödeme ve fazlası</translation>
     </message>
     <message>
-        <source>%1 selected: %2</source>
-        <translation>%1 seçili: %2</translation>
-    </message>
-    <message>
         <source>operation</source>
         <translation>işlem</translation>
     </message>
@@ -7451,14 +7434,6 @@
     <message>
         <source>invoice</source>
         <translation>fatura</translation>
-    </message>
-    <message>
-        <source>Columns</source>
-        <translation>Sütunlar</translation>
-    </message>
-    <message>
-        <source>Filter</source>
-        <translation>Süzgeç</translation>
     </message>
     <message>
         <source>Invoice %1</source>
@@ -7681,14 +7656,6 @@
         <translation>Üstlen</translation>
     </message>
     <message>
-        <source>What was done last is on its way.</source>
-        <translation>Son yapılan iş hâlâ yolda.</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
         <source>Select a case.</source>
         <translation>Bir vaka seçin.</translation>
     </message>
@@ -7725,10 +7692,6 @@
     <message>
         <source>%1 cases and more</source>
         <translation>%1 vaka ve fazlası</translation>
-    </message>
-    <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
     </message>
     <message>
         <source>Add note…</source>
@@ -7864,10 +7827,6 @@
 <context>
     <name>tekil::ui::reconciliation::FilesPanel</name>
     <message>
-        <source>Settlement files</source>
-        <translation>Mutabakat dosyaları</translation>
-    </message>
-    <message>
         <source>No file waits for anybody.</source>
         <translation>Kimseyi bekleyen dosya yok.</translation>
     </message>
@@ -7912,6 +7871,10 @@
     <message>
         <source>Which files</source>
         <translation>Hangi dosyalar</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dosyalar</translation>
     </message>
 </context>
 <context>
@@ -8095,6 +8058,10 @@
     <message>
         <source>Stop</source>
         <translation>Durdur</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>İçe aktarma</translation>
     </message>
 </context>
 <context>
@@ -8525,10 +8492,6 @@
         </translation>
     </message>
     <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
         <source>Select a proposal.</source>
         <translation>Bir öneri seçin.</translation>
     </message>
@@ -8597,36 +8560,8 @@
         <translation>%1 riskte</translation>
     </message>
     <message>
-        <source>Columns</source>
-        <translation>Sütunlar</translation>
-    </message>
-    <message>
         <source>Import…</source>
         <translation>İçe aktar…</translation>
-    </message>
-    <message>
-        <source>Parts of the page</source>
-        <translation>Sayfanın bölümleri</translation>
-    </message>
-    <message>
-        <source>Cases</source>
-        <translation>Vakalar</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dosyalar</translation>
-    </message>
-    <message>
-        <source>Profiles</source>
-        <translation>Profiller</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>İçe aktarma</translation>
-    </message>
-    <message>
-        <source>Proposals</source>
-        <translation>Öneriler</translation>
     </message>
     <message>
         <source>case %1</source>
@@ -8639,24 +8574,6 @@
     <message>
         <source>Look at them</source>
         <translation>Bak</translation>
-    </message>
-    <message>
-        <source>Payouts</source>
-        <translation>Ödenenler</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::RecordHead</name>
-    <message>
-        <source>Close</source>
-        <translation>Kapat</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::reconciliation::ScopedPanel</name>
-    <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
     </message>
 </context>
 <context>
@@ -8702,7 +8619,26 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::recovery::ListBar</name>
+    <name>tekil::ui::recovery::NoteDialog</name>
+    <message>
+        <source>Add a note</source>
+        <translation>Not ekle</translation>
+    </message>
+    <message>
+        <source>Note for whoever looks at it next</source>
+        <translation>Bir sonraki bakan için not</translation>
+    </message>
+    <message>
+        <source>Add the note</source>
+        <translation>Notu ekle</translation>
+    </message>
+    <message>
+        <source>Write the note.</source>
+        <translation>Notu yazın.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::recovery::PaymentsPanel</name>
     <message>
         <source>Oldest first</source>
         <translation>Önce en eski</translation>
@@ -8728,35 +8664,148 @@
         <translation>Sıra: %1</translation>
     </message>
     <message>
-        <source>field:value, for example provider:bank or amount&gt;%1</source>
-        <translation>alan:değer, örneğin provider:bank ya da amount&gt;%1</translation>
+        <source>Nothing unknown is left here.</source>
+        <translation>Burada belirsiz ödeme kalmadı.</translation>
     </message>
     <message>
-        <source>Filter</source>
-        <translation>Süzgeç</translation>
+        <source>Show all unknown payments again.</source>
+        <translation>Bütün belirsiz ödemeleri yeniden gösterin.</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tümünü göster</translation>
+    </message>
+    <message>
+        <source>No unknown payments.</source>
+        <translation>Belirsiz ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Every payment has a known outcome.</source>
+        <translation>Her ödemenin sonucu biliniyor.</translation>
+    </message>
+    <message>
+        <source>Select one payment to resolve it.</source>
+        <translation>Sonuçlandırmak için tek ödeme seçin.</translation>
+    </message>
+    <message>
+        <source>A request for it is open already.</source>
+        <translation>Bunun için zaten açık bir talep var.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of one cause</source>
+        <translation>
+            <numerusform>tek nedenden %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n selected</source>
+        <translation>
+            <numerusform>%n seçili</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ask for the oldest %1 now</source>
+        <translation>En eski %1 ödemeyi şimdi sor</translation>
+    </message>
+    <message>
+        <source>Ask for all %1 now</source>
+        <translation>%1 ödemenin hepsini şimdi sor</translation>
+    </message>
+    <message>
+        <source>Ask now</source>
+        <translation>Şimdi sor</translation>
+    </message>
+    <message>
+        <source>Give back</source>
+        <translation>Geri bırak</translation>
+    </message>
+    <message>
+        <source>Take the oldest %1</source>
+        <translation>En eski %1 ödemeyi üstlen</translation>
+    </message>
+    <message>
+        <source>Take all %1</source>
+        <translation>%1 ödemenin hepsini üstlen</translation>
+    </message>
+    <message>
+        <source>Take</source>
+        <translation>Üstlen</translation>
+    </message>
+    <message>
+        <source>The list is being read.</source>
+        <translation>Liste okunuyor.</translation>
+    </message>
+    <message>
+        <source>What was selected has left the list.</source>
+        <translation>Seçtikleriniz listeden çıktı.</translation>
+    </message>
+    <message>
+        <source>Select payments, or a cause.</source>
+        <translation>Ödemeleri ya da bir nedeni seçin.</translation>
+    </message>
+    <message>
+        <source>Select at most %1 payments.</source>
+        <translation>En çok %1 ödeme seçin.</translation>
+    </message>
+    <message>
+        <source>Nothing was done.</source>
+        <translation>Hiçbir şey yapılmadı.</translation>
+    </message>
+    <message>
+        <source>Invoice %1</source>
+        <translation>Fatura %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments</source>
+        <translation>
+            <numerusform>%n ödeme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>invoice %1</source>
+        <translation>fatura %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments, exact</source>
+        <translation>
+            <numerusform>%n ödeme, kesin</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 payments and more</source>
+        <translation>%1 ödeme ve fazlası</translation>
+    </message>
+    <message>
+        <source>Unknown payments</source>
+        <translation>Belirsiz ödemeler</translation>
+    </message>
+    <message>
+        <source>field:value, for example provider:bank or amount&gt;%1</source>
+        <translation>alan:değer, örneğin provider:bank ya da amount&gt;%1</translation>
     </message>
     <message>
         <source>invoice: key: merchant: provider: currency: amount&gt; created: id:</source>
         <translation>invoice: key: merchant: provider: currency: amount&gt; created: id:</translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::NoteDialog</name>
     <message>
-        <source>Add a note</source>
-        <translation>Not ekle</translation>
+        <source>Add note…</source>
+        <translation>Not ekle…</translation>
     </message>
     <message>
-        <source>Note for whoever looks at it next</source>
-        <translation>Bir sonraki bakan için not</translation>
+        <source>Hand over…</source>
+        <translation>Devret…</translation>
     </message>
     <message>
-        <source>Add the note</source>
-        <translation>Notu ekle</translation>
+        <source>Resolve as charged…</source>
+        <translation>Tahsil edildi olarak sonuçlandır…</translation>
     </message>
     <message>
-        <source>Write the note.</source>
-        <translation>Notu yazın.</translation>
+        <source>Resolve as not charged…</source>
+        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>Ödemeler</translation>
     </message>
 </context>
 <context>
@@ -8806,10 +8855,6 @@
         <translation>Sorgu: %1</translation>
     </message>
     <message>
-        <source>Unknown refunds</source>
-        <translation>Belirsiz iadeler</translation>
-    </message>
-    <message>
         <source>Refunds shown: %1 of %2</source>
         <translation>Gösterilen iade: %1 / %2</translation>
     </message>
@@ -8836,6 +8881,14 @@
     <message>
         <source>Show request</source>
         <translation>Talebi göster</translation>
+    </message>
+    <message>
+        <source>refund of invoice %1</source>
+        <translation>%1 faturasının iadesi</translation>
+    </message>
+    <message>
+        <source>Refunds</source>
+        <translation>İadeler</translation>
     </message>
 </context>
 <context>
@@ -8882,10 +8935,6 @@
 <context>
     <name>tekil::ui::recovery::UnknownPage</name>
     <message>
-        <source>Unknown payments</source>
-        <translation>Belirsiz ödemeler</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <translation>Belirsiz</translation>
     </message>
@@ -8894,176 +8943,6 @@
         <translation>
             <numerusform>%n ödeme kanıt bekliyor</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Nothing unknown is left here.</source>
-        <translation>Burada belirsiz ödeme kalmadı.</translation>
-    </message>
-    <message>
-        <source>Show all unknown payments again.</source>
-        <translation>Bütün belirsiz ödemeleri yeniden gösterin.</translation>
-    </message>
-    <message>
-        <source>Show all</source>
-        <translation>Tümünü göster</translation>
-    </message>
-    <message>
-        <source>No unknown payments.</source>
-        <translation>Belirsiz ödeme yok.</translation>
-    </message>
-    <message>
-        <source>Every payment has a known outcome.</source>
-        <translation>Her ödemenin sonucu biliniyor.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of one cause</source>
-        <translation>
-            <numerusform>tek nedenden %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n selected</source>
-        <translation>
-            <numerusform>%n seçili</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ask for the oldest %1 now</source>
-        <translation>En eski %1 ödemeyi şimdi sor</translation>
-    </message>
-    <message>
-        <source>Ask for all %1 now</source>
-        <translation>%1 ödemenin hepsini şimdi sor</translation>
-    </message>
-    <message>
-        <source>Ask now</source>
-        <translation>Şimdi sor</translation>
-    </message>
-    <message>
-        <source>Give back</source>
-        <translation>Geri bırak</translation>
-    </message>
-    <message>
-        <source>Take the oldest %1</source>
-        <translation>En eski %1 ödemeyi üstlen</translation>
-    </message>
-    <message>
-        <source>Take all %1</source>
-        <translation>%1 ödemenin hepsini üstlen</translation>
-    </message>
-    <message>
-        <source>Take</source>
-        <translation>Üstlen</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlı değil: şu an bir şey yapılamaz.</translation>
-    </message>
-    <message>
-        <source>Select payments, or a cause.</source>
-        <translation>Ödemeleri ya da bir nedeni seçin.</translation>
-    </message>
-    <message>
-        <source>Select one payment to resolve it.</source>
-        <translation>Sonuçlandırmak için tek ödeme seçin.</translation>
-    </message>
-    <message>
-        <source>Invoice %1</source>
-        <translation>Fatura %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments</source>
-        <translation>
-            <numerusform>%n ödeme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments, exact</source>
-        <translation>
-            <numerusform>%n ödeme, kesin</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 payments and more</source>
-        <translation>%1 ödeme ve fazlası</translation>
-    </message>
-    <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
-    </message>
-    <message>
-        <source>Columns</source>
-        <translation>Sütunlar</translation>
-    </message>
-    <message>
-        <source>Add note…</source>
-        <translation>Not ekle…</translation>
-    </message>
-    <message>
-        <source>Hand over…</source>
-        <translation>Devret…</translation>
-    </message>
-    <message>
-        <source>Resolve as charged…</source>
-        <translation>Tahsil edildi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>Resolve as not charged…</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>What was done last is on its way.</source>
-        <translation>Son yapılan işlem yolda.</translation>
-    </message>
-    <message>
-        <source>invoice %1</source>
-        <translation>fatura %1</translation>
-    </message>
-    <message>
-        <source>A request for it is open already.</source>
-        <translation>Bunun için zaten açık bir talep var.</translation>
-    </message>
-    <message>
-        <source>The list is being read.</source>
-        <translation>Liste okunuyor.</translation>
-    </message>
-    <message>
-        <source>Select at most %1 payments.</source>
-        <translation>En çok %1 ödeme seçin.</translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation>Hiçbir şey yapılmadı.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n selected: %1</source>
-        <comment>how many, their sum</comment>
-        <translation>
-            <numerusform>%n seçili: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>What was selected has left the list.</source>
-        <translation>Seçtikleriniz listeden çıktı.</translation>
-    </message>
-    <message>
-        <source>Payments</source>
-        <translation>Ödemeler</translation>
-    </message>
-    <message>
-        <source>Refunds</source>
-        <translation>İadeler</translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::recovery::UnknownSource</name>
-    <message>
-        <source>The filter cannot be read.</source>
-        <translation>Süzgeç okunamadı.</translation>
-    </message>
-    <message>
-        <source>Write it again, or clear it.</source>
-        <translation>Yeniden yazın ya da temizleyin.</translation>
     </message>
 </context>
 </TS>

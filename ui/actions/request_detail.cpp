@@ -213,7 +213,7 @@ QString shortHash(const QString& hash)
 } // namespace
 
 RequestDetail::RequestDetail(Session* session, QWidget* parent)
-    : QWidget(parent), m_session(session), m_stack(new QStackedWidget),
+    : DetailView(parent), m_session(session), m_stack(new QStackedWidget),
       m_nothing(new Label({}, Face::Body, QFont::Bold)),
       m_nothingWay(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_state(new ShapeLabel),
       m_number(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
@@ -367,12 +367,12 @@ void RequestDetail::connectParts()
     });
     connect(m_openPayment, &Button::clicked, this, [this] {
         const RequestHead& head = m_record->head;
-        if (head.kind == u"apply_settlement"_s)
-            Q_EMIT settlementWanted(u"file/"_s + head.objectId);
+        if (actionKind(head.kind).object == ActionObject::File)
+            Q_EMIT recordWanted(u"reconciliation"_s, u"file/"_s + head.objectId);
         else if (isAboutCase(head))
-            Q_EMIT settlementWanted(u"case/"_s + head.objectId);
+            Q_EMIT recordWanted(u"reconciliation"_s, u"case/"_s + head.objectId);
         else
-            Q_EMIT paymentWanted(head.objectId);
+            Q_EMIT recordWanted(u"payments"_s, head.objectId);
     });
     connect(m_approve, &Button::clicked, this, [this] { decide(u"approve"_s, {}); });
     connect(m_sendBack, &Button::clicked, this, [this] { askReason(u"send_back"_s); });
@@ -499,13 +499,13 @@ void RequestDetail::showEffect()
     m_changesTitle->setText(tense == Tense::Ahead  ? tr("What changes")
                             : tense == Tense::Done ? tr("What has changed")
                                                    : tr("What was asked for, and has not changed"));
-    m_entriesTitle->setText(m_record->head.kind == u"apply_settlement"_s
+    m_entriesTitle->setText(actionKind(m_record->head.kind).object == ActionObject::File
                                 ? tr("Entries are written as each payment ends")
                             : view.postings.isEmpty() ? tr("No entries are written")
                                                       : entriesTitle(tense));
     m_entriesWhen->setText(tense == Tense::Ahead ? view.when : QString());
     const QString& kind = m_record->head.kind;
-    const bool isFile = kind == u"apply_settlement"_s, isCase = isAboutCase(m_record->head);
+    const bool isFile = actionKind(kind).object == ActionObject::File, isCase = isAboutCase(m_record->head);
     m_openPayment->setText(isFile ? tr("Open the file") : isCase ? tr("Open the case") : tr("Open the payment"));
     m_openPayment->setVisible(isFile || isCase || !m_record->head.invoice.isEmpty());
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/db/acts.h"
+#include "ui/lists/detail_view.h"
 #include "ui/records/actions/action_record.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/theme/state_shape.h"
@@ -21,16 +22,16 @@ namespace tekil::ui::actions {
 
 class ShapeLabel;
 
-class RequestDetail : public QWidget {
+class RequestDetail : public DetailView {
     Q_OBJECT
 public:
     explicit RequestDetail(Session* session, QWidget* parent = nullptr);
 
-    void open(const QString& requestId); // reads it; the one before stays until the answer is there
-    QString requestId() const { return m_wanted; }
+    void open(const QString& requestId) override; // reads it; the one before stays until the answer is there
+    QString recordId() const override { return m_wanted; }
     const std::optional<RequestRecord>& record() const { return m_record; }
-    void refresh();
-    void tick();
+    void refresh() override;
+    void tick() override;
     void showNothing(const QString& what, const QString& wayOut);
 
     Button* approveButton() const { return m_approve; }
@@ -46,8 +47,6 @@ public:
     QString footNote() const { return m_note->text(); }
 
 Q_SIGNALS:
-    void paymentWanted(const QString& operationId);
-    void settlementWanted(const QString& recordId); // "file/12", "case/3"
     void decided();
     // What was decided about a request that is not in sight any more, and was not done.
     void refusedUnseen(const QString& requestId, const tekil::ui::ActState& state);

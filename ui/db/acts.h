@@ -58,6 +58,11 @@ public:
     // Those whose end is not known or has not been seen where it was sent, the oldest first.
     QVector<ActState> unsettled() const;
 
+    bool isIdle() const
+    {
+        return std::ranges::all_of(m_open, [](const Open& open) { return open.state.isOver(); });
+    }
+
     void setConnected(bool connected); // the session's: asks at once what is in doubt
 
 Q_SIGNALS:

@@ -1,6 +1,8 @@
 // A page lost with its connection is not a failure of the list: it is asked again when the connection is back.
 #include "ui/db/list_source.h"
 
+#include "ui/db/problem.h"
+
 #include <QTimer>
 
 #include <algorithm>
@@ -34,6 +36,29 @@ ListSource::Direction ListSource::directionOf(const PageRequest& request)
     return {};
 }
 
+Query ListSource::paged(ListQuery list, const PageRequest& request, const QStringList& cursorNames)
+{
+    const Direction direction = directionOf(request);
+    list.order(direction.order).value(u":limit"_s, request.limit + 1);
+    if (direction.after.isEmpty())
+        return list.build();
+    QVector<std::pair<QString, QVariant>> values;
+    for (const QString& part : request.cursor.split(u' ')) {
+        bool isNumber = false;
+        const qlonglong number = part.toLongLong(&isNumber);
+        values.append({cursorNames.at(values.size()), isNumber ? QVariant(number) : QVariant(part)});
+    }
+    return list.after(direction.after, values).build();
+}
+
+std::optional<RecordTotal> ListSource::totalOf(const PageRequest& /*request*/, const Page& page,
+                                               const Answer& answer) const
+{
+    if (!page.more || answer.rows.size() < 2 || answer.rows.at(1).isEmpty() || answer.rows.at(1).front().isNull(0))
+        return std::nullopt;
+    return RecordTotal{std::max<std::int64_t>(answer.rows.at(1).front().int64(0), page.rows.size()), false};
+}
+
 void ListSource::request(const PageRequest& request)
 {
     Asked asked{request, 0};
@@ -51,7 +76,7 @@ void ListSource::send(Asked& asked)
             this,
             [this, id = request.id] {
                 if (m_asked.remove(id) > 0)
-                    Q_EMIT pageFailed(unreadable(id));
+                    Q_EMIT pageFailed({id, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}});
             },
             Qt::QueuedConnection);
         return;
@@ -77,9 +102,11 @@ void ListSource::answer(const PageRequest& request, const Answer& got)
     }
     m_asked.remove(request.id);
     if (got.failed()) {
-        Q_EMIT pageFailed(failureOf(request.id, *got.error));
+        const Problem problem = problemOf(*got.error);
+        Q_EMIT pageFailed({request.id, problem.what, problem.whatToDo, problem.code});
         return;
     }
+    Q_EMIT received(got);
     Page page;
     page.requestId = request.id;
     const Rows& rows = got.rows.front();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/db/keyset_model.h"
+#include "ui/db/list_query.h"
 #include "ui/db/session.h"
 
 namespace tekil::ui {
@@ -10,10 +11,13 @@ namespace tekil::ui {
 class ListSource : public PageSource {
     Q_OBJECT
 public:
-    ListSource(Session* session, QObject* parent);
+    explicit ListSource(Session* session, QObject* parent = nullptr);
 
     void request(const PageRequest& request) override;
     void cancel(quint64 requestId) override;
+
+Q_SIGNALS:
+    void received(const tekil::ui::Answer& answer); // before its rows reach the model
 
 protected:
     // The way rows stand for a place: which fragment goes into the slot `after`, which order, and whether to turn them.
@@ -24,17 +28,15 @@ protected:
     };
     // Of statements with the fragments older, older_or_same, newer, newer_or_same and the orders newest and oldest.
     static Direction directionOf(const PageRequest& request);
+    // Adds order, limit and cursor. A row's cursor holds the values of `cursorNames`, separated by spaces.
+    static Query paged(ListQuery list, const PageRequest& request, const QStringList& cursorNames);
 
     // The list's own query first, for `limit` + 1 rows; nothing where the filter cannot be read.
     virtual std::optional<QVector<Query>> queriesFor(const PageRequest& request) const = 0;
     virtual RecordRow rowOf(const Row& row) const = 0;
-    virtual std::optional<RecordTotal> totalOf(const PageRequest& /*request*/, const Page& /*page*/,
-                                               const Answer& /*answer*/) const
-    {
-        return std::nullopt;
-    }
-    virtual PageFailure failureOf(quint64 requestId, const Error& error) const = 0;
-    virtual PageFailure unreadable(quint64 requestId) const = 0;
+    // By default an estimate, if there is a second query that returns one.
+    virtual std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
+                                               const Answer& answer) const;
 
     Session* session() const { return m_session; }
 

@@ -74,6 +74,7 @@ public:
     FileSender& files() { return *m_files; }
 
     void setPaused(bool paused);
+    bool isIdle() const { return m_waiting.isEmpty() && m_acts->isIdle(); } // no read or action is under way
     bool isPaused() const { return m_paused; }
 
     // The server's clock, as far as it is known.

@@ -96,7 +96,7 @@ void CheckLine::paintEvent(QPaintEvent*)
 }
 
 AccountDetail::AccountDetail(Session* session, QWidget* parent)
-    : QWidget(parent), m_session(session), m_source(new EntrySource(session, this)), m_body(new QWidget),
+    : DetailView(parent), m_session(session), m_source(new EntrySource(session, this)), m_body(new QWidget),
       m_notice(new QWidget), m_tablePlace(new QWidget), m_holdsPlace(new QWidget), m_legsPanel(nullptr),
       m_noticeWhat(new Label({}, Face::Body, QFont::Bold)),
       m_noticeWay(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
@@ -114,8 +114,9 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, &AccountDetail::refresh);
     connect(m_asOf, &Field::settled, this, &AccountDetail::applyAsOf);
-    connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT paymentWanted(m_payment); });
-    connect(m_toOther, &Button::clicked, this, [this] { Q_EMIT accountWanted(m_other); });
+    connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"payments"_s, m_payment); });
+    connect(m_toOther, &Button::clicked, this,
+            [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
     retranslate();
     showNotice(tr("No account is chosen."), tr("Choose one in the list, or find one with Ctrl+K."));
 }
@@ -228,7 +229,7 @@ void AccountDetail::makeTables()
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
         const QVariant payment = m_model->raw(m_model->rowOf(id), m_model->columnOf(u"payment"_s));
         if (payment.isValid())
-            Q_EMIT paymentWanted(payment.toString());
+            Q_EMIT recordWanted(u"payments"_s, payment.toString());
     });
     connect(m_table, &RecordTable::emptyActionRequested, this, [this] {
         m_asOf->clear();
@@ -236,11 +237,11 @@ void AccountDetail::makeTables()
         m_asOf->setFocus();
     });
     connect(m_holds, &RecordTable::activated, this,
-            [this](const QString& id) { Q_EMIT paymentWanted(m_held->paymentOf(id)); });
+            [this](const QString& id) { Q_EMIT recordWanted(u"payments"_s, m_held->paymentOf(id)); });
     for (const auto signal : {&RecordModel::statusChanged, &RecordModel::totalChanged})
         connect(m_model, signal, this, [this] {
             showAsOf();
-            Q_EMIT statusChanged();
+            Q_EMIT changed();
         });
     showEmptyText();
 }
@@ -317,7 +318,7 @@ void AccountDetail::showNotice(const QString& what, const QString& wayOut)
     m_noticeWay->setText(wayOut);
     m_notice->setVisible(true);
     m_body->setVisible(false);
-    Q_EMIT statusChanged();
+    Q_EMIT changed();
 }
 
 QString AccountDetail::headline() const
@@ -348,7 +349,7 @@ void AccountDetail::showRecord()
     m_check->setAccount(*m_record);
     showHolds();
     showAsOf();
-    Q_EMIT statusChanged();
+    Q_EMIT changed();
 }
 
 void AccountDetail::showHolds()

@@ -3,6 +3,7 @@
 
 #include "ui/db/session.h"
 #include "ui/ledger/account_record.h"
+#include "ui/lists/detail_view.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QTimer>
@@ -26,15 +27,17 @@ class CheckLine;
 class EntrySource;
 class ReservationModel;
 
-class AccountDetail : public QWidget {
+class AccountDetail : public DetailView {
     Q_OBJECT
 public:
     explicit AccountDetail(Session* session, QWidget* parent = nullptr);
     ~AccountDetail() override;
 
     void open(std::int64_t accountId);
-    void refresh(); // what is shown, at most once a second
-    void tick();
+    void open(const QString& id) override { open(id.toLongLong()); }
+    QString recordId() const override { return m_wanted == 0 ? QString() : QString::number(m_wanted); }
+    void refresh() override; // what is shown, at most once a second
+    void tick() override;
 
     std::int64_t accountId() const { return m_wanted; }
     const std::optional<AccountRecord>& record() const { return m_record; }
@@ -51,11 +54,6 @@ public:
     Button* paymentButton() const { return m_toPayment; }
     Button* otherButton() const { return m_toOther; }
     EntriesBlock* legs() const { return m_legs; }
-
-Q_SIGNALS:
-    void paymentWanted(const QString& operationId);
-    void accountWanted(qint64 accountId);
-    void statusChanged();
 
 protected:
     void changeEvent(QEvent* event) override;

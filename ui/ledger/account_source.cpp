@@ -2,7 +2,6 @@
 #include "ui/ledger/account_source.h"
 
 #include "sql_console.h"
-#include "ui/db/problem.h"
 #include "ui/ledger/account_words.h"
 
 #include <QCoreApplication>
@@ -36,13 +35,9 @@ std::optional<QVector<Query>> AccountSource::queriesFor(const PageRequest& reque
     if (!std::holds_alternative<AccountFilter>(parsed))
         return std::nullopt;
     const AccountFilter& filter = std::get<AccountFilter>(parsed);
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::ledger::accounts);
     filter.applyTo(list);
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
-    if (!direction.after.isEmpty())
-        list.after(direction.after, {{u":cursor"_s, request.cursor.toLongLong()}});
-    QVector<Query> queries{list.build()};
+    QVector<Query> queries{paged(list, request, {u":cursor"_s})};
     if (filter.isEmpty() && request.place == PageRequest::Place::Head)
         queries << statement(sql::console::ledger::estimate);
     return queries;
@@ -62,25 +57,6 @@ RecordRow AccountSource::rowOf(const Row& row) const
                     row.int64(7) == 0 ? QVariant() : QVariant::fromValue(Amount{row.int64(7), exponent, currency}),
                     QVariant::fromValue(Amount{row.int64(8), exponent, currency}), currency};
     return record;
-}
-
-std::optional<RecordTotal> AccountSource::totalOf(const PageRequest& /*request*/, const Page& page,
-                                                  const Answer& answer) const
-{
-    if (answer.rows.size() < 2 || answer.rows.at(1).isEmpty() || answer.rows.at(1).front().isNull(0))
-        return std::nullopt;
-    return RecordTotal{std::max<std::int64_t>(answer.rows.at(1).front().int64(0), page.rows.size()), false};
-}
-
-PageFailure AccountSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure AccountSource::unreadable(quint64 requestId) const
-{
-    return {requestId, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}};
 }
 
 } // namespace tekil::ui::ledger

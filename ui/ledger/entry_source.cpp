@@ -3,7 +3,6 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/db/problem.h"
 #include "ui/ledger/account_words.h"
 
 #include <QCoreApplication>
@@ -46,19 +45,11 @@ LedgerScope LedgerScope::fromText(const QString& text)
 std::optional<QVector<Query>> EntrySource::queriesFor(const PageRequest& request) const
 {
     const LedgerScope scope = LedgerScope::fromText(request.query.filter);
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::ledger::entries);
-    list.value(u":account_id"_s, qlonglong(scope.accountId)).value(u":limit"_s, request.limit + 1);
-    list.order(direction.order);
+    list.value(u":account_id"_s, qlonglong(scope.accountId));
     if (scope.untilUs != 0)
         list.where(u"until"_s, {{u":until_us"_s, qlonglong(scope.untilUs)}});
-    if (!direction.after.isEmpty()) {
-        const QStringList cursor = request.cursor.split(u' ');
-        list.after(direction.after, {{u":cursor_us"_s, cursor.at(0).toLongLong()},
-                                     {u":cursor_id"_s, cursor.at(1)},
-                                     {u":cursor_line"_s, cursor.at(2).toInt()}});
-    }
-    return QVector<Query>{list.build()};
+    return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s, u":cursor_line"_s})};
 }
 
 RecordRow EntrySource::rowOf(const Row& row) const
@@ -86,17 +77,6 @@ RecordRow EntrySource::rowOf(const Row& row) const
                     moved > 0 ? amount : QVariant(),
                     QVariant::fromValue(Amount{row.int64(8), exponent, currency})};
     return record;
-}
-
-PageFailure EntrySource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure EntrySource::unreadable(quint64 requestId) const
-{
-    return {requestId, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}};
 }
 
 } // namespace tekil::ui::ledger

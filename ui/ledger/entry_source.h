@@ -22,8 +22,6 @@ public:
 protected:
     std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
     RecordRow rowOf(const Row& row) const override;
-    PageFailure failureOf(quint64 requestId, const Error& error) const override;
-    PageFailure unreadable(quint64 requestId) const override;
 };
 
 } // namespace tekil::ui::ledger

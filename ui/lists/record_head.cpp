@@ -7,7 +7,7 @@
 #include <QEvent>
 #include <QPainter>
 
-namespace tekil::ui::reconciliation {
+namespace tekil::ui {
 
 RecordHead::RecordHead(QWidget* parent)
     : QWidget(parent), m_note(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
@@ -82,4 +82,4 @@ void RecordHead::changeEvent(QEvent* event)
         say();
 }
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

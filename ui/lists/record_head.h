@@ -8,7 +8,7 @@
 
 #include <optional>
 
-namespace tekil::ui::reconciliation {
+namespace tekil::ui {
 
 struct RecordFace {
     StateWord standing;
@@ -40,4 +40,4 @@ private:
     IconButton* m_close;
 };
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

@@ -5,10 +5,10 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-namespace tekil::ui::reconciliation {
+namespace tekil::ui {
 
 RecordPane::RecordPane(QWidget* parent)
-    : QWidget(parent), m_body(new QWidget), m_notice(new QWidget), m_column(new QVBoxLayout(m_body)),
+    : DetailView(parent), m_body(new QWidget), m_notice(new QWidget), m_column(new QVBoxLayout(m_body)),
       m_what(new Label({}, Face::Body, QFont::Bold)), m_wayOut(new Label({}, Face::Second, QFont::Normal, Ink::Second))
 {
     auto* whole = new QVBoxLayout(this);
@@ -67,4 +67,4 @@ void RecordPane::paintEvent(QPaintEvent*)
     drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

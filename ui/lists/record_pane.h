@@ -1,6 +1,7 @@
-// What the room's inspectors have in common: a notice while there is nothing to show, else the record.
+// What inspectors have in common: a notice while there is nothing to show, else the record.
 #pragma once
 
+#include "ui/lists/detail_view.h"
 #include "ui/widgets/inputs/controls.h"
 
 #include <QWidget>
@@ -8,9 +9,9 @@
 class QScrollArea;
 class QVBoxLayout;
 
-namespace tekil::ui::reconciliation {
+namespace tekil::ui {
 
-class RecordPane : public QWidget {
+class RecordPane : public DetailView {
     Q_OBJECT
 public:
     explicit RecordPane(QWidget* parent = nullptr);
@@ -29,4 +30,4 @@ private:
     Label *m_what, *m_wayOut;
 };
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

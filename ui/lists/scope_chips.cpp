@@ -7,7 +7,7 @@
 #include <QButtonGroup>
 #include <QHBoxLayout>
 
-namespace tekil::ui::reconciliation {
+namespace tekil::ui {
 
 ScopeChips::ScopeChips(const QStringList& ids, QWidget* parent) : QWidget(parent), m_ids(ids)
 {
@@ -54,4 +54,4 @@ void ScopeChips::choose(const QString& id)
     only->setExclusive(true);
 }
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

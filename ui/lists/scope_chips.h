@@ -6,10 +6,8 @@
 #include <QWidget>
 
 namespace tekil::ui {
-class Chip;
-} // namespace tekil::ui
 
-namespace tekil::ui::reconciliation {
+class Chip;
 
 class ScopeChips : public QWidget {
     Q_OBJECT
@@ -29,4 +27,4 @@ private:
     QString m_chosen;
 };
 
-} // namespace tekil::ui::reconciliation
+} // namespace tekil::ui

@@ -83,15 +83,9 @@ std::optional<QVector<Query>> PaymentSource::queriesFor(const PageRequest& reque
     if (!std::holds_alternative<PaymentFilter>(parsed))
         return std::nullopt;
     const PaymentFilter& filter = std::get<PaymentFilter>(parsed);
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::payments::list);
     filter.applyTo(list);
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
-    if (!direction.after.isEmpty()) {
-        const QStringList cursor = request.cursor.split(u' ');
-        list.after(direction.after, {{u":cursor_us"_s, cursor.at(0).toLongLong()}, {u":cursor_id"_s, cursor.at(1)}});
-    }
-    QVector<Query> queries{list.build()};
+    QVector<Query> queries{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
     if (filter.isEmpty() && request.place == PageRequest::Place::Head)
         queries << statement(sql::console::payments::estimate);
     return queries;
@@ -100,25 +94,6 @@ std::optional<QVector<Query>> PaymentSource::queriesFor(const PageRequest& reque
 RecordRow PaymentSource::rowOf(const Row& row) const
 {
     return recordOf(row);
-}
-
-std::optional<RecordTotal> PaymentSource::totalOf(const PageRequest& /*request*/, const Page& page,
-                                                  const Answer& answer) const
-{
-    if (answer.rows.size() < 2 || answer.rows.at(1).isEmpty() || answer.rows.at(1).front().isNull(0))
-        return std::nullopt;
-    return RecordTotal{std::max<std::int64_t>(answer.rows.at(1).front().int64(0), page.rows.size()), false};
-}
-
-PageFailure PaymentSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure PaymentSource::unreadable(quint64 requestId) const
-{
-    return {requestId, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}};
 }
 
 void PaymentSource::readAgain(const QStringList& operationIds)

@@ -22,10 +22,6 @@ Q_SIGNALS:
 private:
     std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
     RecordRow rowOf(const Row& row) const override;
-    std::optional<RecordTotal> totalOf(const PageRequest& request, const Page& page,
-                                       const Answer& answer) const override;
-    PageFailure failureOf(quint64 requestId, const Error& error) const override;
-    PageFailure unreadable(quint64 requestId) const override;
 
     bool m_readingAgain = false;
 };

@@ -1,17 +1,15 @@
 #include "ui/recovery/refunds_panel.h"
 
 #include "sql_console.h"
-#include "ui/db/list_query.h"
-#include "ui/db/problem.h"
-#include "ui/records/actions/refund_request.h"
+#include "ui/db/short_list_source.h"
+#include "ui/records/actions/request_dialog.h"
+#include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/shell/act_words.h"
-#include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 
 namespace tekil::ui::recovery {
 
@@ -19,7 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-enum Field : int {
+enum RefundField : int {
     Id,
     Payment,
     Created,
@@ -51,7 +49,7 @@ QVector<Column> columns()
             {u"refund"_s, RefundsPanel::tr("Refund ID"), ColumnKind::Key, 130}};
 }
 
-SnapshotRecord recordOf(const Row& row, std::int64_t nowUs)
+RecordRow recordOf(const Row& row, std::int64_t nowUs)
 {
     QString next = RefundsPanel::tr("Contact the provider");
     if (!row.isNull(RequestId))
@@ -60,61 +58,24 @@ SnapshotRecord recordOf(const Row& row, std::int64_t nowUs)
         next = RefundsPanel::tr("Inquiry at %1").arg(momentText(row.int64Or(Due, nowUs), nowUs));
     const Amount amount{row.int64(Minor), static_cast<int>(row.int64(Exponent)), row.text(CurrencyCode)};
     return {row.text(Id),
+            {},
             {qint64(row.int64(Created)), QVariant::fromValue(amount), amount.currency, row.text(Invoice), next,
              row.text(Provider), payments::reasonInShort(row.text(Reason)), row.text(Merchant), row.text(Id)}};
 }
 
 } // namespace
 
-RefundsPanel::RefundsPanel(Session* session, QWidget* parent)
-    : QWidget(parent), m_session(session), m_error(new MessageBand(MessageBand::Kind::Failed)),
-      m_table(new RecordTable(tr("Unknown refunds"))), m_actions(new ActionBar)
+RefundsPanel::RefundsPanel(Session* session)
+    : ListPage(session, {.id = u"refunds"_s,
+                         .columns = columns,
+                         .source = new ShortListSource(
+                             session, [] { return QVector{statement(sql::console::recovery::refunds)}; },
+                             [session](const Row& row) { return recordOf(row, session->serverNowUs()); }),
+                         .detail = new payments::PaymentInspector(session),
+                         .actions = kResolutions + QStringList{u"request"_s}})
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(m_error);
-    column->addWidget(m_table, 1);
-    column->addWidget(m_actions);
-    m_error->hide();
-    m_model = new SnapshotModel(columns, this); // a later child than the table, so it outlives it
-    m_table->setModel(m_model);
-    for (const QString& kind : kResolutions)
-        m_actions->add(kind, {});
-    m_actions->add(u"request"_s, {});
-    const auto select = [this](bool activated) {
-        updateActions();
-        if (const Row* row = selected())
-            Q_EMIT paymentSelected(row->text(Payment), activated);
-    };
-    connect(m_table, &RecordTable::currentChanged, this, [select] { select(false); });
-    connect(m_table, &RecordTable::activated, this, [select] { select(true); });
-    connect(m_actions, &ActionBar::triggered, this, &RefundsPanel::trigger);
-    connect(session, &Session::stateChanged, this, &RefundsPanel::updateActions);
-    showRows();
-}
-
-void RefundsPanel::refresh()
-{
-    m_session->cancel(m_request);
-    m_request = m_session->ask(Lane::Read, {statement(sql::console::recovery::refunds)}, this,
-                               [this](const Answer& answer) {
-                                   m_error->setVisible(answer.failed());
-                                   if (answer.failed()) {
-                                       const Problem problem = problemOf(*answer.error);
-                                       m_error->setText(problem.what, problem.whatToDo);
-                                       return;
-                                   }
-                                   m_rows = answer.rows.front();
-                                   showRows();
-                                   Q_EMIT refreshed();
-                               });
-}
-
-void RefundsPanel::tick()
-{
-    if (m_session->state().reads())
-        m_model->setNow(m_session->serverNowUs());
+    connect(spec().source, &ListSource::received, this, [this](const Answer& answer) { m_rows = answer.rows.front(); });
+    start();
 }
 
 int RefundsPanel::count() const
@@ -124,53 +85,48 @@ int RefundsPanel::count() const
     return m_rows->isEmpty() ? 0 : static_cast<int>(m_rows->front().int64(Total));
 }
 
-QString RefundsPanel::status() const
+QString RefundsPanel::countText(std::int64_t shown, bool /*isExact*/) const
 {
-    return m_rows ? tr("Refunds shown: %1 of %2").arg(formatter().count(m_rows->size()), formatter().count(count()))
-                  : QString();
+    return tr("Refunds shown: %1 of %2").arg(formatter().count(shown), formatter().count(count()));
 }
 
 const Row* RefundsPanel::selected() const
 {
     if (m_rows)
         for (const Row& row : *m_rows)
-            if (row.text(Id) == m_table->currentId())
+            if (row.text(Id) == table()->currentId())
                 return &row;
     return nullptr;
 }
 
-void RefundsPanel::showRows()
+void RefundsPanel::showRecord(const QString& /*id*/)
 {
-    m_table->mainView()->setAccessibleName(tr("Unknown refunds"));
-    m_table->setEmptyText(
-        {EmptyText::Kind::AllDone, tr("No Unknown refunds."), tr("Every refund has a known outcome."), {}});
-    tick();
-    if (m_rows) {
-        QVector<SnapshotRecord> records;
-        for (const Row& row : std::as_const(*m_rows))
-            records << recordOf(row, m_session->serverNowUs());
-        m_model->setRecords(records);
-    }
-    updateActions();
+    if (const Row* row = selected())
+        spec().detail->open(row->text(Payment));
+}
+
+EmptyText RefundsPanel::emptyText() const
+{
+    return {EmptyText::Kind::AllDone, tr("No Unknown refunds."), tr("Every refund has a known outcome."), {}};
 }
 
 void RefundsPanel::updateActions()
 {
     const bool isRequested = selected() && !selected()->isNull(RequestId);
-    QString obstacle = whyNot(m_session->facts().role, u"operations"_s);
-    if (!m_session->state().reads())
+    QString obstacle = whyNot(session()->facts().role, u"operations"_s);
+    if (!session()->state().reads())
         obstacle = tr("Not connected to the database.");
     else if (isRequested)
         obstacle = tr("A request for this refund is already open.");
     else if (obstacle.isEmpty() && !selected())
         obstacle = tr("Select a refund to resolve it.");
     for (const QString& kind : kResolutions) {
-        m_actions->button(kind)->setText(actions::refundActionText(kind));
-        m_actions->setAllowed(kind, obstacle.isEmpty());
+        acts()->button(kind)->setText(actions::actionKind(kind).text({}).caseButton);
+        acts()->setAllowed(kind, obstacle.isEmpty());
     }
-    m_actions->button(u"request"_s)->setText(tr("Show request"));
-    m_actions->setOffered(u"request"_s, isRequested);
-    m_actions->setReason(obstacle);
+    acts()->button(u"request"_s)->setText(tr("Show request"));
+    acts()->setOffered(u"request"_s, isRequested);
+    acts()->setReason(obstacle);
 }
 
 void RefundsPanel::trigger(const QString& action)
@@ -179,19 +135,16 @@ void RefundsPanel::trigger(const QString& action)
     if (!row)
         return;
     if (action == u"request"_s)
-        return Q_EMIT requestWanted(row->text(RequestId));
-    auto* dialog = new actions::RequestDialog(
-        m_session, action, actions::refundSubject(action, {row->text(Id), row->text(Invoice), row->text(Provider)}),
-        this);
-    connect(dialog, &actions::RequestDialog::requested, this, &RefundsPanel::refresh);
+        return Q_EMIT recordWanted(u"approvals"_s, row->text(RequestId));
+    const auto facts = [refund = *row] {
+        return actions::ActionFacts{.invoice = refund.text(Invoice),
+                                    .provider = refund.text(Provider),
+                                    .objectId = refund.text(Id),
+                                    .object = tr("refund of invoice %1").arg(refund.text(Invoice))};
+    };
+    auto* dialog = new actions::RequestDialog(session(), action, actions::subjectOf(action, facts), this);
+    connect(dialog, &actions::RequestDialog::requested, this, &RefundsPanel::refreshNow);
     dialog->open();
-}
-
-void RefundsPanel::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showRows();
 }
 
 } // namespace tekil::ui::recovery

@@ -1,47 +1,28 @@
 // The Refunds tab of the Unknown page: refunds without an outcome, and the requests that resolve them.
 #pragma once
 
-#include "ui/db/session.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/panels/message_band.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/snapshot_model.h"
+#include "ui/lists/list_page.h"
 
 namespace tekil::ui::recovery {
 
-class RefundsPanel : public QWidget {
+class RefundsPanel : public ListPage {
     Q_OBJECT
 public:
-    explicit RefundsPanel(Session* session, QWidget* parent = nullptr);
+    explicit RefundsPanel(Session* session);
 
-    void refresh();
-    void tick();
+    QString word() const override { return tr("Refunds"); }
+    PagePlace place() const override { return {}; } // the inspector shows a payment, not a row of this list
     int count() const; // -1 until it is read
-    QString status() const;
-    RecordTable* table() const { return m_table; }
-    ActionBar* actionBar() const { return m_actions; }
-
-Q_SIGNALS:
-    void refreshed();
-    void paymentSelected(const QString& operationId, bool activated);
-    void requestWanted(const QString& requestId);
-
-protected:
-    void changeEvent(QEvent* event) override;
 
 private:
+    EmptyText emptyText() const override;
+    QString countText(std::int64_t shown, bool isExact) const override;
+    void showRecord(const QString& id) override;
+    void updateActions() override;
+    void trigger(const QString& action) override;
     const Row* selected() const;
-    void showRows();
-    void updateActions();
-    void trigger(const QString& action);
 
-    Session* m_session;
-    MessageBand* m_error;
-    RecordTable* m_table;
-    SnapshotModel* m_model = nullptr;
-    ActionBar* m_actions;
     std::optional<Rows> m_rows;
-    quint64 m_request = 0;
 };
 
 } // namespace tekil::ui::recovery

@@ -155,15 +155,4 @@ RecordRow UnknownSource::rowOf(const Row& row) const
     return record;
 }
 
-PageFailure UnknownSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const payments::Problem problem = payments::problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure UnknownSource::unreadable(quint64 requestId) const
-{
-    return {requestId, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}};
-}
-
 } // namespace tekil::ui::recovery

@@ -64,7 +64,7 @@ public:
 
     virtual QString id() const = 0;
     virtual QString word() const = 0; // in the rail
-    virtual Icon icon() const = 0;
+    virtual Icon icon() const { return Icon::None; }
 
     virtual QWidget* inspector() { return nullptr; } // the window owns it; null: the page has the whole width
     virtual QStringList statusParts() const = 0; // "26 of ~2,418 payments", "1 selected: 1,000.00 TRY"
@@ -98,13 +98,15 @@ public:
 
 Q_SIGNALS:
     void statusChanged();
-    void placeLeft(); // the reader is led to another place of this page: before it happens
     void badgeChanged();
     void windowOpened(QWidget* window); // a record in a window of its own: it hides while the person is locked out
     void inspectorWanted(bool shown); // a record was opened, or its inspector closed
     void listWanted(const QString& pageId, const QString& filter); // another page's list, narrowed
     void newsCame(const tekil::ui::News& news);
     void recordWanted(const QString& pageId, const QString& recordId); // a record on its own page
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
 };
 
 // Makes one page of a session; the window owns it.

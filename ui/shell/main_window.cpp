@@ -335,7 +335,6 @@ void MainWindow::connectPage(DeskPage* page)
         showInspector(shown);
     });
     connect(page, &DeskPage::badgeChanged, this, &MainWindow::showBadges);
-    connect(page, &DeskPage::placeLeft, this, &MainWindow::remember);
     connect(page, &DeskPage::recordWanted, this, &MainWindow::openRecord);
     connect(page, &DeskPage::newsCame, m_newsBand,
             [this, page](const News& news) { m_newsBand->add(page->id(), news); });

@@ -35,6 +35,7 @@ public:
     Session* session() const { return m_page ? m_session.get() : nullptr; } // null until someone is signed in
     DeskPage* page() const { return m_page; } // the one that is shown
     DeskPage* page(const QString& id) const;
+    const QVector<DeskPage*>& pages() const { return m_pages; }
     Rail* rail() const { return m_rail; }
     StandingBand* connectionBand() const { return m_connectionBand; }
     StandingBand* engineBand() const { return m_engineBand; }

@@ -6,7 +6,6 @@
 
 #include <QBoxLayout>
 #include <QEvent>
-#include <QPainter>
 
 namespace tekil::ui {
 
@@ -95,11 +94,6 @@ void PolledPage::showEvent(QShowEvent* event)
     DeskPage::showEvent(event);
     present();
     tick();
-}
-
-void PolledPage::paintEvent(QPaintEvent*)
-{
-    QPainter(this).fillRect(rect(), tokensFor(this).base);
 }
 
 } // namespace tekil::ui

@@ -35,7 +35,6 @@ protected:
     std::int64_t readAtUs() const { return m_readAtUs; } // on the server's clock
 
     void changeEvent(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:

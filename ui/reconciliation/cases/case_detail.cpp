@@ -1,8 +1,6 @@
 // What could end a case is asked of the database with each reading; nothing here knows the rules.
 #include "ui/reconciliation/cases/case_detail.h"
 
-#include "ui/db/problem.h"
-#include "ui/lists/record_head.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/payments/notes_block.h"
@@ -12,7 +10,6 @@
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QScrollArea>
 
 #include <algorithm>
@@ -21,36 +18,21 @@ namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-const QStringList kEnds{u"force_match"_s,          u"return_charge"_s,   u"resolve_charged"_s,
-                        u"resolve_not_charged"_s,  u"reverse_payment"_s, u"resolve_refunded"_s,
-                        u"resolve_not_refunded"_s, u"book_difference"_s, u"write_off"_s,
-                        u"undo_arrival"_s,         u"undo_match"_s,      u"close_case"_s};
-
-} // namespace
-
-CaseDetail::CaseDetail(Session* session, QWidget* parent)
-    : RecordPane(parent), m_session(session), m_head(new RecordHead),
-      m_pending(new MessageBand(MessageBand::Kind::Pending)),
+CaseDetail::CaseDetail(Session* session)
+    : RecordInspector(session), m_head(new RecordHead), m_pending(new MessageBand(MessageBand::Kind::Pending)),
       m_toRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_whatToDo(new Label({}, Face::Body)),
       m_differences(new ChangeTable), m_toldTitle(new Label({}, Face::Body, QFont::Bold)), m_told(new QVBoxLayout),
       m_notes(new payments::NotesBlock), m_acts(new ActionBar)
 {
     build();
-    connect(session, &Session::changed, this, [this] {
-        if (isVisible())
-            refresh();
-    });
     connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
     connect(m_head, &RecordHead::closeRequested, this, &CaseDetail::closeRequested);
     connect(m_acts, &ActionBar::triggered, this, &CaseDetail::act);
     connect(m_toRequest, &Button::clicked, this, [this] {
         if (m_record && m_record->request)
-            Q_EMIT requestWanted(m_record->request->id);
+            Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
     });
     retranslate();
-    showNotice(tr("No case is selected."), tr("Choose one in the list."));
 }
 
 void CaseDetail::build()
@@ -72,42 +54,19 @@ void CaseDetail::build()
     rows->addWidget(m_notes);
     rows->addStretch(1);
     column->addWidget(scrolled(content), 1);
-    for (const QString& end : kEnds)
-        m_acts->add(end, {});
+    for (const actions::ActionKind& kind : actions::actionKinds())
+        m_acts->add(kind.code, {});
     m_acts->add(u"payment"_s, {}, {}, true);
     m_acts->add(u"file"_s, {});
     column->addWidget(m_acts);
 }
 
-void CaseDetail::open(std::int64_t caseId)
+void CaseDetail::received(const Answer& got)
 {
-    if (caseId == m_wanted && m_record)
-        return;
-    m_wanted = caseId;
-    refresh();
-}
-
-void CaseDetail::refresh()
-{
-    if (m_wanted == 0 || !m_session->state().reads())
-        return;
-    m_session->cancel(m_request);
-    m_request = m_session->ask(Lane::Inspector, caseQueries(m_wanted), this,
-                               [this, wanted = m_wanted](const Answer& got) { answer(wanted, got); });
-}
-
-void CaseDetail::answer(std::int64_t caseId, const Answer& got)
-{
-    if (caseId != m_wanted || (got.failed() && got.error->code == ErrorCode::DatabaseUnavailable))
-        return; // the window says so, and it is read again when the connection is back
-    if (got.failed()) {
-        const Problem problem = problemOf(*got.error);
-        return showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
-    }
     std::optional<CaseRecord> read = caseOf(got);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("There is no case with this number."), QString::number(caseId));
+        return showNotice(tr("There is no case with this number."), recordId());
     }
     if (m_record == read)
         return showBody(); // a reading before may have failed
@@ -121,7 +80,7 @@ QString CaseDetail::standingNote() const
     const CaseRecord& found = *m_record;
     if (!found.isOpen)
         return formatter().full(found.resolvedUs);
-    const std::int64_t now = isCurrent(this) ? m_session->serverNowUs() : m_session->dataAsOfUs();
+    const std::int64_t now = isCurrent(this) ? session()->serverNowUs() : session()->dataAsOfUs();
     const QString due = found.isOverdue ? tr("was due %1", "a day") : tr("due %1", "a day");
     return tr("for %1", "how long").arg(formatter().age(now - found.openedUs)) + u" · "_s
            + due.arg(dayWord(found.dueOn));
@@ -186,15 +145,16 @@ void CaseDetail::showActs()
 {
     if (!m_record)
         return;
-    const QString role = whyNot(m_session->facts().role, u"operations"_s);
-    const bool connected = m_session->state().reads(), isAsked = m_record->request.has_value();
+    const QString role = whyNot(session()->facts().role, u"operations"_s);
+    const bool connected = session()->state().reads(), isAsked = m_record->request.has_value();
     bool any = false;
-    for (const QString& act : kEnds) {
+    for (const actions::ActionKind& kind : actions::actionKinds()) {
+        const QString& act = kind.code;
         const bool fits = std::any_of(m_record->ends.begin(), m_record->ends.end(),
                                       [&](const CaseEnd& end) { return end.act == act; });
         any = any || fits;
         m_acts->setOffered(act, fits);
-        m_acts->button(act)->setText(endWord(act, m_record->kind));
+        m_acts->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
         m_acts->setAllowed(act, role.isEmpty() && connected && !isAsked);
     }
     m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
@@ -211,9 +171,9 @@ void CaseDetail::act(const QString& id)
     if (!m_record)
         return;
     if (id == u"payment"_s)
-        return Q_EMIT paymentWanted(m_record->operationId);
+        return Q_EMIT recordWanted(u"payments"_s, m_record->operationId);
     if (id == u"file"_s)
-        return Q_EMIT fileWanted(tellingFile());
+        return Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(tellingFile()));
     for (const CaseEnd& end : m_record->ends)
         if (end.act == id)
             return Q_EMIT endWanted(end.act, end.objectId);
@@ -223,28 +183,12 @@ void CaseDetail::retranslate()
 {
     m_toldTitle->setText(tr("What was told"));
     m_toRequest->setText(tr("Show request"));
-    for (const QString& end : kEnds)
-        m_acts->button(end)->setText(endWord(end, m_record ? m_record->kind : QString()));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
-}
-
-void CaseDetail::changeEvent(QEvent* event)
-{
-    RecordPane::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    retranslate();
     if (m_record)
         showRecord();
-    else if (m_wanted == 0)
+    else if (recordId().isEmpty())
         showNotice(tr("No case is selected."), tr("Choose one in the list."));
-}
-
-void CaseDetail::showEvent(QShowEvent* event)
-{
-    RecordPane::showEvent(event);
-    refresh();
 }
 
 } // namespace tekil::ui::reconciliation

@@ -3,7 +3,8 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/lists/record_pane.h"
+#include "ui/lists/record_head.h"
+#include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/cases/case_record.h"
 
 class QVBoxLayout;
@@ -19,46 +20,30 @@ class NotesBlock;
 
 namespace tekil::ui::reconciliation {
 
-class RecordHead;
-
-class CaseDetail : public RecordPane {
+class CaseDetail : public RecordInspector {
     Q_OBJECT
 public:
-    explicit CaseDetail(Session* session, QWidget* parent = nullptr);
+    explicit CaseDetail(Session* session);
 
-    void open(std::int64_t caseId); // reads it; the one before stays until the answer is there
-    void refresh();
-    void tick();
-    std::int64_t caseId() const { return m_wanted; }
+    void tick() override;
     const std::optional<CaseRecord>& record() const { return m_record; }
     ActionBar* acts() const { return m_acts; }
     ChangeTable* differences() const { return m_differences; }
 
 Q_SIGNALS:
-    void closeRequested();
-    void paymentWanted(const QString& operationId);
-    void fileWanted(qint64 fileId);
-    void requestWanted(const QString& requestId); // to be shown on its own page
     void endWanted(const QString& act, const QString& objectId); // a request that could end it is to be asked for
-    void changed(); // another record is shown, or it stands otherwise
-
-protected:
-    void changeEvent(QEvent* event) override;
-    void showEvent(QShowEvent* event) override;
 
 private:
     void build();
-    void answer(std::int64_t caseId, const Answer& got);
+    QVector<Query> queries() const override { return caseQueries(recordId().toLongLong()); }
+    void received(const Answer& got) override;
     void showRecord();
     void showActs();
     void act(const QString& id);
     QString standingNote() const;
     qint64 tellingFile() const; // the latest that tells of it; 0: none
-    void retranslate();
+    void retranslate() override;
 
-    Session* m_session;
-    std::int64_t m_wanted = 0;
-    quint64 m_request = 0;
     std::optional<CaseRecord> m_record;
     RecordHead* m_head;
     MessageBand* m_pending;

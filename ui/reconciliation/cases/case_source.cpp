@@ -2,7 +2,6 @@
 #include "ui/reconciliation/cases/case_source.h"
 
 #include "sql_console.h"
-#include "ui/db/problem.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/records/payments/desk_standing.h"
 
@@ -69,16 +68,12 @@ std::optional<QVector<Query>> CaseSource::queriesFor(const PageRequest& request)
 {
     const std::optional<CaseScope> scope = caseScopeOf(request.query.filter);
     TEKIL_CHECK(scope.has_value());
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::reconciliation::cases);
     if (scope == CaseScope::Critical || scope == CaseScope::Warning)
         list.where(u"open"_s, {}).where(u"severity"_s, {{u":severity"_s, request.query.filter}});
     else
         list.where(request.query.filter, {});
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
-    if (!direction.after.isEmpty())
-        list.after(direction.after, {{u":cursor"_s, request.cursor.toLongLong()}});
-    return QVector<Query>{list.build()};
+    return QVector<Query>{paged(list, request, {u":cursor"_s})};
 }
 
 RecordRow CaseSource::rowOf(const Row& row) const
@@ -101,17 +96,6 @@ RecordRow CaseSource::rowOf(const Row& row) const
     };
     record.pending = row.boolean(15);
     return record;
-}
-
-PageFailure CaseSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure CaseSource::unreadable(quint64 requestId) const
-{
-    return {requestId, {}, {}, {}};
 }
 
 } // namespace tekil::ui::reconciliation

@@ -4,7 +4,6 @@
 #include "core/base/money.h"
 #include "core/base/payment_state.h"
 #include "ui/reconciliation/files/file_words.h"
-#include "ui/records/actions/refund_request.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -185,31 +184,6 @@ QString caseSubject(const CaseRecord& record)
 {
     return record.invoice.isEmpty() ? Words::tr("case %1").arg(record.id)
                                     : Words::tr("case %1, invoice %2").arg(record.id).arg(record.invoice);
-}
-
-QString endWord(const QString& act, const QString& caseKind)
-{
-    if (act == u"force_match"_s)
-        return caseKind.startsWith(u"payout"_s) ? Words::tr("Match to a deposit…") : Words::tr("Match to a payment…");
-    if (act == u"book_difference"_s)
-        return Words::tr("Book the difference…");
-    if (act.endsWith(u"refunded"_s))
-        return actions::refundActionText(act);
-    if (act == u"return_charge"_s)
-        return Words::tr("It was given back…");
-    if (act == u"write_off"_s)
-        return caseKind == u"charge_found"_s ? Words::tr("Take the write-off back…") : Words::tr("Write off…");
-    if (act == u"undo_arrival"_s || act == u"undo_match"_s)
-        return Words::tr("Take the match back…");
-    if (act == u"close_case"_s)
-        return Words::tr("Close with a reason…");
-    if (act == u"reverse_payment"_s)
-        return Words::tr("Reverse the payment…");
-    if (act == u"resolve_charged"_s)
-        return Words::tr("Resolve as charged…");
-    if (act == u"resolve_not_charged"_s)
-        return Words::tr("Resolve as not charged…");
-    return act;
 }
 
 QVector<ChangeRow> differencesOf(const CaseRecord& record)

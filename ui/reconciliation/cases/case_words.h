@@ -18,7 +18,6 @@ QStringList knownCases(); // held equal to the database's list by a test
 QString dayWord(const QString& isoDay); // 2026-03-05 | 05.03.2026
 StateWord dueWord(const QString& isoDay, bool isOverdue, bool isOpen);
 QString caseSubject(const CaseRecord& record); // "case 12, invoice 45982"
-QString endWord(const QString& act, const QString& caseKind); // of a button: "Match to a payment…"
 
 // What stands here beside what the provider tells, where both say something of the same.
 QVector<ChangeRow> differencesOf(const CaseRecord& record);

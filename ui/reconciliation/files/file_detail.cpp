@@ -1,8 +1,6 @@
 // Its lists are read when their tab is opened: a file may have a million lines.
 #include "ui/reconciliation/files/file_detail.h"
 
-#include "ui/db/problem.h"
-#include "ui/lists/record_head.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/proof_block.h"
 #include "ui/reconciliation/files/reason_words.h"
@@ -16,7 +14,6 @@
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QScrollArea>
 
 namespace tekil::ui::reconciliation {
@@ -45,27 +42,21 @@ std::size_t at(FileRows what)
 
 } // namespace
 
-FileDetail::FileDetail(Session* session, QWidget* parent)
-    : RecordPane(parent), m_session(session), m_head(new RecordHead),
-      m_aside(new MessageBand(MessageBand::Kind::Failed)), m_band(new MessageBand(MessageBand::Kind::Pending)),
-      m_toRequest(m_band->addButton({}, Button::Weight::Quiet)), m_tabs(new CountTabs), m_pages(new QStackedWidget),
-      m_proof(new ProofBlock), m_facts(new FactsList), m_places{new QWidget, new QWidget, new QWidget}, m_sources{},
-      m_acts(new ActionBar)
+FileDetail::FileDetail(Session* session)
+    : RecordInspector(session), m_head(new RecordHead), m_aside(new MessageBand(MessageBand::Kind::Failed)),
+      m_band(new MessageBand(MessageBand::Kind::Pending)), m_toRequest(m_band->addButton({}, Button::Weight::Quiet)),
+      m_tabs(new CountTabs), m_pages(new QStackedWidget), m_proof(new ProofBlock), m_facts(new FactsList),
+      m_places{new QWidget, new QWidget, new QWidget}, m_sources{}, m_acts(new ActionBar)
 {
     for (const FileRows what : kEach)
         m_sources.at(at(what)) = new FileRowsSource(what, session, this);
     build();
-    makeTables();
-    connect(session, &Session::changed, this, [this] {
-        if (isVisible())
-            refresh();
-    });
     connect(session, &Session::stateChanged, this, &FileDetail::showActs);
     connect(m_head, &RecordHead::closeRequested, this, &FileDetail::closeRequested);
     connect(m_acts, &ActionBar::triggered, this, &FileDetail::act);
     connect(m_toRequest, &Button::clicked, this, [this] {
         if (m_record)
-            Q_EMIT requestWanted(m_record->requestId);
+            Q_EMIT recordWanted(u"approvals"_s, m_record->requestId);
     });
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
         m_pages->setCurrentIndex(tab);
@@ -73,7 +64,6 @@ FileDetail::FileDetail(Session* session, QWidget* parent)
         showActs();
     });
     retranslate();
-    showNotice(tr("No file is selected."), tr("Choose one in the list, or import one with Ctrl+O."));
 }
 
 FileDetail::~FileDetail()
@@ -133,7 +123,7 @@ void FileDetail::makeTables()
         connect(table, &RecordTable::currentChanged, this, &FileDetail::showActs);
         connect(table, &RecordTable::activated, this, [this](const QString& id) {
             if (const QString payment = paymentOfRow(id); !payment.isEmpty())
-                Q_EMIT paymentWanted(payment);
+                Q_EMIT recordWanted(u"payments"_s, payment);
         });
     }
     table(FileRows::Open)
@@ -142,31 +132,8 @@ void FileDetail::makeTables()
     table(FileRows::Rejects)->setEmptyText({EmptyText::Kind::AllDone, tr("Every record could be read."), {}, {}});
 }
 
-void FileDetail::open(std::int64_t fileId)
+void FileDetail::received(const Answer& got)
 {
-    if (fileId == m_wanted && m_record)
-        return;
-    m_wanted = fileId;
-    refresh();
-}
-
-void FileDetail::refresh()
-{
-    if (m_wanted == 0 || !m_session->state().reads())
-        return;
-    m_session->cancel(m_request);
-    m_request = m_session->ask(Lane::Inspector, fileQueries(m_wanted), this,
-                               [this, wanted = m_wanted](const Answer& got) { answer(wanted, got); });
-}
-
-void FileDetail::answer(std::int64_t fileId, const Answer& got)
-{
-    if (fileId != m_wanted || (got.failed() && got.error->code == ErrorCode::DatabaseUnavailable))
-        return; // the window says so, and it is read again when the connection is back
-    if (got.failed()) {
-        const Problem problem = problemOf(*got.error);
-        return showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
-    }
     std::optional<FileRecord> read = fileOf(got);
     if (!read)
         return showNotice(tr("There is no such file."), {});
@@ -232,10 +199,10 @@ void FileDetail::showRows()
 // What a release would do is asked for apart: it looks at every line that waits.
 void FileDetail::foresee()
 {
-    m_session->cancel(m_foreseen);
-    m_foreseen = m_session->ask(Lane::Inspector, {foreseenQuery(m_wanted)}, this,
-                                [this, wanted = m_wanted](const Answer& got) {
-                                    if (wanted == m_wanted && !got.failed())
+    session()->cancel(m_foreseen);
+    m_foreseen = session()->ask(Lane::Inspector, {foreseenQuery(recordId().toLongLong())}, this,
+                                [this, wanted = recordId()](const Answer& got) {
+                                    if (wanted == recordId() && !got.failed())
                                         m_proof->setFollows(foreseenOf(got.rows.front()), tr("What its release does"));
                                 });
 }
@@ -252,13 +219,13 @@ void FileDetail::showActs()
 {
     const bool isList = m_tabs->currentIndex() == OpenTab || m_tabs->currentIndex() == LinesTab;
     const bool isHeld = m_record && m_record->isHeld() && m_record->requestId.isEmpty();
-    const QString role = whyNot(m_session->facts().role, u"operations"_s);
+    const QString role = whyNot(session()->facts().role, u"operations"_s);
     m_acts->setOffered(u"payment"_s, isList);
     m_acts->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
     m_acts->setOffered(u"release"_s, isHeld);
-    m_acts->setAllowed(u"release"_s, role.isEmpty() && m_session->state().reads());
+    m_acts->setAllowed(u"release"_s, role.isEmpty() && session()->state().reads());
     m_acts->setReason(isHeld && !role.isEmpty()               ? role
-                      : isHeld && !m_session->state().reads() ? tr("Not connected: nothing can be done now.")
+                      : isHeld && !session()->state().reads() ? tr("Not connected: nothing can be done now.")
                                                               : QString());
     m_acts->setVisible(isList || isHeld);
 }
@@ -268,11 +235,12 @@ void FileDetail::act(const QString& id)
     if (id == u"release"_s)
         Q_EMIT releaseWanted();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
-        Q_EMIT paymentWanted(payment);
+        Q_EMIT recordWanted(u"payments"_s, payment);
 }
 
 void FileDetail::retranslate()
 {
+    makeTables();
     m_tabs->setAccessibleName(tr("Parts of the file"));
     m_tabs->setTabText(ProofTab, tr("Proof"));
     m_tabs->setTabText(OpenTab, tr("Open"));
@@ -281,28 +249,13 @@ void FileDetail::retranslate()
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
     m_acts->button(u"release"_s)->setText(tr("Ask for its release…"));
-}
-
-void FileDetail::changeEvent(QEvent* event)
-{
-    RecordPane::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    makeTables();
-    retranslate();
     if (m_record) {
         showRecord();
         if (m_record->isHeld())
             foresee();
-    } else if (m_wanted == 0) {
+    } else if (recordId().isEmpty()) {
         showNotice(tr("No file is selected."), tr("Choose one in the list, or import one with Ctrl+O."));
     }
-}
-
-void FileDetail::showEvent(QShowEvent* event)
-{
-    RecordPane::showEvent(event);
-    refresh();
 }
 
 } // namespace tekil::ui::reconciliation

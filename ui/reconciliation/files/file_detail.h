@@ -3,7 +3,8 @@
 #pragma once
 
 #include "ui/db/session.h"
-#include "ui/lists/record_pane.h"
+#include "ui/lists/record_head.h"
+#include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/files/file_record.h"
 #include "ui/reconciliation/files/file_rows_source.h"
 
@@ -23,17 +24,13 @@ class RecordTable;
 namespace tekil::ui::reconciliation {
 
 class ProofBlock;
-class RecordHead;
 
-class FileDetail : public RecordPane {
+class FileDetail : public RecordInspector {
     Q_OBJECT
 public:
-    explicit FileDetail(Session* session, QWidget* parent = nullptr);
+    explicit FileDetail(Session* session);
     ~FileDetail() override;
 
-    void open(std::int64_t fileId); // reads it; the one before stays until the answer is there
-    void refresh();
-    std::int64_t fileId() const { return m_wanted; }
     const std::optional<FileRecord>& record() const { return m_record; }
     RecordTable* table(FileRows what) const { return m_tables.at(static_cast<std::size_t>(what)); }
     KeysetModel* model(FileRows what) const { return m_models.at(static_cast<std::size_t>(what)); }
@@ -43,19 +40,13 @@ public:
     MessageBand* band() const { return m_band; }
 
 Q_SIGNALS:
-    void closeRequested();
-    void paymentWanted(const QString& operationId);
-    void requestWanted(const QString& requestId); // to be shown on its own page
     void releaseWanted(); // the request that lets what follows happen is to be asked for
-
-protected:
-    void changeEvent(QEvent* event) override;
-    void showEvent(QShowEvent* event) override;
 
 private:
     void build();
     void makeTables();
-    void answer(std::int64_t fileId, const Answer& got);
+    QVector<Query> queries() const override { return fileQueries(recordId().toLongLong()); }
+    void received(const Answer& got) override;
     void showRecord();
     void showBand();
     void showRows();
@@ -63,13 +54,11 @@ private:
     void foresee();
     void act(const QString& id);
     QString chosenPayment() const;
-    void retranslate();
+    void retranslate() override;
 
     static constexpr std::size_t kLists = 3;
 
-    Session* m_session;
-    std::int64_t m_wanted = 0;
-    quint64 m_request = 0, m_foreseen = 0;
+    quint64 m_foreseen = 0;
     std::optional<FileRecord> m_record;
     RecordHead* m_head;
     MessageBand *m_aside, *m_band;

@@ -2,7 +2,6 @@
 #include "ui/reconciliation/files/file_rows_source.h"
 
 #include "sql_console.h"
-#include "ui/db/problem.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/reason_words.h"
 
@@ -81,13 +80,9 @@ QVector<Column> columnsOf(FileRows what)
 
 std::optional<QVector<Query>> FileRowsSource::queriesFor(const PageRequest& request) const
 {
-    const Direction direction = directionOf(request);
     ListQuery list(statementOf(m_what));
-    list.value(u":file_id"_s, request.query.filter.toLongLong()).value(u":limit"_s, request.limit + 1);
-    list.order(direction.order);
-    if (!direction.after.isEmpty())
-        list.after(direction.after, {{u":cursor"_s, request.cursor.toLongLong()}});
-    return QVector<Query>{list.build()};
+    list.value(u":file_id"_s, request.query.filter.toLongLong());
+    return QVector<Query>{paged(list, request, {u":cursor"_s})};
 }
 
 RecordRow FileRowsSource::rowOf(const Row& row) const
@@ -118,17 +113,6 @@ RecordRow FileRowsSource::rowOf(const Row& row) const
         break;
     }
     return record;
-}
-
-PageFailure FileRowsSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure FileRowsSource::unreadable(quint64 requestId) const
-{
-    return {requestId, {}, {}, {}};
 }
 
 QString paymentOfRow(const QString& recordId)

@@ -2,7 +2,6 @@
 #include "ui/reconciliation/files/file_source.h"
 
 #include "sql_console.h"
-#include "ui/db/problem.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/widgets/text/format.h"
@@ -43,17 +42,10 @@ QVector<Column> fileColumns()
 
 std::optional<QVector<Query>> FileSource::queriesFor(const PageRequest& request) const
 {
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::reconciliation::files);
     if (request.query.filter == kOpenFiles)
         list.where(u"open"_s, {});
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
-    if (!direction.after.isEmpty()) {
-        const QStringList cursor = request.cursor.split(u' ');
-        list.after(direction.after,
-                   {{u":cursor_us"_s, cursor.at(0).toLongLong()}, {u":cursor_id"_s, cursor.at(1).toLongLong()}});
-    }
-    return QVector<Query>{list.build()};
+    return QVector<Query>{paged(list, request, {u":cursor_us"_s, u":cursor_id"_s})};
 }
 
 RecordRow FileSource::rowOf(const Row& row) const
@@ -81,17 +73,6 @@ RecordRow FileSource::rowOf(const Row& row) const
                     row.text(10)};
     record.pending = row.boolean(18);
     return record;
-}
-
-PageFailure FileSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure FileSource::unreadable(quint64 requestId) const
-{
-    return {requestId, {}, {}, {}};
 }
 
 } // namespace tekil::ui::reconciliation

@@ -1,35 +1,27 @@
 // The tab "Files": what providers told, how far it is settled, and what it leaves open.
 #pragma once
 
-#include "ui/reconciliation/scoped_panel.h"
+#include "ui/lists/list_page.h"
+#include "ui/reconciliation/files/file_detail.h"
 
 namespace tekil::ui::reconciliation {
 
-class FileDetail;
-
-class FilesPanel : public ScopedPanel {
+class FilesPanel : public ListPage {
     Q_OBJECT
 public:
-    explicit FilesPanel(Session* session, QWidget* parent = nullptr);
+    explicit FilesPanel(Session* session);
 
-    QWidget* inspector() override;
-    QString openRecord() const override;
-    void open(const QString& fileId) override;
-
-    FileDetail* detail() const { return m_detail; }
+    QString word() const override { return tr("Files"); }
+    FileDetail* detail() const { return static_cast<FileDetail*>(spec().detail); }
 
 Q_SIGNALS:
     void importWanted();
 
 private:
-    QString title() const override;
     EmptyText emptyText() const override;
-    QString countWords(std::int64_t count, bool isExact) const override;
-    void sayScopes() override;
-    void choose(const QString& fileId) override;
+    QString countText(std::int64_t count, bool isExact) const override;
+    void retranslate() override;
     void onEmptyAction() override;
-
-    FileDetail* m_detail;
 };
 
 } // namespace tekil::ui::reconciliation

@@ -38,7 +38,7 @@ QString megabytes(qint64 bytes)
 } // namespace
 
 ImportPanel::ImportPanel(Session* session, QWidget* parent)
-    : DeskPanel(parent), m_session(session), m_title(new Label({}, Face::Block, QFont::DemiBold)),
+    : DeskPage(parent), m_session(session), m_title(new Label({}, Face::Block, QFont::DemiBold)),
       m_phase(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_raw(new Label({}, Face::Mono)),
       m_progress(new QProgressBar), m_progressRow(new QWidget), m_choices(new QWidget), m_tablePlace(new QWidget),
       m_provider(new QComboBox), m_profile(new QComboBox),
@@ -456,7 +456,7 @@ void ImportPanel::act(const QString& id)
     else if (id == u"release"_s)
         Q_EMIT releaseWanted(m_fileId, m_name, m_report.provider);
     else if (id == u"file"_s)
-        Q_EMIT fileWanted(m_fileId);
+        Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(m_fileId));
     else if (id == u"stop"_s)
         stop();
     else
@@ -547,7 +547,7 @@ void ImportPanel::retranslate()
 
 void ImportPanel::changeEvent(QEvent* event)
 {
-    DeskPanel::changeEvent(event);
+    DeskPage::changeEvent(event);
     if (event->type() != QEvent::LanguageChange)
         return;
     makeTable();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/db/file_sender.h"
-#include "ui/reconciliation/desk_panel.h"
+#include "ui/lists/scope_chips.h"
 #include "ui/reconciliation/imports/import_job.h"
 #include "ui/reconciliation/imports/preview_model.h"
 #include "ui/shell/desk_page.h"
@@ -23,9 +23,8 @@ class RecordTable;
 namespace tekil::ui::reconciliation {
 
 class PreviewPane;
-class ScopeChips;
 
-class ImportPanel : public DeskPanel {
+class ImportPanel : public DeskPage {
     Q_OBJECT
 public:
     explicit ImportPanel(Session* session, QWidget* parent = nullptr);
@@ -47,7 +46,9 @@ public:
     QWidget* inspector() override;
     QStringList statusParts() const override;
     void focusContent() override;
-    void refresh() override {}
+    QString id() const override { return QStringLiteral("import"); }
+    QString word() const override { return tr("Import"); }
+    void refreshNow() override {}
 
     MessageBand* band() const { return m_band; }
     ActionBar* acts() const { return m_acts; }
@@ -57,12 +58,11 @@ public:
     ScopeChips* parts() const { return m_parts; }
     const FileReport& report() const { return m_report; }
     QString phaseText() const;
-    std::optional<PageJob> job() const;
+    std::optional<PageJob> job() const override;
     void stop(); // what is sent, looked at or imported
 
 Q_SIGNALS:
     void stageChanged();
-    void fileWanted(qint64 fileId);
     void releaseWanted(qint64 fileId, const QString& fileName, const QString& provider);
 
 protected:

@@ -1,8 +1,6 @@
 // A match that the engine has made can be taken back here; what is late or wrong has a case, and is ended there.
 #include "ui/reconciliation/payouts/payout_detail.h"
 
-#include "ui/db/problem.h"
-#include "ui/lists/record_head.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/inputs/action_bar.h"
@@ -11,29 +9,22 @@
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QScrollArea>
 
 namespace tekil::ui::reconciliation {
 
 using namespace Qt::Literals::StringLiterals;
 
-PayoutDetail::PayoutDetail(Session* session, QWidget* parent)
-    : RecordPane(parent), m_session(session), m_head(new RecordHead),
-      m_pending(new MessageBand(MessageBand::Kind::Pending)), m_sentence(new Label({}, Face::Body)),
-      m_facts(new FactsList), m_cameTitle(new Label({}, Face::Body, QFont::Bold)), m_came(new QVBoxLayout),
-      m_acts(new ActionBar)
+PayoutDetail::PayoutDetail(Session* session)
+    : RecordInspector(session), m_head(new RecordHead), m_pending(new MessageBand(MessageBand::Kind::Pending)),
+      m_sentence(new Label({}, Face::Body)), m_facts(new FactsList),
+      m_cameTitle(new Label({}, Face::Body, QFont::Bold)), m_came(new QVBoxLayout), m_acts(new ActionBar)
 {
     build();
-    connect(session, &Session::changed, this, [this] {
-        if (isVisible())
-            refresh();
-    });
     connect(session, &Session::stateChanged, this, &PayoutDetail::showActs);
     connect(m_head, &RecordHead::closeRequested, this, &PayoutDetail::closeRequested);
     connect(m_acts, &ActionBar::triggered, this, &PayoutDetail::act);
     retranslate();
-    showNotice(tr("No payout is selected."), tr("Choose one in the list."));
 }
 
 void PayoutDetail::build()
@@ -59,31 +50,8 @@ void PayoutDetail::build()
     column->addWidget(m_acts);
 }
 
-void PayoutDetail::open(const QString& payoutId)
+void PayoutDetail::received(const Answer& got)
 {
-    if (payoutId == m_wanted && m_record)
-        return;
-    m_wanted = payoutId;
-    refresh();
-}
-
-void PayoutDetail::refresh()
-{
-    if (m_wanted.isEmpty() || !m_session->state().reads())
-        return;
-    m_session->cancel(m_request);
-    m_request = m_session->ask(Lane::Inspector, payoutQueries(m_wanted), this,
-                               [this, wanted = m_wanted](const Answer& got) { answer(wanted, got); });
-}
-
-void PayoutDetail::answer(const QString& payoutId, const Answer& got)
-{
-    if (payoutId != m_wanted || (got.failed() && got.error->code == ErrorCode::DatabaseUnavailable))
-        return; // the window says so, and it is read again when the connection is back
-    if (got.failed()) {
-        const Problem problem = problemOf(*got.error);
-        return showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
-    }
     std::optional<PayoutRecord> read = payoutOf(got);
     if (!read) {
         m_record.reset();
@@ -138,8 +106,8 @@ void PayoutDetail::showActs()
 {
     if (!m_record)
         return;
-    const QString role = whyNot(m_session->facts().role, u"operations"_s);
-    const bool connected = m_session->state().reads(), hasCome = !m_record->arrivalId.isEmpty();
+    const QString role = whyNot(session()->facts().role, u"operations"_s);
+    const bool connected = session()->state().reads(), hasCome = !m_record->arrivalId.isEmpty();
     m_acts->setOffered(u"undo"_s, hasCome);
     m_acts->setAllowed(u"undo"_s, role.isEmpty() && connected && !m_record->isAsked);
     m_acts->setOffered(u"case"_s, m_record->caseId != 0);
@@ -157,9 +125,9 @@ void PayoutDetail::act(const QString& id)
     if (id == u"undo"_s)
         Q_EMIT takingBackWanted();
     else if (id == u"case"_s)
-        Q_EMIT caseWanted(m_record->caseId);
+        Q_EMIT recordWanted(u"reconciliation"_s, u"case/%1"_s.arg(m_record->caseId));
     else
-        Q_EMIT fileWanted(m_record->fileId);
+        Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(m_record->fileId));
 }
 
 void PayoutDetail::retranslate()
@@ -169,24 +137,10 @@ void PayoutDetail::retranslate()
     m_acts->button(u"undo"_s)->setText(tr("Take the match back…"));
     m_acts->button(u"case"_s)->setText(tr("Open case"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
-}
-
-void PayoutDetail::changeEvent(QEvent* event)
-{
-    RecordPane::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    retranslate();
     if (m_record)
         showRecord();
-    else if (m_wanted.isEmpty())
+    else if (recordId().isEmpty())
         showNotice(tr("No payout is selected."), tr("Choose one in the list."));
-}
-
-void PayoutDetail::showEvent(QShowEvent* event)
-{
-    RecordPane::showEvent(event);
-    refresh();
 }
 
 } // namespace tekil::ui::reconciliation

@@ -1,7 +1,8 @@
 // One payout in the inspector: what the provider says, what has come for it, and what can be done.
 #pragma once
 
-#include "ui/lists/record_pane.h"
+#include "ui/lists/record_head.h"
+#include "ui/lists/record_inspector.h"
 #include "ui/reconciliation/payouts/payout_record.h"
 
 class QVBoxLayout;
@@ -14,40 +15,26 @@ class MessageBand;
 
 namespace tekil::ui::reconciliation {
 
-class RecordHead;
-
-class PayoutDetail : public RecordPane {
+class PayoutDetail : public RecordInspector {
     Q_OBJECT
 public:
-    explicit PayoutDetail(Session* session, QWidget* parent = nullptr);
+    explicit PayoutDetail(Session* session);
 
-    void open(const QString& payoutId); // reads it; the one before stays until the answer is there
-    void refresh();
-    QString payoutId() const { return m_wanted; }
     const std::optional<PayoutRecord>& record() const { return m_record; }
     ActionBar* acts() const { return m_acts; }
 
 Q_SIGNALS:
-    void closeRequested();
-    void fileWanted(qint64 fileId);
-    void caseWanted(qint64 caseId);
     void takingBackWanted();
-
-protected:
-    void changeEvent(QEvent* event) override;
-    void showEvent(QShowEvent* event) override;
 
 private:
     void build();
-    void answer(const QString& payoutId, const Answer& got);
+    QVector<Query> queries() const override { return payoutQueries(recordId()); }
+    void received(const Answer& got) override;
     void showRecord();
     void showActs();
     void act(const QString& id);
-    void retranslate();
+    void retranslate() override;
 
-    Session* m_session;
-    QString m_wanted;
-    quint64 m_request = 0;
     std::optional<PayoutRecord> m_record;
     RecordHead* m_head;
     MessageBand* m_pending;

@@ -3,7 +3,6 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
-#include "ui/db/problem.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/payouts/payout_record.h"
 
@@ -37,18 +36,12 @@ QVector<Column> payoutColumns()
 
 std::optional<QVector<Query>> PayoutSource::queriesFor(const PageRequest& request) const
 {
-    const Direction direction = directionOf(request);
     ListQuery list(sql::console::reconciliation::payouts);
     if (request.query.filter == kAwaitedPayouts)
         list.where(u"awaited"_s, {});
     else if (request.query.filter == kWrongPayouts)
         list.where(u"wrong"_s, {});
-    list.order(direction.order).value(u":limit"_s, request.limit + 1);
-    if (!direction.after.isEmpty()) {
-        const QStringList cursor = request.cursor.split(u' ');
-        list.after(direction.after, {{u":cursor_day"_s, cursor.at(0)}, {u":cursor_id"_s, cursor.at(1)}});
-    }
-    return QVector<Query>{list.build()};
+    return QVector<Query>{paged(list, request, {u":cursor_day"_s, u":cursor_id"_s})};
 }
 
 RecordRow PayoutSource::rowOf(const Row& row) const
@@ -70,17 +63,6 @@ RecordRow PayoutSource::rowOf(const Row& row) const
                     row.text(10)};
     record.pending = row.boolean(11);
     return record;
-}
-
-PageFailure PayoutSource::failureOf(quint64 requestId, const Error& error) const
-{
-    const Problem problem = problemOf(error);
-    return {requestId, problem.what, problem.whatToDo, problem.code};
-}
-
-PageFailure PayoutSource::unreadable(quint64 requestId) const
-{
-    return {requestId, {}, {}, {}};
 }
 
 } // namespace tekil::ui::reconciliation

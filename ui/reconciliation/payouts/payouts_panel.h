@@ -1,35 +1,23 @@
 // The tab "Payouts": what providers have paid out, and whether it has come to a bank account.
 #pragma once
 
-#include "ui/reconciliation/scoped_panel.h"
+#include "ui/lists/list_page.h"
+#include "ui/reconciliation/payouts/payout_detail.h"
 
 namespace tekil::ui::reconciliation {
 
-class PayoutDetail;
-
-class PayoutsPanel : public ScopedPanel {
+class PayoutsPanel : public ListPage {
     Q_OBJECT
 public:
-    explicit PayoutsPanel(Session* session, QWidget* parent = nullptr);
+    explicit PayoutsPanel(Session* session);
 
-    QWidget* inspector() override;
-    QString openRecord() const override;
-    void open(const QString& payoutId) override;
-
-    PayoutDetail* detail() const { return m_detail; }
-
-Q_SIGNALS:
-    void fileWanted(qint64 fileId);
-    void caseWanted(qint64 caseId);
+    QString word() const override { return tr("Payouts"); }
+    PayoutDetail* detail() const { return static_cast<PayoutDetail*>(spec().detail); }
 
 private:
-    QString title() const override;
     EmptyText emptyText() const override;
-    QString countWords(std::int64_t count, bool isExact) const override;
-    void sayScopes() override;
-    void choose(const QString& payoutId) override;
-
-    PayoutDetail* m_detail;
+    QString countText(std::int64_t count, bool isExact) const override;
+    void retranslate() override;
 };
 
 } // namespace tekil::ui::reconciliation

@@ -19,6 +19,8 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(ProfileWords)
 };
 
+} // namespace
+
 QVector<Column> profileColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("ProfileColumns", text); };
@@ -34,8 +36,6 @@ QVector<Column> profileColumns()
     columns[4].dropOrder = 1;
     return columns;
 }
-
-} // namespace
 
 Query profilesQuery()
 {
@@ -94,52 +94,15 @@ int lineOfProblem(const QString& problem)
     return line.match(problem).captured(1).toInt();
 }
 
-ProfileModel::ProfileModel(QObject* parent) : RecordModel(parent), m_columns(profileColumns()) {}
-
-// Where the same ones come their cells change; the selection stays.
-void ProfileModel::setProfiles(const QVector<SettlementProfile>& profiles)
+RecordRow profileRow(const Row& row)
 {
-    const bool same = profiles.size() == m_profiles.size()
-                      && std::equal(profiles.begin(), profiles.end(), m_profiles.begin(),
-                                    [](const auto& a, const auto& b) { return a.name == b.name; });
-    if (!same)
-        beginResetModel();
-    m_profiles = profiles;
-    if (!same)
-        endResetModel();
-    else if (!profiles.isEmpty())
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
-    setStatus({});
-}
-
-void ProfileModel::setStatus(const RecordStatus& status)
-{
-    m_status = status;
-    Q_EMIT statusChanged();
-}
-
-const SettlementProfile* ProfileModel::at(const QString& name) const
-{
-    const int row = rowOf(name);
-    return row < 0 ? nullptr : &m_profiles.at(row);
-}
-
-int ProfileModel::rowCount(const QModelIndex& parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_profiles.size());
-}
-
-QVariant ProfileModel::raw(int row, int column) const
-{
-    const SettlementProfile& profile = m_profiles.at(row);
-    switch (column) {
-    case 0: return profile.name;
-    case 1: return QVariant::fromValue(verdictWord(profile));
-    case 2: return profile.title.isEmpty() ? QVariant() : QVariant(profile.title);
-    case 3: return profile.isShipped() ? QVariant() : QVariant(qint64(profile.version));
-    case 4: return profile.changedBy.isEmpty() ? QVariant() : QVariant(profile.changedBy);
-    default: return {};
-    }
+    const SettlementProfile profile = profilesOf({row}).front();
+    return {profile.name,
+            {},
+            {profile.name, QVariant::fromValue(verdictWord(profile)),
+             profile.title.isEmpty() ? QVariant() : QVariant(profile.title),
+             profile.isShipped() ? QVariant() : QVariant(qint64(profile.version)),
+             profile.changedBy.isEmpty() ? QVariant() : QVariant(profile.changedBy)}};
 }
 
 } // namespace tekil::ui::reconciliation

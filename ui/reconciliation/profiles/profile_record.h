@@ -2,8 +2,8 @@
 #pragma once
 
 #include "ui/db/acts.h"
+#include "ui/db/keyset_model.h"
 #include "ui/db/session.h"
-#include "ui/widgets/tables/record_model.h"
 
 namespace tekil::ui::reconciliation {
 
@@ -30,24 +30,7 @@ Act saveProfileAct(const QString& name, const QString& content, int version);
 StateWord verdictWord(const SettlementProfile& profile);
 int lineOfProblem(const QString& problem); // 0: it names none
 
-class ProfileModel : public RecordModel {
-    Q_OBJECT
-public:
-    explicit ProfileModel(QObject* parent);
-    void setProfiles(const QVector<SettlementProfile>& profiles);
-    const SettlementProfile* at(const QString& name) const;
-
-    const QVector<Column>& columns() const override { return m_columns; }
-    QString recordId(int row) const override { return m_profiles.at(row).name; }
-    QVariant raw(int row, int column) const override;
-    int rowCount(const QModelIndex& parent = {}) const override;
-    RecordStatus status() const override { return m_status; }
-    void setStatus(const RecordStatus& status);
-
-private:
-    QVector<Column> m_columns;
-    QVector<SettlementProfile> m_profiles;
-    RecordStatus m_status{RecordStatus::Kind::Loading, {}, {}, {}};
-};
+QVector<Column> profileColumns();
+RecordRow profileRow(const Row& row);
 
 } // namespace tekil::ui::reconciliation

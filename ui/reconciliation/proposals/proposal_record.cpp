@@ -18,6 +18,8 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(ProposalWords)
 };
 
+} // namespace
+
 QVector<Column> proposalColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("ProposalColumns", text); };
@@ -35,8 +37,6 @@ QVector<Column> proposalColumns()
     columns[6].dropOrder = 1;
     return columns;
 }
-
-} // namespace
 
 Query proposalsQuery()
 {
@@ -93,42 +93,16 @@ QString proposalWhy(const Proposal& proposal)
     return proposal.rule;
 }
 
-ProposalModel::ProposalModel(QObject* parent) : RecordModel(parent), m_columns(proposalColumns()) {}
-
-void ProposalModel::setProposals(const QVector<Proposal>& proposals)
+RecordRow proposalRow(const Row& row)
 {
-    if (proposals == m_rows)
-        return;
-    beginResetModel();
-    m_rows = proposals;
-    endResetModel();
-    Q_EMIT totalChanged();
-}
-
-const Proposal* ProposalModel::at(const QString& id) const
-{
-    const int row = rowOf(id);
-    return row < 0 ? nullptr : &m_rows.at(row);
-}
-
-int ProposalModel::rowCount(const QModelIndex& parent) const
-{
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
-}
-
-QVariant ProposalModel::raw(int row, int column) const
-{
-    const Proposal& one = m_rows.at(row);
-    switch (column) {
-    case 0: return QVariant::fromValue(StateWord{Shape::Waiting, Words::tr("Proposed"), u"proposed"_s});
-    case 1: return QVariant::fromValue(one.amount);
-    case 2: return one.amount.currency;
-    case 3: return one.reference.isEmpty() ? QVariant() : QVariant(one.reference);
-    case 4: return proposalWord(one);
-    case 5: return proposalWhy(one);
-    case 6: return one.provider;
-    default: return {};
-    }
+    const Proposal one = proposalsOf({row}).front();
+    return {QString::number(one.id),
+            {},
+            {QVariant::fromValue(StateWord{Shape::Waiting, Words::tr("Proposed"), u"proposed"_s}),
+             QVariant::fromValue(one.amount), one.amount.currency,
+             one.reference.isEmpty() ? QVariant() : QVariant(one.reference), proposalWord(one), proposalWhy(one),
+             one.provider},
+            one.isAsked};
 }
 
 } // namespace tekil::ui::reconciliation

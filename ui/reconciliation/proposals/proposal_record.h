@@ -3,8 +3,8 @@
 #pragma once
 
 #include "ui/db/acts.h"
+#include "ui/db/keyset_model.h"
 #include "ui/db/session.h"
-#include "ui/widgets/tables/record_model.h"
 
 #include <QJsonObject>
 
@@ -30,22 +30,7 @@ Act refuseProposalAct(const Proposal& proposal, const QString& reason);
 QString proposalWord(const Proposal& proposal); // "invoice 45982", "3 payouts"
 QString proposalWhy(const Proposal& proposal);  // "Same amount, about the same day"
 
-class ProposalModel : public RecordModel {
-    Q_OBJECT
-public:
-    explicit ProposalModel(QObject* parent);
-    void setProposals(const QVector<Proposal>& proposals);
-    const Proposal* at(const QString& id) const;
-
-    const QVector<Column>& columns() const override { return m_columns; }
-    QString recordId(int row) const override { return QString::number(m_rows.at(row).id); }
-    QVariant raw(int row, int column) const override;
-    bool isPending(int row) const override { return m_rows.at(row).isAsked; }
-    int rowCount(const QModelIndex& parent = {}) const override;
-
-private:
-    QVector<Column> m_columns;
-    QVector<Proposal> m_rows;
-};
+QVector<Column> proposalColumns();
+RecordRow proposalRow(const Row& row);
 
 } // namespace tekil::ui::reconciliation

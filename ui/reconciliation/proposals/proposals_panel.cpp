@@ -1,20 +1,15 @@
 // Nothing of a proposal counts until it is confirmed; what is refused is never proposed again.
 #include "ui/reconciliation/proposals/proposals_panel.h"
 
+#include "ui/db/short_list_source.h"
 #include "ui/lists/record_head.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/requests.h"
 #include "ui/records/recovery/work_dialogs.h"
-#include "ui/shell/act_words.h"
-#include "ui/widgets/inputs/action_bar.h"
-#include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/tables/change_table.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
-#include <QEvent>
 #include <QPlainTextEdit>
 #include <QScrollArea>
 
@@ -60,107 +55,48 @@ void ProposalDetail::setProposal(const Proposal* proposal)
     showBody();
 }
 
-ProposalsPanel::ProposalsPanel(Session* session, QWidget* parent)
-    : DeskPanel(parent), m_session(session), m_tablePlace(new QWidget),
-      m_result(new MessageBand(MessageBand::Kind::Quiet)), m_acts(new ActionBar), m_detail(new ProposalDetail)
+ProposalsPanel::ProposalsPanel(Session* session)
+    : ListPage(session, {.id = u"proposals"_s,
+                         .columns = proposalColumns,
+                         .source = new ShortListSource(
+                             session, [] { return QVector{proposalsQuery()}; }, proposalRow),
+                         .detail = new ProposalDetail,
+                         .actions = {u"accept"_s, u"refuse"_s, u"payment"_s}})
 {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, px(8), 0, 0);
-    column->setSpacing(0);
-    auto* place = new QVBoxLayout(m_tablePlace);
-    place->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_tablePlace, 1);
-    m_result->hide();
-    column->addWidget(m_result);
-    for (const QString& act : {u"accept"_s, u"refuse"_s, u"payment"_s})
-        m_acts->add(act, {});
-    column->addWidget(m_acts);
-    makeTable();
-    connect(session, &Session::stateChanged, this, &ProposalsPanel::showChosen);
-    connect(m_acts, &ActionBar::triggered, this, &ProposalsPanel::act);
-    connect(m_detail, &ProposalDetail::closeRequested, this, [this] { Q_EMIT inspectorWanted(false); });
-    retranslate();
+    connect(spec().source, &ListSource::received, this,
+            [this](const Answer& answer) { m_proposals = proposalsOf(answer.rows.front()); });
+    start();
 }
 
-ProposalsPanel::~ProposalsPanel()
+EmptyText ProposalsPanel::emptyText() const
 {
-    delete m_table; // before its model
+    return {
+        EmptyText::Kind::AllDone, tr("Nothing is proposed."), tr("What fits without doubt is matched by itself."), {}};
 }
 
-void ProposalsPanel::makeTable()
+const Proposal* ProposalsPanel::selected() const
 {
-    delete m_table;
-    delete m_model;
-    m_model = new ProposalModel(this);
-    m_table = new RecordTable(tr("Proposals"));
-    m_table->setModel(m_model);
-    m_table->setStateKey(u"proposals"_s);
-    m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEmptyText({EmptyText::Kind::AllDone,
-                           tr("Nothing is proposed."),
-                           tr("What fits without doubt is matched by itself."),
-                           {}});
-    m_tablePlace->layout()->addWidget(m_table);
-    connect(m_table, &RecordTable::currentChanged, this, &ProposalsPanel::showChosen);
-    connect(m_table, &RecordTable::activated, this, [this] { Q_EMIT inspectorWanted(true); });
+    const auto found = std::ranges::find(m_proposals, table()->currentId().toLongLong(), &Proposal::id);
+    return found == m_proposals.end() ? nullptr : &*found;
 }
 
-QWidget* ProposalsPanel::inspector()
+void ProposalsPanel::updateActions()
 {
-    return m_detail;
+    const Proposal* one = selected();
+    static_cast<ProposalDetail*>(spec().detail)->setProposal(one);
+    const bool ready = one && obstacle().isEmpty() && !one->isAsked;
+    acts()->setAllowed(u"accept"_s, ready);
+    acts()->setAllowed(u"refuse"_s, ready);
+    acts()->setAllowed(u"payment"_s, one && !one->paymentId.isEmpty());
+    acts()->setReason(!obstacle().isEmpty() ? obstacle()
+                      : !one                ? tr("Select a proposal.")
+                      : one->isAsked        ? tr("A request waits for a decision already.")
+                                            : QString());
 }
 
-QStringList ProposalsPanel::statusParts() const
+void ProposalsPanel::trigger(const QString& id)
 {
-    return {tr("%n proposals", nullptr, count())};
-}
-
-void ProposalsPanel::focusContent()
-{
-    m_table->setFocus(Qt::ShortcutFocusReason);
-}
-
-// Few rows, and their number stands on the tab: read also while another one is shown.
-void ProposalsPanel::refresh()
-{
-    if (!m_session->state().reads())
-        return;
-    m_session->cancel(m_request);
-    m_request = m_session->ask(Lane::Inspector, {proposalsQuery()}, this, [this](const Answer& got) {
-        if (got.failed())
-            return; // the window says so, and it is read again when the connection is back
-        const int before = count();
-        m_model->setProposals(proposalsOf(got.rows.front()));
-        if (m_table->currentId() != m_wanted)
-            m_table->select(m_wanted);
-        showChosen();
-        if (count() != before)
-            Q_EMIT countChanged();
-        Q_EMIT statusChanged();
-    });
-}
-
-void ProposalsPanel::showChosen()
-{
-    const Proposal* one = m_model->at(m_table->currentId());
-    if (one)
-        m_wanted = m_table->currentId(); // also for a table that is made anew
-    m_detail->setProposal(one);
-    const QString role = whyNot(m_session->facts().role, u"operations"_s);
-    const bool connected = m_session->state().reads(), ready = one && role.isEmpty() && connected && !one->isAsked;
-    m_acts->setAllowed(u"accept"_s, ready);
-    m_acts->setAllowed(u"refuse"_s, ready);
-    m_acts->setAllowed(u"payment"_s, one && !one->paymentId.isEmpty());
-    m_acts->setReason(!role.isEmpty() ? role
-                      : !connected    ? tr("Not connected: nothing can be done now.")
-                      : !one          ? tr("Select a proposal.")
-                      : one->isAsked  ? tr("A request waits for a decision already.")
-                                      : QString());
-}
-
-void ProposalsPanel::act(const QString& id)
-{
-    const Proposal* chosen = m_model->at(m_table->currentId());
+    const Proposal* chosen = selected();
     if (!chosen)
         return;
     const Proposal one = *chosen; // the list goes on meanwhile
@@ -174,11 +110,9 @@ void ProposalsPanel::act(const QString& id)
 
 void ProposalsPanel::accept(const Proposal& proposal)
 {
-    requestProposed(m_session, proposal, this, [this](const QString&) {
-        m_result->setKind(MessageBand::Kind::Quiet);
-        m_result->setText(tr("Asked for. Another person decides it under Approvals."));
-        m_result->show();
-        refresh();
+    requestProposed(session(), proposal, this, [this](const QString&) {
+        showResult(MessageBand::Kind::Quiet, tr("Asked for. Another person decides it under Approvals."));
+        refreshNow();
     });
 }
 
@@ -188,35 +122,16 @@ void ProposalsPanel::refuse(const Proposal& proposal)
     dialog->setHeading(tr("Refuse the match"), tr("It is never proposed again."));
     dialog->actButton()->setText(tr("Refuse it"));
     connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, proposal](const QString& reason) {
-        m_session->acts().submit(refuseProposalAct(proposal, reason), this, [this](const ActState& state) {
-            if (!state.isOver() || state.maySendAgain())
-                return; // the window's own band tells it
-            const ActMessage message = messageOf(state);
-            m_result->setKind(message.kind);
-            m_result->setText(message.sentence, message.whatToDo);
-            m_result->show();
-            refresh();
-        });
+        submit(refuseProposalAct(proposal, reason), [this](const ActState&) { refreshNow(); });
     });
     dialog->open();
 }
 
 void ProposalsPanel::retranslate()
 {
-    m_acts->button(u"accept"_s)->setText(tr("Confirm…"));
-    m_acts->button(u"refuse"_s)->setText(tr("Refuse…"));
-    m_acts->button(u"payment"_s)->setText(tr("Open payment"));
-    showChosen();
-}
-
-void ProposalsPanel::changeEvent(QEvent* event)
-{
-    DeskPanel::changeEvent(event);
-    if (event->type() != QEvent::LanguageChange)
-        return;
-    makeTable();
-    retranslate();
-    refresh();
+    acts()->button(u"accept"_s)->setText(tr("Confirm…"));
+    acts()->button(u"refuse"_s)->setText(tr("Refuse…"));
+    acts()->button(u"payment"_s)->setText(tr("Open payment"));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -33,75 +33,52 @@ QString invoiceOr(const RequestHead& head)
 {
     if (!head.invoice.isEmpty())
         return Words::tr("invoice %1").arg(head.invoice);
-    if (head.kind == u"apply_settlement"_s)
+    const ActionObject object = actionKind(head.kind).object;
+    if (object == ActionObject::File)
         return Words::tr("settlement file %1").arg(head.objectId);
     if (isAboutCase(head))
         return Words::tr("case %1").arg(head.objectId);
-    if (head.kind == u"undo_arrival"_s)
+    if (object == ActionObject::Arrival)
         return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
-    if (head.kind == u"force_match"_s)
+    if (object == ActionObject::Case)
         return Words::tr("proposal %1").arg(head.objectId.section(u'-', 1));
-    if (const QString metric = metricOfLimit(head.objectId); head.kind == u"change_limit"_s && !metric.isEmpty())
+    if (const QString metric = metricOfLimit(head.objectId); object == ActionObject::Limit && !metric.isEmpty())
         return metricTitle(metric);
     return head.objectId;
+}
+
+ActionFacts factsOf(const RequestHead& head)
+{
+    return {.money = head.amount ? moneyOf(*head.amount) : QString(),
+            .invoice = head.invoice,
+            .merchant = head.merchant,
+            .provider = head.provider,
+            .payer = QString::number(head.accountId),
+            .collection = QString::number(head.collectionAccountId),
+            .objectId = head.objectId,
+            .object = invoiceOr(head)};
 }
 
 } // namespace
 
 bool isAboutCase(const RequestHead& head)
 {
-    return (head.kind == u"force_match"_s || head.kind == u"write_off"_s || head.kind == u"return_charge"_s
-            || head.kind == u"book_difference"_s || head.kind == u"close_case"_s || head.kind == u"undo_match"_s)
-           && !head.objectId.isEmpty() && head.objectId.front().isDigit();
+    return actionKind(head.kind).object == ActionObject::Case && !head.objectId.isEmpty()
+           && head.objectId.front().isDigit();
 }
 
 QString kindWord(const QString& kind)
 {
-    if (kind == u"reverse_payment"_s)
-        return Words::tr("Reversal");
-    if (kind == u"resolve_charged"_s)
-        return Words::tr("Resolve as charged");
-    if (kind == u"resolve_not_charged"_s)
-        return Words::tr("Resolve as not charged");
-    if (kind == u"resolve_refunded"_s)
-        return Words::tr("Mark as refunded");
-    if (kind == u"resolve_not_refunded"_s)
-        return Words::tr("Mark as not refunded");
-    if (kind == u"book_difference"_s)
-        return Words::tr("Book the difference");
-    if (kind == u"apply_settlement"_s)
-        return Words::tr("Apply a settlement file");
-    if (kind == u"force_match"_s)
-        return Words::tr("Match by hand");
-    if (kind == u"write_off"_s)
-        return Words::tr("Write-off");
-    if (kind == u"return_charge"_s)
-        return Words::tr("Charge given back");
-    if (kind == u"undo_arrival"_s || kind == u"undo_match"_s)
-        return Words::tr("Match taken back");
-    if (kind == u"close_case"_s)
-        return Words::tr("Case closed with a reason");
-    if (kind == u"change_limit"_s)
-        return Words::tr("Change of a limit");
-    if (kind == u"change_operator"_s)
-        return Words::tr("Change of a person");
-    return kind;
+    const QString name = actionKind(kind).text({}).name;
+    return name.isEmpty() ? kind : name;
 }
 
 QString actOn(const RequestHead& head)
 {
-    const QString money = head.amount ? moneyOf(*head.amount) : QString();
-    const QString object = invoiceOr(head);
-    if (head.kind == u"reverse_payment"_s)
-        return Words::tr("reversal of %1, %2", "an amount, an invoice").arg(money, object);
-    if (head.kind == u"resolve_charged"_s)
-        return Words::tr("%1 as charged, %2", "an amount, an invoice").arg(money, object);
-    if (head.kind == u"resolve_not_charged"_s)
-        return Words::tr("%1 as not charged, %2", "an amount, an invoice").arg(money, object);
-    if (head.kind == u"apply_settlement"_s)
-        return Words::tr("release of %1", "a file").arg(object);
-    const QString what = kindWord(head.kind);
-    return money.isEmpty() ? what + u", "_s + object : what + u", "_s + money + u", "_s + object;
+    const ActionFacts facts = factsOf(head);
+    if (QString summary = actionKind(head.kind).text(facts).summary; !summary.isEmpty())
+        return summary;
+    return kindWord(head.kind) + u", "_s + (head.amount ? facts.money + u", "_s : QString()) + facts.object;
 }
 
 QString decisionWords(const QString& decision, const RequestHead& head)
@@ -118,51 +95,10 @@ QString decisionWords(const QString& decision, const RequestHead& head)
 
 QString effectSentence(const RequestHead& head)
 {
-    const QString money = head.amount ? moneyOf(*head.amount) : QString();
-    const QString payer = QString::number(head.accountId), collection = QString::number(head.collectionAccountId);
-    if (head.kind == u"reverse_payment"_s)
-        return Words::tr("Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.")
-            .arg(money, head.invoice, head.provider, head.merchant, collection, payer);
-    if (head.kind == u"resolve_charged"_s)
-        return Words::tr("Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).")
-            .arg(head.invoice, head.provider, money, payer, head.merchant, collection);
-    if (head.kind == u"resolve_not_charged"_s)
-        return Words::tr("Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.")
-            .arg(head.invoice, head.provider, money, payer);
-    if (head.kind == u"apply_settlement"_s)
-        return Words::tr("Let settlement file %1 take effect: what it proves ends the payments below.")
-            .arg(head.objectId);
-    if (head.kind == u"force_match"_s && head.invoice.isEmpty())
-        return Words::tr("Take the %1 that came to the bank account as the payout of %2.", "an amount, a case")
-            .arg(money, invoiceOr(head));
-    if (head.kind == u"resolve_refunded"_s)
-        return Words::tr("Mark the %1 refund of invoice %2 as refunded by %3, and post it.")
-            .arg(money, head.invoice, head.provider);
-    if (head.kind == u"resolve_not_refunded"_s)
-        return Words::tr("Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again.")
-            .arg(money, head.invoice, head.provider);
-    if (head.kind == u"book_difference"_s)
-        return Words::tr("Post %1 for case %2, so that the ledger matches the provider. The provider is not called.")
-            .arg(money, head.objectId);
-    if (head.kind == u"return_charge"_s)
-        return Words::tr(
-                   "Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.")
-            .arg(money, head.objectId);
-    if (head.kind == u"close_case"_s)
-        return Words::tr("Close case %1 for the reason that is given. Nothing is posted.").arg(head.objectId);
-    if (head.kind == u"undo_arrival"_s)
-        return Words::tr("Take back that %1 on the bank account were this payout. It is looked for again.").arg(money);
-    if (head.kind == u"undo_match"_s)
-        return Words::tr(
-                   "Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is "
-                   "open again.")
-            .arg(money, head.provider, head.objectId, head.invoice);
-    if (head.kind == u"force_match"_s)
-        return Words::tr("Take the charge of %1 at %2 that case %3 is about as that of invoice %4.")
-            .arg(money, head.provider, head.objectId, head.invoice);
-    if (head.kind == u"change_limit"_s && !metricOfLimit(head.objectId).isEmpty())
-        return Words::tr("Change the threshold of the alarm “%1”.").arg(invoiceOr(head));
-    return Words::tr("%1: %2.").arg(kindWord(head.kind), money.isEmpty() ? head.objectId : money);
+    const ActionFacts facts = factsOf(head);
+    if (QString effect = actionKind(head.kind).text(facts).effect; !effect.isEmpty())
+        return effect;
+    return Words::tr("%1: %2.").arg(kindWord(head.kind), head.amount ? facts.money : head.objectId);
 }
 
 QString objectLine(const RequestHead& head)

@@ -2,6 +2,7 @@
 // alone.
 #pragma once
 
+#include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/action_record.h"
 #include "ui/widgets/tables/change_table.h"
 #include "ui/widgets/theme/state_shape.h"

@@ -30,15 +30,6 @@ namespace {
 
 constexpr int kPreviewPauseMs = 300;
 
-QString titleOf(const QString& kind)
-{
-    if (kind == u"reverse_payment"_s)
-        return RequestDialog::tr("Request reversal");
-    if (kind == u"resolve_charged"_s)
-        return RequestDialog::tr("Request: it was charged");
-    return RequestDialog::tr("Request: it was not charged");
-}
-
 // A file that is attached, and the way to take it off again.
 class FileRow : public QWidget {
 public:
@@ -58,6 +49,18 @@ private:
 };
 
 } // namespace
+
+RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>& facts)
+{
+    RequestSubject subject;
+    subject.operationId = facts().objectId;
+    subject.provider = facts().provider;
+    subject.words = [kind, facts] {
+        const ActionText text = actionKind(kind).text(facts());
+        return RequestWords{text.formTitle, text.formSubtitle, text.formButton, facts().object};
+    };
+    return subject;
+}
 
 RequestDialog::RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over)
     : FormDialog(over, 640), m_session(session), m_kind(kind), m_subject(subject), m_reasonCodeRow(nullptr),
@@ -109,15 +112,6 @@ void RequestDialog::build()
     });
 }
 
-// Of a file that was brought by hand the database knows all there is to know; other acts move nothing that needs a
-// proof.
-bool RequestDialog::needsEvidence() const
-{
-    return m_kind != u"reverse_payment"_s && m_kind != u"apply_settlement"_s && m_kind != u"undo_arrival"_s
-           && m_kind != u"undo_match"_s && m_kind != u"close_case"_s && m_kind != u"change_limit"_s
-           && m_kind != u"book_difference"_s;
-}
-
 void RequestDialog::retranslate()
 {
     const QString money = formatter().money(m_subject.amount.minor, m_subject.amount.exponent,
@@ -127,11 +121,11 @@ void RequestDialog::retranslate()
     if (m_subject.words)
         setHeading(m_subject.words().title, m_subject.words().subtitle);
     else
-        setHeading(titleOf(m_kind), reverses
-                                        ? tr("Invoice %1 of %2, %3. Left to give back: %4.")
-                                              .arg(m_subject.invoice, m_subject.merchant, money, left)
-                                        : tr("Invoice %1 of %2, %3 at %4.")
-                                              .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
+        setHeading(actionKind(m_kind).text({}).formTitle,
+                   reverses ? tr("Invoice %1 of %2, %3. Left to give back: %4.")
+                                  .arg(m_subject.invoice, m_subject.merchant, money, left)
+                            : tr("Invoice %1 of %2, %3 at %4.")
+                                  .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
     if (m_amountRow)
         m_amountRow->setLabel(reverses ? tr("Amount to give back") : tr("Amount that was charged"));
     m_reasonCodeRow->setLabel(tr("Reason"));
@@ -371,11 +365,7 @@ QString RequestDialog::actText() const
     const bool read = m_reading.kind == AmountReading::Kind::Read;
     const QString money = formatter().money(read ? m_reading.minor : m_subject.amount.minor, m_subject.amount.exponent,
                                             m_subject.amount.currency);
-    if (m_kind == u"reverse_payment"_s)
-        return tr("Request reversal of %1").arg(read ? money : u"–"_s);
-    if (m_kind == u"resolve_charged"_s)
-        return tr("Request: %1 was charged").arg(read ? money : u"–"_s);
-    return tr("Request: %1 was not charged").arg(money);
+    return actionKind(m_kind).text({.money = read || !hasAmount() ? money : u"–"_s}).formButton;
 }
 
 void RequestDialog::showAct()

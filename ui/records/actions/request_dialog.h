@@ -1,6 +1,7 @@
 // Asks for an act on one payment: how much, why, on what evidence, and what it would do, before anything is sent.
 #pragma once
 
+#include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/widgets/inputs/form_dialog.h"
 #include "ui/widgets/text/amount_reading.h"
@@ -39,6 +40,9 @@ struct RequestSubject {
     QJsonObject beside = {}; // what the kind wants to know beside its evidence: {"payment": "…"}
     std::optional<std::int64_t> limitValue = {}; // for change_limit; none removes the limit
 };
+
+// For any object but a payment. `facts` is called again when the language changes.
+RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>& facts);
 
 class RequestDialog : public FormDialog {
     Q_OBJECT
@@ -99,7 +103,7 @@ private:
     Wanted wanted() const;
     QString actText() const;
     bool hasAmount() const { return !m_subject.words && m_kind != QStringLiteral("resolve_not_charged"); }
-    bool needsEvidence() const;
+    bool needsEvidence() const { return actionKind(m_kind).needsEvidence; }
 
     Session* m_session;
     QString m_kind;

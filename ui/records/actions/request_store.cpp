@@ -92,8 +92,6 @@ RequestLists listsOf(const Answer& answer)
 {
     TEKIL_CHECK(!answer.failed() && answer.rows.size() == 3);
     RequestLists lists;
-    for (const Row& row : answer.rows.at(0))
-        lists.requests << headOf(row);
     const Row& counts = answer.rows.at(1).front();
     lists.waiting = static_cast<int>(counts.int64(0));
     lists.mine = static_cast<int>(counts.int64(1));

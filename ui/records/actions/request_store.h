@@ -13,7 +13,6 @@ struct RequestNews {
 };
 
 struct RequestLists {
-    QVector<RequestHead> requests;
     int waiting = 0; // for this person to decide; for those who decide nothing, at all
     int mine = 0;    // open ones
     QVector<RequestNews> news; // the oldest first

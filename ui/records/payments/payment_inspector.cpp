@@ -88,9 +88,7 @@ Label* blockTitle(const QString& text)
 } // namespace
 
 PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
-    : QWidget(parent), m_session(session), m_body(new QWidget), m_notice(new QWidget),
-      m_noticeWhat(new Label({}, Face::Body, QFont::Bold)),
-      m_noticeWay(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_header(new InspectorHeader),
+    : RecordPane(parent), m_session(session), m_header(new InspectorHeader),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_pending(new MessageBand(MessageBand::Kind::Pending)),
       m_showRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_tabs(new CountTabs),
       m_pages(new QStackedWidget), m_diagram(new StateDiagram), m_facts(new FactsList), m_notes(new NotesBlock),
@@ -110,45 +108,34 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     connect(m_tabs, &QTabBar::currentChanged, m_pages, &QStackedWidget::setCurrentIndex);
     connect(m_header, &InspectorHeader::copyRequested, this, &PaymentInspector::copySummary);
     connect(m_header, &InspectorHeader::closeRequested, this, &PaymentInspector::closeRequested);
-    connect(m_header, &InspectorHeader::openRequested, this, [this] { Q_EMIT windowRequested(m_wanted); });
+    connect(m_header, &InspectorHeader::openRequested, this, [this] { openInWindow(m_wanted); });
     connect(m_acts, &ActionBar::triggered, this, &PaymentInspector::act);
     connect(m_showRequest, &Button::clicked, this, [this] {
         if (m_record && m_record->request)
-            Q_EMIT requestWanted(m_record->request->id);
+            Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
     });
     retranslate();
     showNotice(tr("No payment is selected."), tr("Choose one in the list, or find one with Ctrl+K."));
     onStateChanged();
 }
 
-PaymentInspector* PaymentInspector::openWindow(Session* session, const QString& operationId)
+void PaymentInspector::openInWindow(const QString& operationId)
 {
-    auto* window = new PaymentInspector(session);
+    auto* window = new PaymentInspector(m_session);
+    connect(window, &DetailView::recordWanted, this, &DetailView::recordWanted);
+    connect(window, &DetailView::listWanted, this, &DetailView::listWanted);
     window->setWindowFlag(Qt::Window);
     window->setAttribute(Qt::WA_DeleteOnClose);
     window->setWindowTitle(tr("Payment %1").arg(operationId));
     window->resize(px(520), px(760));
     window->setInOwnWindow(true);
-    connect(session, &QObject::destroyed, window, &QWidget::close);
+    connect(m_session, &QObject::destroyed, window, &QWidget::close);
     auto* seconds = new QTimer(window);
     connect(seconds, &QTimer::timeout, window, &PaymentInspector::tick);
     seconds->start(1000);
     window->open(operationId);
     window->show();
-    return window;
-}
-
-QScrollArea* PaymentInspector::scrolled(QWidget* content)
-{
-    auto* area = new QScrollArea;
-    area->setWidget(content);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    area->setFocusPolicy(Qt::NoFocus);
-    content->setAutoFillBackground(false);
-    area->viewport()->setAutoFillBackground(false);
-    return area;
+    Q_EMIT windowOpened(window);
 }
 
 QWidget* PaymentInspector::buildSummary()
@@ -178,21 +165,7 @@ QWidget* PaymentInspector::buildSummary()
 
 void PaymentInspector::build()
 {
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
-    auto* noticeColumn = new QVBoxLayout(m_notice);
-    noticeColumn->setContentsMargins(px(24), px(24), px(24), px(24));
-    noticeColumn->addStretch(1);
-    for (Label* line : {m_noticeWhat, m_noticeWay}) {
-        line->setAlignment(Qt::AlignCenter);
-        line->setWordWrap(true);
-        noticeColumn->addWidget(line);
-    }
-    noticeColumn->addStretch(2);
-    auto* column = new QVBoxLayout(m_body);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    QVBoxLayout* column = body();
     column->addWidget(m_header);
     column->addWidget(m_failure);
     m_failure->hide();
@@ -225,8 +198,6 @@ void PaymentInspector::build()
          {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s, u"customer"_s, u"copy"_s})
         m_acts->add(act, {});
     column->addWidget(m_acts);
-    whole->addWidget(m_notice, 1);
-    whole->addWidget(m_body, 1);
 }
 
 // Of the record in sight: a hidden inspector's keys do nothing.
@@ -245,14 +216,6 @@ void PaymentInspector::addKeys()
 void PaymentInspector::setInOwnWindow(bool own)
 {
     m_header->setInOwnWindow(own);
-}
-
-void PaymentInspector::showNotice(const QString& what, const QString& wayOut)
-{
-    m_noticeWhat->setText(what);
-    m_noticeWay->setText(wayOut);
-    m_notice->setVisible(true);
-    m_body->setVisible(false);
 }
 
 void PaymentInspector::open(const QString& operationId)
@@ -344,8 +307,7 @@ void PaymentInspector::tick()
 
 void PaymentInspector::showRecord(const PaymentRecord& record)
 {
-    m_notice->setVisible(false);
-    m_body->setVisible(true);
+    showBody();
     InspectorHead head;
     head.shape = shapeOf(record.state);
     head.age = ageText();
@@ -475,7 +437,7 @@ void PaymentInspector::act(const QString& id)
     if (id == u"copy"_s)
         return copySummary();
     if (id == u"customer"_s)
-        return Q_EMIT customerWanted(m_wanted);
+        return Q_EMIT listWanted(u"payments"_s, u"beside:"_s + m_wanted);
     requestFor(m_wanted, id);
 }
 
@@ -547,7 +509,7 @@ void PaymentInspector::paintEvent(QPaintEvent*)
     const Tokens& t = tokensFor(this);
     painter.fillRect(rect(), t.base);
     if (!t.current && m_record)
-        drawHatch(painter, QRectF(m_pages->geometry()).translated(m_body->pos()), t);
+        drawHatch(painter, QRectF(m_pages->geometry()).translated(m_pages->parentWidget()->pos()), t);
     drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 

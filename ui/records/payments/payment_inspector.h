@@ -1,13 +1,12 @@
 // One payment in full: why it is as it is before what happened to it, the money held and written, and the raw parts.
 #pragma once
 
+#include "ui/lists/record_pane.h"
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/inputs/controls.h"
 
 #include <QStackedWidget>
 #include <QTimer>
 
-class QScrollArea;
 class QVBoxLayout;
 
 namespace tekil::ui {
@@ -27,30 +26,24 @@ class CustomerBlock;
 class NotesBlock;
 class ReservationBlock;
 
-class PaymentInspector : public QWidget {
+class PaymentInspector : public RecordPane {
     Q_OBJECT
 public:
     explicit PaymentInspector(Session* session, QWidget* parent = nullptr);
     // Shows the payment in a window of its own, which goes when it is closed or its session ends.
-    static PaymentInspector* openWindow(Session* session, const QString& operationId);
+    void openInWindow(const QString& operationId) override;
 
-    void open(const QString& operationId); // reads it
-    QString operationId() const { return m_wanted; }
-    // Of operationId(); nothing until it is read.
+    void open(const QString& operationId) override; // reads it
+    QString recordId() const override { return m_wanted; }
+    // Of recordId(); nothing until it is read.
     const std::optional<PaymentRecord>& record() const { return m_record; }
-    void refresh();
-    void tick();
+    void refresh() override;
+    void tick() override;
     void setInOwnWindow(bool own);
     // Opens the form that asks for an act on the payment that is shown; nothing while another one is.
     void requestFor(const QString& operationId, const QString& kind);
     ActionBar* acts() const { return m_acts; }
     MessageBand* pendingBand() const { return m_pending; }
-
-Q_SIGNALS:
-    void requestWanted(const QString& requestId); // to be shown on its own page
-    void closeRequested();
-    void windowRequested(const QString& operationId);
-    void customerWanted(const QString& operationId); // all payments of this one's customer
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -60,7 +53,6 @@ protected:
 private:
     void build();
     QWidget* buildSummary();
-    QScrollArea* scrolled(QWidget* content);
     void answer(const QString& operationId, const Answer& answer);
     void onStateChanged();
     void showLate();
@@ -72,7 +64,6 @@ private:
     void addKeys();
     void showActs();
     void act(const QString& id);
-    void showNotice(const QString& what, const QString& wayOut);
     QString ageText() const;
     void copySummary();
     void retranslate();
@@ -82,9 +73,6 @@ private:
     quint64 m_request = 0;
     QTimer m_late;
     std::optional<PaymentRecord> m_record;
-    QWidget* m_body;
-    QWidget* m_notice;
-    Label *m_noticeWhat, *m_noticeWay;
     InspectorHeader* m_header;
     MessageBand *m_failure, *m_pending;
     Button* m_showRequest;

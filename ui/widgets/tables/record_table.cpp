@@ -319,9 +319,22 @@ void RecordTable::setDensity(Density density)
 {
     m_density = density;
     for (RecordView* view : {m_main, m_frozen}) {
-        view->verticalHeader()->setDefaultSectionSize(rowHeightOf(density));
-        view->verticalScrollBar()->setSingleStep(rowHeightOf(density));
+        view->verticalHeader()->setDefaultSectionSize(rowHeight());
+        view->verticalScrollBar()->setSingleStep(rowHeight());
     }
+}
+
+void RecordTable::showAsCards(QAbstractItemDelegate* delegate, int height)
+{
+    m_main->setItemDelegate(delegate);
+    m_main->horizontalHeader()->hide();
+    m_cardHeight = height;
+    setDensity(m_density);
+}
+
+int RecordTable::rowHeight() const
+{
+    return m_cardHeight > 0 ? px(m_cardHeight) : rowHeightOf(m_density);
 }
 
 void RecordTable::setEmptyText(const EmptyText& text)
@@ -571,7 +584,7 @@ void RecordTable::onScrolled()
         return;
     const int value = m_main->verticalScrollBar()->value();
     m_model->setFollowing(value == 0);
-    if (m_model->canFetchHead() && value < kHeadMargin * rowHeightOf(m_density))
+    if (m_model->canFetchHead() && value < kHeadMargin * rowHeight())
         m_model->fetchHead();
 }
 
@@ -582,7 +595,7 @@ void RecordTable::keepPlace()
     if (m_keeping || (bar->value() == 0 && m_model->atHead()))
         return;
     m_keeping = true;
-    const int height = rowHeightOf(m_density);
+    const int height = rowHeight();
     m_placeRow = bar->value() / height;
     m_placeOffset = bar->value() % height;
     m_place = m_model->index(m_placeRow, 0);
@@ -595,7 +608,7 @@ void RecordTable::restorePlace()
     const int row = m_place.isValid() ? m_place.row() : std::min(m_placeRow, m_model->rowCount() - 1);
     m_main->settleGeometry();
     m_frozen->settleGeometry();
-    m_main->verticalScrollBar()->setValue(row * rowHeightOf(m_density) + m_placeOffset);
+    m_main->verticalScrollBar()->setValue(row * rowHeight() + m_placeOffset);
     m_keeping = false;
     m_place = QPersistentModelIndex();
 }

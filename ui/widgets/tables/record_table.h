@@ -10,6 +10,7 @@
 #include <QTimer>
 #include <QWidget>
 
+class QAbstractItemDelegate;
 class QMenu;
 class QVBoxLayout;
 
@@ -46,6 +47,7 @@ public:
     void setStateKey(const QString& page);
     void resetColumns();
     void setDensity(Density density);
+    void showAsCards(QAbstractItemDelegate* delegate, int height); // one column, no header; px at 96 dpi
     void setEmptyText(const EmptyText& text);
     void setSort(const QString& columnId, Qt::SortOrder order); // only shows it; the server sorts
     QString sortColumn() const;
@@ -97,6 +99,7 @@ private:
     void restoreState();
     void saveState();
     QString settingsKey() const;
+    int rowHeight() const;
     int widthOf(int column) const;
     QVector<int> columnsInOrder() const;
     void onHeaderClicked(int column);
@@ -123,6 +126,7 @@ private:
     QString m_stateKey;
     EmptyText m_empty;
     Density m_density = Density::Normal;
+    int m_cardHeight = 0;
     QSet<QString> m_hidden;  // by the reader
     QSet<QString> m_dropped; // for want of room
     QHash<QString, int> m_widths; // by the reader

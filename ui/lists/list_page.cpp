@@ -1,0 +1,361 @@
+#include "ui/lists/list_page.h"
+
+#include "ui/shell/act_words.h"
+#include "ui/widgets/tables/amount_sums.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+
+#include <QEvent>
+#include <QMenu>
+#include <QSettings>
+#include <QShortcut>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+
+ListPage::ListPage(Session* session, ListSpec spec)
+    : m_session(session), m_spec(std::move(spec)), m_header(this),
+      m_model(new KeysetModel(m_spec.columns(), m_spec.source, this)), m_table(new RecordTable({})),
+      m_result(new MessageBand(MessageBand::Kind::Quiet)), m_actions(new ActionBar)
+{
+    m_spec.source->setParent(this);
+    buildTable();
+    buildLayout();
+    connectDetail();
+    m_update.setSingleShot(true);
+    connect(&m_update, &QTimer::timeout, this, &ListPage::updateState);
+    connect(session, &Session::changed, this, &ListPage::refreshIfShown);
+    connect(session, &Session::stateChanged, this, &ListPage::updateState);
+    connect(m_actions, &ActionBar::triggered, this, &ListPage::trigger);
+}
+
+ListPage::~ListPage()
+{
+    delete m_table; // before its model
+}
+
+void ListPage::start()
+{
+    updateTexts();
+    if (m_spec.reading != ListSpec::Reading::FromFirstShow)
+        requery();
+}
+
+void ListPage::buildTable()
+{
+    m_model->setNow(m_session->serverNowUs());
+    m_table->setModel(m_model);
+    m_table->setStateKey(m_spec.id);
+    QSettings stored;
+    stored.beginGroup(u"tables/"_s + m_spec.id);
+    if (stored.allKeys().isEmpty())
+        for (const QString& hidden : m_spec.hiddenColumns)
+            m_table->setColumnHidden(hidden, true);
+    m_table->setSort(m_spec.sortColumn, m_spec.order);
+    if (!m_spec.selectsMany)
+        m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
+    addShortcut(u"N"_s, [this] { m_table->mainView()->step(1); });
+    addShortcut(u"Shift+N"_s, [this] { m_table->mainView()->step(-1); });
+
+    connect(m_table, &RecordTable::sortRequested, this, [this] {
+        if (m_filterBar)
+            views()->setChosen({});
+        requery();
+    });
+    connect(m_table, &RecordTable::emptyActionRequested, this, &ListPage::onEmptyAction);
+    connect(m_table, &RecordTable::selectionChanged, this, &ListPage::updateSoon);
+    connect(m_model, &RecordModel::statusChanged, this, &ListPage::updateState);
+    connect(m_model, &RecordModel::dataChanged, this, &ListPage::updateSoon);
+    connect(m_model, &RecordModel::rowsInserted, this, &ListPage::updateSoon);
+}
+
+void ListPage::buildLayout()
+{
+    QWidget* list = this;
+    if (m_spec.listWidth > 0) {
+        list = new QWidget;
+        list->setMinimumWidth(px(320));
+        list->setMaximumWidth(px(720));
+        m_splitter = new QSplitter;
+        m_splitter->setHandleWidth(1);
+        m_splitter->setChildrenCollapsible(false);
+        m_splitter->addWidget(list);
+        m_splitter->addWidget(m_spec.detail);
+        m_splitter->setStretchFactor(1, 1);
+        const QString setting = m_spec.id + u"/width"_s;
+        m_splitter->setSizes({std::max(1, QSettings().value(setting, px(m_spec.listWidth)).toInt()), px(1000)});
+        connect(m_splitter, &QSplitter::splitterMoved, this,
+                [this, setting] { QSettings().setValue(setting, m_splitter->sizes().value(0)); });
+        (new QHBoxLayout(this))->addWidget(m_splitter);
+        layout()->setContentsMargins(0, 0, 0, 0);
+        m_header.columns->hide();
+    }
+    m_column = new QVBoxLayout(list);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(0);
+    m_column->addWidget(m_header.widget);
+    if (m_spec.syntax) {
+        m_filterBar = new FilterBar(m_session, m_spec.id, *m_spec.syntax, m_table);
+        m_column->addWidget(m_filterBar);
+        connect(m_filterBar, &FilterBar::chosen, this, &ListPage::requery);
+        connect(m_filterBar, &FilterBar::parsed, this, &ListPage::updateSoon);
+    } else if (!m_spec.scopes.isEmpty()) {
+        m_scopes = new ScopeChips(m_spec.scopes);
+        m_column->addWidget(m_scopes);
+        connect(m_scopes, &ScopeChips::scopeChosen, this, &ListPage::showFiltered);
+    }
+    m_column->addWidget(m_table, 1);
+    m_column->addWidget(m_result);
+    m_column->addWidget(m_actions);
+    m_result->hide();
+    m_actions->setHidden(m_spec.actions.isEmpty());
+    for (const QString& action : m_spec.actions)
+        m_actions->add(action, {});
+}
+
+void ListPage::connectDetail()
+{
+    connect(m_table, &RecordTable::currentChanged, this, [this](const QString& id) {
+        if (!id.isEmpty())
+            showRecord(id);
+        updateActions();
+    });
+    connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
+        showRecord(id);
+        if (!m_splitter)
+            Q_EMIT inspectorWanted(true);
+    });
+    const DetailView* detail = m_spec.detail;
+    connect(m_table, &RecordTable::windowWanted, detail,
+            [this] { m_spec.detail->openInWindow(m_spec.detail->recordId()); });
+    connect(detail, &DetailView::changed, this, &ListPage::updateState);
+    connect(detail, &DetailView::closeRequested, this, [this] { Q_EMIT inspectorWanted(false); });
+    connect(detail, &DetailView::recordWanted, this, &DeskPage::recordWanted);
+    connect(detail, &DetailView::listWanted, this, &DeskPage::listWanted);
+    connect(detail, &DetailView::windowOpened, this, &DeskPage::windowOpened);
+}
+
+QString ListPage::filter() const
+{
+    if (m_filterBar)
+        return m_filterBar->filter();
+    return m_scopes ? m_scopes->chosen() : QString();
+}
+
+void ListPage::showFiltered(const QString& filter)
+{
+    if (m_filterBar) {
+        m_filterBar->showFiltered(filter);
+    } else if (m_scopes) {
+        m_scopes->choose(m_spec.scopes.contains(filter) ? filter : m_spec.scopes.front());
+        requery();
+    }
+}
+
+bool ListPage::clearFilter()
+{
+    if (!m_filterBar || filter().isEmpty())
+        return false;
+    m_filterBar->clear();
+    return true;
+}
+
+void ListPage::onEmptyAction()
+{
+    if (clearFilter())
+        focusFilter();
+    else
+        showFiltered({});
+}
+
+void ListPage::focusFilter()
+{
+    if (!m_filterBar)
+        return;
+    filterField()->setFocus(Qt::ShortcutFocusReason);
+    filterField()->selectAll();
+}
+
+void ListPage::focusContent()
+{
+    m_table->setFocus(Qt::ShortcutFocusReason);
+}
+
+void ListPage::showColumnsBelow(const QWidget* anchor)
+{
+    m_table->columnMenu()->popup(anchor->mapToGlobal(QPoint(0, anchor->height())));
+}
+
+void ListPage::open(const QString& recordId)
+{
+    m_table->select(recordId);
+    showRecord(recordId);
+    if (!m_splitter)
+        Q_EMIT inspectorWanted(true);
+}
+
+void ListPage::goTo(const PagePlace& place)
+{
+    if (place.filter != filter())
+        showFiltered(place.filter);
+    DeskPage::goTo(place);
+}
+
+void ListPage::requery()
+{
+    m_started = true;
+    m_table->setEmptyText(emptyText());
+    m_model->setQuery({filter(), m_table->sortColumn(), m_table->sortOrder()});
+}
+
+void ListPage::refreshIfShown()
+{
+    if (!m_started || !m_session->state().reads()
+        || (!isVisible() && m_spec.reading != ListSpec::Reading::EvenWhileHidden))
+        return;
+    m_model->setNow(m_session->serverNowUs());
+    refreshRows();
+}
+
+void ListPage::refreshNow()
+{
+    m_fullRefreshUs = 0;
+    if (!m_started || m_model->hasFailed())
+        requery();
+    refreshRows();
+    m_spec.detail->refresh();
+}
+
+bool ListPage::takeFullRefresh()
+{
+    constexpr int kShortWindow = 600;
+    constexpr std::int64_t kIntervalUs = 10'000'000;
+    if (m_model->rowCount() > kShortWindow && m_session->serverNowUs() - m_fullRefreshUs <= kIntervalUs)
+        return false;
+    m_fullRefreshUs = m_session->serverNowUs();
+    return true;
+}
+
+void ListPage::tick()
+{
+    if (m_session->state().reads())
+        m_model->setNow(m_session->serverNowUs());
+    m_spec.detail->tick();
+}
+
+void ListPage::addShortcut(const QString& key, const std::function<void()>& handler)
+{
+    new QShortcut(QKeySequence(key), m_table, handler, Qt::WidgetWithChildrenShortcut);
+}
+
+void ListPage::addKey(const QString& key, const QString& action)
+{
+    m_actions->button(action)->setKeyCap(key);
+    m_actions->button(action)->setShortcut({});
+    addShortcut(key, [this, action] {
+        updateActions(); // the list may have changed in this turn of the event loop
+        if (m_actions->button(action)->isEnabled())
+            trigger(action);
+    });
+}
+
+bool ListPage::isSending() const
+{
+    const ActState* sent = m_session->acts().find(m_sentId);
+    return sent && !sent->isOver();
+}
+
+QString ListPage::obstacle() const
+{
+    if (QString role = whyNot(m_session->facts().role, u"operations"_s); !role.isEmpty())
+        return role;
+    if (isSending())
+        return tr("What was done last is on its way.");
+    return m_session->state().reads() ? QString() : tr("Not connected: nothing can be done now.");
+}
+
+void ListPage::submit(const Act& act, std::function<void(const ActState&)> then)
+{
+    if (isSending())
+        return;
+    m_result->hide();
+    m_sentId = m_session->acts().submit(act, this, [this, then = std::move(then)](const ActState& state) {
+        if (state.isOver() && !state.maySendAgain()) {
+            const ActMessage message = messageOf(state);
+            showResult(message.kind, message.sentence, message.whatToDo);
+            then(state);
+        }
+        updateActions();
+    });
+    updateActions();
+}
+
+void ListPage::showResult(MessageBand::Kind kind, const QString& sentence, const QString& nextStep)
+{
+    m_result->setKind(kind);
+    m_result->setText(sentence, nextStep);
+    m_result->show();
+}
+
+QString ListPage::staleText() const
+{
+    const bool isStale = !m_session->state().reads() && m_session->dataAsOfUs() > 0;
+    return isStale ? tr("as of %1").arg(formatter().shortTime(m_session->dataAsOfUs())) : QString();
+}
+
+QStringList ListPage::statusParts() const
+{
+    if (const QString notRead = notReadWords(*m_model); !notRead.isEmpty())
+        return {notRead};
+    const RecordTotal total = m_model->total().value_or(RecordTotal());
+    QStringList parts{countText(total.exact ? total.count : m_model->rowCount(), total.exact)};
+    if (!staleText().isEmpty())
+        parts.front() += u", "_s + staleText();
+    if (const QVector<int> rows = m_table->selectedRows(); m_spec.selectsMany && !rows.isEmpty())
+        parts << tr("%1 selected: %2").arg(formatter().count(rows.size()), sumOf(*m_model, rows).text());
+    return parts;
+}
+
+void ListPage::updateState()
+{
+    m_header.subtitle->setText(staleText().isEmpty() ? subtitle() : staleText());
+    if (m_filterBar) {
+        const QString matches = m_model->status().kind == RecordStatus::Kind::Loading ? tr("searching") : matchText();
+        filterField()->setTrailing(filter().isEmpty() || !filterField()->error().isEmpty() ? QString() : matches);
+    }
+    updateActions();
+    Q_EMIT statusChanged();
+}
+
+void ListPage::updateTexts()
+{
+    m_header.retranslate(word());
+    m_table->mainView()->setAccessibleName(word());
+    m_table->setEmptyText(emptyText());
+    if (m_filterBar)
+        m_filterBar->retranslate();
+    retranslate();
+    updateState();
+}
+
+void ListPage::changeEvent(QEvent* event)
+{
+    DeskPage::changeEvent(event);
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    m_model->relabel(m_spec.columns());
+    if (m_started)
+        m_model->refresh(); // some cells hold translated text
+    updateTexts();
+}
+
+void ListPage::showEvent(QShowEvent* event)
+{
+    DeskPage::showEvent(event);
+    if (!m_started)
+        requery();
+    refreshIfShown();
+}
+
+} // namespace tekil::ui

@@ -1,0 +1,20 @@
+// The title row of a page.
+#pragma once
+
+#include "ui/shell/desk_page.h"
+
+#include <QHBoxLayout>
+
+namespace tekil::ui {
+
+struct PageHeader {
+    explicit PageHeader(DeskPage* page);
+    void retranslate(const QString& pageTitle) const;
+
+    QWidget* widget; // for the page to place
+    QHBoxLayout* row;
+    Label *title, *subtitle;
+    Button* columns;
+};
+
+} // namespace tekil::ui

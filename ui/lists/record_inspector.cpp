@@ -1,0 +1,50 @@
+#include "ui/lists/record_inspector.h"
+
+#include "ui/db/problem.h"
+
+#include <QEvent>
+
+namespace tekil::ui {
+
+RecordInspector::RecordInspector(Session* session) : m_session(session)
+{
+    connect(session, &Session::changed, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+}
+
+void RecordInspector::open(const QString& id)
+{
+    m_id = id;
+    refresh();
+}
+
+void RecordInspector::refresh()
+{
+    m_session->cancel(m_request);
+    if (m_id.isEmpty() || !m_session->state().reads())
+        return;
+    m_request = m_session->ask(Lane::Inspector, queries(), this, [this](const Answer& answer) {
+        if (!answer.failed())
+            return received(answer);
+        // The window has its own banner for a lost connection.
+        if (const Problem problem = problemOf(*answer.error); answer.error->code != ErrorCode::DatabaseUnavailable)
+            showNotice(problem.what, problem.whatToDo + u' ' + problem.code);
+    });
+}
+
+void RecordInspector::changeEvent(QEvent* event)
+{
+    RecordPane::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange)
+        retranslate();
+}
+
+void RecordInspector::showEvent(QShowEvent* event)
+{
+    RecordPane::showEvent(event);
+    refresh();
+}
+
+} // namespace tekil::ui

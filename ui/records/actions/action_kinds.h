@@ -1,0 +1,36 @@
+// Everything the console knows about each kind of action, in one table. A test compares it with the database's list.
+#pragma once
+
+#include <QString>
+#include <QVector>
+
+namespace tekil::ui::actions {
+
+enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Unknown };
+
+// What an action's texts may mention. A caller fills in what it has.
+struct ActionFacts {
+    QString money = {}, invoice = {}, merchant = {}, provider = {}, payer = {}, collection = {};
+    QString objectId = {}, object = {}; // the object in words: "invoice 45733"
+    QString caseKind = {};
+};
+
+struct ActionText {
+    QString name;
+    QString effect = {}; // one sentence for the approver; if empty, name and amount
+    QString summary = {}; // within a sentence; if empty, name, amount and object
+    QString caseButton = {}; // empty if no case offers it
+    QString formTitle = {}, formSubtitle = {}, formButton = {};
+};
+
+struct ActionKind {
+    QString code;
+    ActionObject object;
+    bool needsEvidence;
+    ActionText (*text)(const ActionFacts& facts);
+};
+
+const QVector<ActionKind>& actionKinds(); // in the order of a case's buttons
+const ActionKind& actionKind(const QString& code); // a kind from a newer database has no texts
+
+} // namespace tekil::ui::actions

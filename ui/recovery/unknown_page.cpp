@@ -1,0 +1,59 @@
+#include "ui/recovery/unknown_page.h"
+
+namespace tekil::ui::recovery {
+
+constexpr int kPaymentsTab = 0, kRefundsTab = 1;
+
+UnknownPage::UnknownPage(Session* session)
+    : m_payments(new PaymentsPanel(session)), m_refunds(new RefundsPanel(session))
+{
+    header().row->insertWidget(1, tabs());
+    setTabs({m_payments, m_refunds});
+    connect(this, &DeskPage::statusChanged, this, &UnknownPage::showCounts);
+    connect(session, &Session::changed, this, &UnknownPage::refreshOtherTab);
+    connect(tabs(), &QTabBar::currentChanged, this, [this] { Q_EMIT inspectorWanted(false); });
+}
+
+void UnknownPage::focusFilter()
+{
+    tabs()->setCurrentIndex(kPaymentsTab);
+    m_payments->focusFilter();
+}
+
+void UnknownPage::showFiltered(const QString& filter)
+{
+    tabs()->setCurrentIndex(filter == u"tab:refunds" ? kRefundsTab : kPaymentsTab);
+    current()->showFiltered(filter);
+}
+
+void UnknownPage::open(const QString& operationId)
+{
+    tabs()->setCurrentIndex(kPaymentsTab);
+    m_payments->open(operationId);
+}
+
+void UnknownPage::showEvent(QShowEvent* event)
+{
+    TabbedPage::showEvent(event);
+    refreshOtherTab();
+}
+
+// Its count is on the tab bar.
+void UnknownPage::refreshOtherTab()
+{
+    if (isVisible() && current() == m_payments)
+        m_refunds->model()->readAgain();
+    else if (isVisible())
+        m_payments->readSummary();
+}
+
+void UnknownPage::showCounts()
+{
+    const int count = m_payments->reading().isRead ? static_cast<int>(m_payments->reading().all.payments) : -1;
+    tabs()->setCount(kPaymentsTab, count);
+    tabs()->setCount(kRefundsTab, m_refunds->count());
+    header().subtitle->setText(count > 0 && current() == m_payments ? tr("%n payments wait for proof", nullptr, count)
+                                                                    : QString());
+}
+
+} // namespace tekil::ui::recovery
