@@ -30,9 +30,26 @@ if(TEKIL_SANITIZE)
   endif()
 endif()
 
+# tekil_precompile(<name> HEADERS <header…> LIBRARIES <library…>): headers that most sources of a layer include, compiled
+# once. Only other projects' headers belong here; clang-tidy reads the sources without them.
+function(tekil_precompile name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;LIBRARIES")
+  file(CONFIGURE OUTPUT "${name}.cpp" CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
+  set_target_properties(${name} PROPERTIES AUTOMOC OFF)
+  target_link_libraries(${name} PRIVATE tekil_options ${arg_LIBRARIES})
+  list(APPEND arg_HEADERS algorithm chrono condition_variable deque filesystem fstream functional map memory mutex
+    optional random set thread unordered_map variant)
+  list(TRANSFORM arg_HEADERS REPLACE ".+" "<\\0>")
+  target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
+endfunction()
+
 # tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it and below it belongs to it.
 function(tekil_room target folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
   add_library(${target} STATIC ${sources})
   target_link_libraries(${target} PUBLIC tekil_options ${ARGN})
+  if(TEKIL_PRECOMPILED)
+    target_precompile_headers(${target} REUSE_FROM ${TEKIL_PRECOMPILED})
+  endif()
 endfunction()

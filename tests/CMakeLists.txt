@@ -1,55 +1,59 @@
 # Folder = need (unit, db, ui, system): one executable for each tests/<need>/<noun>, named test_<need>_<noun>.
 set(CMAKE_AUTOMOC ON)
-add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp)
-target_link_libraries(tekil_test_support PUBLIC tekil_options Qt6::Core Qt6::Test PRIVATE PostgreSQL::PostgreSQL)
+# Test code runs once, so optimizing it costs more time than it saves. The libraries under test keep their flags.
+add_compile_options(-O0)
+tekil_precompile(pch_test HEADERS QTest QJsonArray QJsonDocument QJsonObject LIBRARIES tekil_base Qt6::Test)
+add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp support/paths.cpp support/sql_pool.cpp)
+set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
+  TEKIL_SOURCE_DIR="${CMAKE_SOURCE_DIR}" TEKIL_BUILD_DIR="${CMAKE_BINARY_DIR}")
+target_link_libraries(tekil_test_support PUBLIC tekil_process Qt6::Core Qt6::Test PRIVATE PostgreSQL::PostgreSQL)
 add_executable(make_test_template EXCLUDE_FROM_ALL support/template/main.cpp)
-target_link_libraries(make_test_template PRIVATE tekil_db)
+target_link_libraries(make_test_template PRIVATE tekil_workspace)
 set_target_properties(make_test_template PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
 add_dependencies(tekil_test_support make_test_template)
-target_compile_definitions(tekil_test_support PRIVATE
-  TEKIL_BUILD_DIR="${CMAKE_BINARY_DIR}" TEKIL_TEMPLATE_PROGRAM="$<TARGET_FILE:make_test_template>")
 
-# tests_<need> builds what that need's tests are made of; packaging/check asks for them by these names.
-foreach(need lint unit db ui system)
+# tests_<need> builds what that need's tests are made of.
+foreach(need unit db ui system)
   add_custom_target(tests_${need})
 endforeach()
-# What Qt generates for the tests, without compiling them: clang-tidy reads a file as it will be compiled.
-add_custom_target(tests_moc)
 
 # The engine from outside, and the bookkeeper that judges it. Apart, so that ui tests link nothing of core/.
 add_library(tekil_test_lab STATIC EXCLUDE_FROM_ALL support/engine_lab.cpp support/ledger_oracle.cpp support/site.cpp)
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
-target_compile_definitions(tekil_test_lab PRIVATE TEKIL_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
 
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
 if(TEKIL_UI)
-  add_library(tekil_test_ui STATIC EXCLUDE_FROM_ALL support/payment_seed.cpp support/settlement_seed.cpp support/ui_desk.cpp support/ui_watchdog.cpp support/ui_screens.cpp support/ui_contrast.cpp support/ui_misread.cpp)
+  tekil_precompile(pch_test_ui HEADERS QTest QtWidgets LIBRARIES tekil_base Qt6::Test Qt6::Widgets)
+  add_library(tekil_test_ui STATIC EXCLUDE_FROM_ALL support/payment_seed.cpp support/settlement_seed.cpp support/ui_console.cpp support/ui_desk.cpp support/ui_watchdog.cpp support/ui_screens.cpp support/ui_contrast.cpp support/ui_misread.cpp)
   target_link_libraries(tekil_test_ui PUBLIC tekil_test_support tekil_ui)
-  target_compile_definitions(tekil_test_ui PRIVATE
-    TEKIL_SOURCE_DIR="${CMAKE_SOURCE_DIR}" TEKIL_SCREENS_DIR="${CMAKE_BINARY_DIR}/screens")
+  target_precompile_headers(tekil_test_ui REUSE_FROM pch_test_ui)
+  # An object library, because it replaces a weak symbol.
+  add_library(tekil_test_application OBJECT EXCLUDE_FROM_ALL support/ui_application.cpp)
+  target_link_libraries(tekil_test_application PUBLIC tekil_test_ui)
 endif()
 
 # tekil_tests(<need> <noun> [libraries…]): every .cpp of the folder, each with a test class or more.
 function(tekil_tests need noun)
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${need}/${noun}/*.cpp")
-  if(NOT sources)
-    return()
-  endif()
   set(name test_${need}_${noun})
   add_executable(${name} ${sources})
   target_link_libraries(${name} PRIVATE tekil_test_support ${ARGN})
-  target_compile_definitions(${name} PRIVATE TEKIL_SOURCE_DIR="${CMAKE_SOURCE_DIR}" TEKIL_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
   add_dependencies(tests_${need} ${name})
-  add_dependencies(tests_moc ${name}_autogen)
   add_test(NAME ${need}.${noun} COMMAND ${name})
   # A debugger's stack dump of a crashed test takes minutes, and starts anew at each signal.
   set_tests_properties(${need}.${noun} PROPERTIES LABELS ${need} TIMEOUT 1500
     ENVIRONMENT "QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=1200000")
+  # As a Turkish user runs them: i and I, comma and dot, a zone that is not UTC. Sanitizer builds keep the default.
+  if(need MATCHES "unit|ui" AND NOT TEKIL_SANITIZE)
+    set_property(TEST ${need}.${noun} APPEND PROPERTY ENVIRONMENT LC_ALL=tr_TR.UTF-8 TZ=Europe/Istanbul)
+  endif()
   if(need STREQUAL "ui")
-    target_sources(${name} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}/support/ui_application.cpp")
-    set_tests_properties(${need}.${noun} PROPERTIES ENVIRONMENT 
-      "QT_QPA_PLATFORM=offscreen;QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=1200000")
+    target_link_libraries(${name} PRIVATE tekil_test_application)
+    target_precompile_headers(${name} REUSE_FROM pch_test_ui)
+    set_property(TEST ${need}.${noun} APPEND PROPERTY ENVIRONMENT QT_QPA_PLATFORM=offscreen)
+  else()
+    target_precompile_headers(${name} REUSE_FROM pch_test)
   endif()
 endfunction()
 
@@ -59,14 +63,20 @@ foreach(script layers sources paths selftest)
   set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 60)
 endforeach()
 
+add_test(NAME model.payment COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
+set_tests_properties(model.payment PROPERTIES LABELS model)
+
 tekil_tests(unit base tekil_base)
+add_test(NAME unit.unmatched_filter COMMAND test_unit_base)
+set_tests_properties(unit.unmatched_filter PROPERTIES LABELS unit ENVIRONMENT TEKIL_TEST_CLASS=NoSuchTest WILL_FAIL ON)
 tekil_tests(unit http tekil_http tekil_sandbox)
 tekil_tests(unit jobs tekil_jobs)
 tekil_tests(unit payments tekil_api)
 tekil_tests(unit providers tekil_providers)
 tekil_tests(unit recovery tekil_recovery)
 tekil_tests(unit reconciliation tekil_reconciliation tekil_sandbox)
-tekil_tests(db db tekil_db)
+tekil_tests(db db tekil_workspace)
+tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_sandbox tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db people tekil_people tekil_payments tekil_ledger tekil_test_lab)
@@ -91,6 +101,11 @@ foreach(noun crash weather refunds)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
     ENVIRONMENT "QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=3000000")
 endforeach()
+# The longest start first. Programs that keep every core busy take turns, so that the others' leases do not run out.
+set_tests_properties(system.payments system.workspace PROPERTIES COST 1000)
+set_tests_properties(system.crash system.refunds system.weather system.bench model.payment
+  PROPERTIES COST 900 RESOURCE_LOCK processors)
+set_tests_properties(system.reconciliation system.people db.reconciliation PROPERTIES COST 800)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
   tekil_tests(ui db tekil_test_ui)
@@ -102,4 +117,5 @@ if(TEKIL_UI)
   tekil_tests(ui overview tekil_test_ui)
   tekil_tests(ui ledger tekil_test_ui)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
+  target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()

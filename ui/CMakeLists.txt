@@ -1,5 +1,9 @@
 # The console's rooms. They know core/base and Qt, never the rest of the core: the link proves it.
 set(CMAKE_AUTOMOC ON)
+tekil_precompile(pch_ui LIBRARIES tekil_base Qt6::Widgets
+  HEADERS QApplication QBoxLayout QComboBox QDateTime QDialog QJsonArray QJsonDocument QJsonObject QKeyEvent QLabel
+    QLineEdit QMenu QPainter QPointer QPushButton QRegularExpression QSettings QTableView QThread QTimeZone QTimer)
+set(TEKIL_PRECOMPILED pch_ui)
 
 tekil_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
 tekil_room(tekil_ui_db ui/db tekil_widgets Qt6::Sql PostgreSQL::PostgreSQL)

@@ -1,4 +1,4 @@
-# Fuzz targets (clang's libFuzzer), built from the few sources that they need: preset `fuzz`, step `fuzz` of packaging/check.
+# Fuzz targets (clang's libFuzzer), built from the few sources that they need: preset `fuzz`, step `fuzz` of .ci/run.
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "libFuzzer comes with clang: use the preset fuzz")
 endif()
@@ -13,7 +13,7 @@ set(fuzz_sources
   core/base/check.cpp core/base/currency.cpp core/base/digest.cpp core/base/error_code.cpp core/base/json.cpp
   core/base/money.cpp core/base/uuid.cpp core/base/clock.cpp core/base/digest_stream.cpp
   core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
-  core/payments/content_type.cpp core/payments/idempotency_key.cpp core/payments/prefer.cpp core/payments/request.cpp
+  core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
   core/providers/answer_rules.cpp core/providers/backoff_rules.cpp)
 file(GLOB settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp" "${CMAKE_SOURCE_DIR}/core/reconciliation/readers/*.cpp")
@@ -29,12 +29,14 @@ target_compile_options(tekil_fuzz PUBLIC -O1 -g1 -fno-omit-frame-pointer -fsanit
 target_compile_definitions(tekil_fuzz PUBLIC _GLIBCXX_ASSERTIONS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS)
 target_link_libraries(tekil_fuzz PUBLIC Boost::boost Boost::json OpenSSL::Crypto Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP)
 
-add_custom_target(tests_fuzz)
 foreach(target http_request idempotency_key money_text provider_answer
     settlement_bai2 settlement_camt settlement_csv settlement_file settlement_swift)
   add_executable(fuzz_${target} ${target}.cpp)
   target_link_libraries(fuzz_${target} PRIVATE tekil_fuzz)
   target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer,address,undefined)
   set_target_properties(fuzz_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/fuzz")
-  add_dependencies(tests_fuzz fuzz_${target})
+  # A few seconds with one seed, so that CI does not fail by chance.
+  file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/${target}")
+  add_test(NAME fuzz.${target}
+    COMMAND fuzz_${target} -seed=1 -max_total_time=4 ${target} "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target}")
 endforeach()

@@ -29,7 +29,7 @@ problems = []
 documents = [name for name in ("README.md", "ARCHITECTURE.md", "CHANGELOG.md") if exists(name)]
 # The selftest names what does not exist, on purpose.
 checked = [name for name in files(".md", ".cpp", ".h", ".sql", ".py", "CMakeLists.txt", ".cmake")
-           if name != "tests/lint/selftest.py"]
+           if not name.endswith("selftest.py")]
 for name in documents + checked:
     content = read(name)
     for start, passage in passages(name, content):

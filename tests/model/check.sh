@@ -65,6 +65,7 @@ run_one() {
   local expected name flags assertion dir=$2 began=$EPOCHREALTIME
   IFS='|' read -r expected name flags assertion <<<"$1"
   mkdir "$dir" && cd "$dir"
+  cp "${model%/*}"/*.pml . # under a name without the clone's path, for the compiler cache
   # Without optimisation: the compiler takes longer than nearly every search.
   local compile=(-O0 -w -DMEMLIM=1500) search=(-m100000 -w20)
   # The largest searches are the exception.
@@ -80,7 +81,7 @@ run_one() {
     if [ "$expected" = fails ]; then compile+=(-DBFS); fi # breadth first: the shortest trail, to be read
   fi
   # shellcheck disable=SC2086
-  spin -a $flags "$model" >spin.txt 2>&1 && gcc "${compile[@]}" -o pan pan.c >>spin.txt 2>&1 \
+  spin -a $flags payment.pml >spin.txt 2>&1 && ccache gcc "${compile[@]}" -c pan.c >>spin.txt 2>&1 && gcc -o pan pan.o \
     && ./pan "${search[@]}" >pan.txt 2>&1 || true
   touch pan.txt
   local verdict='no verdict' why

@@ -1,5 +1,8 @@
 #include "tests/support/cluster.h"
 
+#include "tests/support/paths.h"
+#include "tests/support/sql_pool.h"
+
 #include <fcntl.h>
 #include <libpq-fe.h>
 #include <pwd.h>
@@ -73,7 +76,7 @@ void giveToOwner(const fs::path& directory)
 // Where templates are kept: in the build's directory, unless the server's account cannot enter it.
 fs::path templatesDirectory()
 {
-    fs::path base = fs::path(TEKIL_BUILD_DIR) / "test-clusters";
+    fs::path base = fs::path(buildDirectory()) / "test-clusters";
     fs::create_directories(base);
     giveToOwner(base);
     if (runToEnd({"/usr/bin/test", "-x", base.string()}, asOwner()).exitCode == 0)
@@ -112,7 +115,7 @@ void stopServer(Process& server, int signal)
 
 fs::path makeTemporary()
 {
-    std::string pattern = "/tmp/" + std::string(kPrefix) + std::to_string(getpid()) + "-XXXXXX";
+    std::string pattern = scratchDirectory() + "/" + std::string(kPrefix) + std::to_string(getpid()) + "-XXXXXX";
     if (mkdtemp(pattern.data()) == nullptr)
         die("cannot create " + pattern);
     giveToOwner(pattern);
@@ -123,7 +126,7 @@ fs::path makeTemporary()
 void removeLeftovers()
 {
     std::error_code ignored;
-    for (const fs::directory_entry& entry : fs::directory_iterator("/tmp", ignored)) {
+    for (const fs::directory_entry& entry : fs::directory_iterator(scratchDirectory(), ignored)) {
         const std::string name = entry.path().filename().string();
         if (!name.starts_with(kPrefix))
             continue;
@@ -147,7 +150,7 @@ void makeTemplate(const fs::path& target)
            "log_statement = none\nlc_messages = 'C'\ntimezone = 'UTC'\n";
     {
         const std::unique_ptr<Process> server = startServer(data, work);
-        mustRun({TEKIL_TEMPLATE_PROGRAM, "make", work.string(), kTemplateDatabase}, asSelf());
+        mustRun({buildDirectory() + "/tests/make_test_template", "make", work.string(), kTemplateDatabase}, asSelf());
         stopServer(*server, SIGINT);
     }
     mustRun({"/bin/cp", "-a", data.string(), target.string() + ".new"});
@@ -160,7 +163,8 @@ void makeTemplate(const fs::path& target)
 void copyTemplate(const fs::path& to)
 {
     const fs::path base = templatesDirectory();
-    const fs::path target = base / mustRun({TEKIL_TEMPLATE_PROGRAM, "key"}, asSelf()).substr(0, 24);
+    const fs::path target = base
+                            / mustRun({buildDirectory() + "/tests/make_test_template", "key"}, asSelf()).substr(0, 24);
     const int lock = open((base / "lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0)
         die("cannot lock " + base.string());
@@ -172,22 +176,6 @@ void copyTemplate(const fs::path& to)
     }
     mustRun({"/bin/cp", "-a", "--reflink=auto", target.string(), to.string()});
     close(lock);
-}
-
-struct Closer {
-    void operator()(PGconn* connection) const { PQfinish(connection); }
-};
-
-std::string runSql(const std::string& dsn, const std::string& text)
-{
-    const std::unique_ptr<PGconn, Closer> connection(PQconnectdb(dsn.c_str()));
-    PGresult* const result = PQexec(connection.get(), text.c_str());
-    const ExecStatusType status = PQresultStatus(result);
-    if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK)
-        die(text + ": " + PQerrorMessage(connection.get()));
-    std::string first = PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "";
-    PQclear(result);
-    return first;
 }
 
 } // namespace
@@ -239,12 +227,13 @@ TestDatabase::TestDatabase(Content content)
     static std::atomic<int> count = 0;
     m_name = "test_" + std::to_string(++count);
     runSql(TestCluster::instance().dsn("postgres", "postgres"),
-           "CREATE DATABASE " + m_name + " OWNER tekil_owner TEMPLATE "
+           "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE "
                + (content == Content::Schema ? kTemplateDatabase : "template0"));
 }
 
 TestDatabase::~TestDatabase()
 {
+    closeSql(dsn("postgres"));
     runSql(TestCluster::instance().dsn("postgres", "postgres"), "DROP DATABASE " + m_name + " WITH (FORCE)");
 }
 

@@ -2,8 +2,9 @@
 
 #include "core/base/json.h"
 #include "core/base/uuid.h"
+#include "tests/support/paths.h"
+#include "tests/support/sql_pool.h"
 
-#include <libpq-fe.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -31,7 +32,7 @@ using namespace std::chrono_literals;
 
 std::string program(const char* name)
 {
-    return std::string(TEKIL_BIN_DIR) + "/" + name;
+    return buildDirectory() + "/bin/" + name;
 }
 
 std::string contentOf(const fs::path& file)
@@ -70,8 +71,28 @@ bool startsWithIgnoringCase(std::string_view text, std::string_view start)
     return true;
 }
 
-struct Closer {
-    void operator()(PGconn* connection) const { PQfinish(connection); }
+fs::path makeDirectory()
+{
+    std::string pattern = scratchDirectory() + "/tekil-test-" + std::to_string(getpid())
+                          + "-XXXXXX"; // TestCluster removes leftovers
+    if (mkdtemp(pattern.data()) == nullptr)
+        die("cannot create " + pattern);
+    fs::permissions(pattern, fs::perms(0755)); // the workspace's owner must enter it
+    return pattern;
+}
+
+// Creating and migrating a workspace takes seconds, so a test program does it once and copies the result.
+struct EmptyWorkspace {
+    EmptyWorkspace()
+    {
+        if (runToEnd({buildDirectory() + "/tests/make_test_template", "workspace", directory / "ws"}, {.errorFile = ""})
+                .exitCode
+            != 0)
+            die("cannot create a workspace");
+    }
+    ~EmptyWorkspace() { fs::remove_all(directory); }
+
+    const fs::path directory = makeDirectory();
 };
 
 constexpr auto kPatience = 40s; // longer than any wait a merchant may ask for
@@ -133,13 +154,13 @@ std::optional<int> Engine::terminate(std::chrono::milliseconds within)
     return m_process->wait(within);
 }
 
-EngineLab::EngineLab(const LabOptions& options) : m_options(options)
+EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_directory(makeDirectory())
 {
-    std::string pattern = "/tmp/tekil-lab-XXXXXX";
-    if (mkdtemp(pattern.data()) == nullptr)
-        die("cannot create " + pattern);
-    m_directory = pattern;
-    fs::permissions(m_directory, fs::perms(0755)); // the workspace's owner must enter it
+    if (options.environment.empty()) { // otherwise the creation is part of the test
+        static const EmptyWorkspace empty;
+        if (runToEnd({"cp", "-a", empty.directory / "ws", workspace()}).exitCode != 0)
+            die("cannot copy the workspace");
+    }
     m_bankPort = options.providerPort;
     if (m_bankPort == 0) {
         m_bank = std::make_unique<Process>(Texts{program("tekil-bank")}, ProcessOptions{.errorFile = ""});
@@ -156,6 +177,7 @@ EngineLab::EngineLab(const LabOptions& options) : m_options(options)
 
 EngineLab::~EngineLab()
 {
+    closeSql(m_dsn);
     if (m_engine)
         m_engine->terminate(15s);
     m_engine.reset();
@@ -219,14 +241,13 @@ std::string EngineLab::admin(Texts arguments, std::string_view member) const
 
 std::string EngineLab::sql(const std::string& text, const std::string& role) const
 {
-    const std::unique_ptr<PGconn, Closer> connection(PQconnectdb((m_dsn + " user=" + role).c_str()));
-    PGresult* const result = PQexec(connection.get(), text.c_str());
-    const ExecStatusType status = PQresultStatus(result);
-    if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK)
-        die(text + ": " + PQerrorMessage(connection.get()));
-    std::string first = PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "";
-    PQclear(result);
-    return first;
+    return runSql(m_dsn + " user=" + role, text);
+}
+
+void EngineLab::expireLeases() const
+{
+    owner("update tekil.idempotency_record set locked_until = clock_timestamp() where status = 'Processing';"
+          "update tekil.action_request set locked_until = clock_timestamp() where state = 'approved'");
 }
 
 std::int64_t EngineLab::count(const std::string& table) const

@@ -88,6 +88,8 @@ public:
     std::string sql(const std::string& text, const std::string& role = "tekil_engine") const;
     // The same as the schema's owner, who may set what the engine may not: rows' times above all.
     std::string owner(const std::string& text) const { return sql(text, "tekil_owner"); }
+    // After a kill: makes open payments and approved requests due now, as the end of their leases would.
+    void expireLeases() const;
     std::int64_t count(const std::string& table) const;
 
     // An account of the merchant's, with money on it.

@@ -1,6 +1,8 @@
 // What an engine would do, step by step.
 #include "tests/support/payment_seed.h"
 
+#include "tests/support/paths.h"
+
 #include <cstdio>
 #include <fstream>
 #include <iterator>
@@ -13,7 +15,7 @@ const std::string kInstance = "'00000000-0000-7000-8000-0000000000ff'";
 
 std::string claimStatement()
 {
-    std::ifstream file(TEKIL_SOURCE_DIR "/sql/queries/payments/claim.sql");
+    std::ifstream file(sourceDirectory() + "/sql/queries/payments/claim.sql");
     return {std::istreambuf_iterator<char>(file), {}};
 }
 

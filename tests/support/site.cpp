@@ -1,6 +1,7 @@
 #include "tests/support/site.h"
 
 #include "core/base/json.h"
+#include "tests/support/paths.h"
 
 #include <atomic>
 #include <charconv>
@@ -56,7 +57,7 @@ Reply exchange(std::uint16_t port, std::string_view method, std::string_view tar
 Banks::Banks(const std::string& rules)
 {
     for (Bank& bank : m_banks) {
-        bank.process = std::make_unique<Process>(Texts{std::string(TEKIL_BIN_DIR) + "/tekil-bank"});
+        bank.process = std::make_unique<Process>(Texts{buildDirectory() + "/bin/tekil-bank"});
         const std::string ready = bank.process->readLine().value_or("");
         const std::size_t colon = ready.rfind(':');
         if (colon == std::string::npos)
@@ -196,7 +197,7 @@ std::string Site::judge(const std::vector<BankCharge>& charges, const std::vecto
     for (const std::string& complaint : judgeBooks(m_database.dsn(), here, given))
         all += complaint + "\n";
     const Ended verified = runToEnd(
-        {std::string(TEKIL_BIN_DIR) + "/tekild", "verify", "--dsn", m_database.dsn("tekil_owner")});
+        {buildDirectory() + "/bin/tekild", "verify", "--dsn", m_database.dsn("tekil_owner")});
     return verified.exitCode == 0 ? all : all + verified.output;
 }
 

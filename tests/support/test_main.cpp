@@ -38,15 +38,16 @@ int runAll(int argc, char** argv)
     std::string noHandler = "-nocrashhandler";
     arguments.push_back(noHandler.data());
     const QByteArray only = qgetenv("TEKIL_TEST_CLASS"); // one class, so that its functions can be named as arguments
-    int failed = 0;
+    int failed = 0, matched = 0;
     for (const MakeTest make : registered()) {
         const std::unique_ptr<QObject> test(make());
-        if (!only.isEmpty() && only != test->metaObject()->className())
+        if (!only.isEmpty() && only != QByteArray(test->metaObject()->className()).split(':').back())
             continue;
+        ++matched;
         failed += QTest::qExec(test.get(), static_cast<int>(arguments.size()), arguments.data()) == 0 ? 0 : 1;
     }
-    if (registered().empty()) {
-        qCritical("no test class is registered");
+    if (matched == 0) {
+        qCritical("no test class matches TEKIL_TEST_CLASS=%s", only.constData());
         return 1;
     }
     return failed;

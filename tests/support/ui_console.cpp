@@ -1,5 +1,5 @@
 // Payments are made by the engine's routines, requests by people's.
-#include "tests/ui/pages/whole_console.h"
+#include "tests/support/ui_console.h"
 
 #include "ui/pages/all_pages.h"
 #include "ui/shell/appearance.h"
@@ -49,8 +49,44 @@ void WholeConsole::seedDay(std::int64_t times)
 
 ui::MainWindow* WholeConsole::signIn(const QString& login, const QString& conninfo)
 {
-    m_windows << signedIn(conninfo.isEmpty() ? conninfoOf(m_database) : conninfo, login, ui::allPages());
-    return m_windows.back();
+    ui::SignInPlace place;
+    place.conninfo = conninfo.isEmpty() ? conninfoOf(m_database) : conninfo;
+    place.name = u"pay-core@db1"_s;
+    place.environment = ui::Environment::Demo;
+    m_windows << new ui::MainWindow(place, login, nullptr, ui::allPages());
+    window()->resize(1440, 900);
+    window()->show();
+    window()->signInPage()->passwordField()->setText(u"right"_s);
+    QTest::mouseClick(window()->signInPage()->signInButton(), Qt::LeftButton);
+    [&] { QTRY_VERIFY_WITH_TIMEOUT(window()->session() && window()->isActiveWindow(), kWait); }();
+    return window();
+}
+
+ui::MainWindow* WholeConsole::signInAt(const QString& pageId, const QString& login, const QString& conninfo)
+{
+    for (const QPointer<ui::MainWindow>& window : std::exchange(m_windows, {}))
+        delete window;
+    signIn(login, conninfo)->showPage(pageId);
+    return window();
+}
+
+ui::reconciliation::ReconciliationPage* WholeConsole::openReconciliation(const QString& login)
+{
+    return static_cast<ui::reconciliation::ReconciliationPage*>(signInAt(u"reconciliation"_s, login)->page());
+}
+
+std::string WholeConsole::seedSettlementDay()
+{
+    const std::string done = m_seed.payment("Completed", "45733", 125'000);
+    const std::string unknown = m_seed.payment("Unknown", "45982", 100'000);
+    const std::string failed = m_seed.payment("Failed", "46001", 34'900);
+    m_seed.letSendsPass();
+    return settlement().file("bank-2026-03-05.csv",
+                             {{"sale", done, "BNK-1", 125'000},
+                              {"sale", unknown, "BNK-2", 100'000},
+                              {"sale", failed, "BNK-3", 34'900},
+                              {"sale", "", "BNK-4", 57'600}},
+                             false, true);
 }
 
 ui::recovery::UnknownPage* WholeConsole::unknown(ui::MainWindow* window)

@@ -1,15 +1,16 @@
-// The whole console over a seeded database, as the tests of this folder sit down at it.
+// The fixture of the console's tests: a seeded database, and windows signed in to it.
 #pragma once
 
 #include "tests/support/payment_seed.h"
+#include "tests/support/settlement_seed.h"
 #include "tests/support/ui_desk.h"
 #include "ui/actions/approvals_page.h"
+#include "ui/pages/all_pages.h"
+#include "ui/reconciliation/reconciliation_page.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/recovery/unknown_page.h"
 
 namespace tekil::test {
-
-inline constexpr int kWait = 30'000;
 
 class WholeConsole {
 public:
@@ -21,7 +22,14 @@ public:
     // An outage of four, a single unknown payment, one of each other state, a note, a request of operations2 and one
     // that finance1 has made; an engine that runs.
     void seedDay(std::int64_t times = 1); // all amounts this often
-    ui::MainWindow* signIn(const QString& login, const QString& conninfo = {});
+    // A file that settles one payment, completes an Unknown one, and has a late and an unexpected charge. Its number.
+    std::string seedSettlementDay();
+    ui::MainWindow* signIn(const QString& login, const QString& conninfo = {}); // in one more window
+    ui::MainWindow* window() const { return m_windows.back(); }
+    // Closes the other windows first.
+    ui::MainWindow* signInAt(const QString& pageId, const QString& login, const QString& conninfo = {});
+    ui::reconciliation::ReconciliationPage* openReconciliation(const QString& login = QStringLiteral("finance1"));
+    SettlementSeed settlement() const { return SettlementSeed(m_database); }
     std::string sql(const std::string& text) const { return m_database.sql(text); }
     const TestDatabase& database() const { return m_database; }
     PaymentSeed& seed() { return m_seed; }
@@ -35,6 +43,18 @@ private:
     PaymentSeed m_seed{m_database};
     std::string m_request;
     QVector<QPointer<ui::MainWindow>> m_windows;
+};
+
+// Gives each test function a fresh console.
+class ConsoleTest : public QObject {
+    Q_OBJECT
+protected Q_SLOTS:
+    void init() { m_console = std::make_unique<WholeConsole>(); }
+    void cleanup() { m_console.reset(); }
+
+protected:
+    std::unique_ptr<WholeConsole> m_console;
+    QPointer<ui::MainWindow> m_window;
 };
 
 } // namespace tekil::test

@@ -1,25 +1,36 @@
-// Types the password and presses the button, as people do.
 #include "tests/support/ui_desk.h"
 
 #include <QLabel>
 
 namespace tekil::test {
 
-using namespace Qt::Literals::StringLiterals;
-
-QPointer<ui::MainWindow> signedIn(const QString& conninfo, const QString& login, const QVector<ui::MakePage>& pages)
+void settle()
 {
-    ui::SignInPlace place;
-    place.conninfo = conninfo;
-    place.name = u"pay-core@db1"_s;
-    place.environment = ui::Environment::Demo;
-    QPointer<ui::MainWindow> window = new ui::MainWindow(place, login, nullptr, pages);
-    window->resize(1440, 900);
-    window->show();
-    window->signInPage()->passwordField()->setText(u"right"_s);
-    QTest::mouseClick(window->signInPage()->signInButton(), Qt::LeftButton);
-    [&] { QTRY_VERIFY_WITH_TIMEOUT(window->session(), 30'000); }();
-    return window;
+    const auto isIdle = [](QWidget* widget) {
+        const auto* window = qobject_cast<ui::MainWindow*>(widget);
+        return !window || !window->session() || window->session()->isIdle();
+    };
+    int idleTurns = 0; // an answer may start the next read from a queued call
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            idleTurns = std::ranges::all_of(QApplication::topLevelWidgets(), isIdle) ? idleTurns + 1 : 0;
+            return idleTurns > 3;
+        },
+        kWait));
+}
+
+void typeInto(QLineEdit* field, const QString& text)
+{
+    field->setFocus();
+    field->clear();
+    QTest::keyClicks(field, text);
+    QTest::keyClick(field, Qt::Key_Return);
+}
+
+void pick(QComboBox* box, const QString& code)
+{
+    QTRY_VERIFY_WITH_TIMEOUT(box->findData(code) >= 0, kWait);
+    box->setCurrentIndex(box->findData(code));
 }
 
 QString conninfoOf(const TestDatabase& database)

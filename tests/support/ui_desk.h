@@ -1,10 +1,12 @@
-// One person at one window over a seeded database, as ui tests sit down at it.
+// What the console's tests do with widgets.
 #pragma once
 
 #include "tests/support/cluster.h"
 #include "ui/shell/main_window.h"
 
 #include <QApplication>
+#include <QComboBox>
+#include <QLineEdit>
 #include <QPointer>
 #include <QTest>
 
@@ -12,8 +14,12 @@
 
 namespace tekil::test {
 
-// Signs in as `login` with the password of PaymentSeed's people. `conninfo` is the database's, or a proxy's before it.
-QPointer<ui::MainWindow> signedIn(const QString& conninfo, const QString& login, const QVector<ui::MakePage>& pages);
+inline constexpr int kWait = 30'000;
+
+// Waits until no window has a read or an action under way: before a look at the result, or a check that there is none.
+void settle();
+void typeInto(QLineEdit* field, const QString& text); // replaces its text and presses Enter
+void pick(QComboBox* box, const QString& code); // waits for the item
 QString conninfoOf(const TestDatabase& database);
 
 // All words of the labels under a widget, a line each.

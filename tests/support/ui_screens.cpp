@@ -1,6 +1,7 @@
 // Renders into images; the platform's own screen is not needed.
 #include "tests/support/ui_screens.h"
 
+#include "tests/support/paths.h"
 #include "tests/support/ui_application.h"
 #include "ui/shell/appearance.h"
 
@@ -16,7 +17,7 @@ void shootScreens(QWidget& window, const QString& name)
 {
     if (!qEnvironmentVariableIsSet("TEKIL_SCREENS"))
         return;
-    const QDir folder(QStringLiteral(TEKIL_SCREENS_DIR));
+    const QDir folder(QString::fromStdString(buildDirectory() + "/screens"));
     folder.mkpath(u"."_s);
     for (const ui::Theme theme : {ui::Theme::Light, ui::Theme::Dark})
         for (const ui::Language language : {ui::Language::English, ui::Language::Turkish}) {

@@ -70,7 +70,7 @@ void CasesTest::cleanup()
     m_books = std::make_unique<Books>(100'000);
 }
 
-// B52, and design section 4: late truth is a case, never a revival.
+// B52: late truth is a case, never a revival.
 void CasesTest::aCaptureAfterAFailureIsACaseAndNoRevival()
 {
     const Wanted paid = failed("1");

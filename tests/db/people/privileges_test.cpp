@@ -1,5 +1,6 @@
 // All that every group role may do, against a list: whatever a change adds or takes away has to be written there too.
 #include "tests/db/payments/books.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -69,12 +70,12 @@ void PrivilegesTest::everyPrivilegeIsOnTheList()
     std::string now;
     for (int row = 0; row < rows.count(); ++row)
         now += std::string(rows.text(row, 0)) + "\n";
-    const std::string file = TEKIL_SOURCE_DIR "/tests/data/privileges.txt";
+    const std::string file = sourceDirectory() + "/tests/data/privileges.txt";
     std::ifstream in(file);
     std::stringstream listed;
     listed << in.rdbuf();
     if (now != listed.str()) {
-        const std::string actual = std::string(TEKIL_BIN_DIR) + "/../privileges-now.txt";
+        const std::string actual = buildDirectory() + "/privileges-now.txt";
         std::ofstream(actual) << now;
         QFAIL(("what the roles may do is not what tests/data/privileges.txt says; compare it with " + actual).c_str());
     }

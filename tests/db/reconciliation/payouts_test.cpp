@@ -1,6 +1,7 @@
 // Payouts and what came to bank accounts: one is found in the other by a name, by a merchant number, or as a sum that
 // can be no other; what may be is only proposed, and what is missing is a case.
 #include "tests/db/reconciliation/bank_account.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -231,7 +232,7 @@ void PayoutsTest::twoEnginesAtOnceFindEachOnce()
 void PayoutsTest::aNotificationIsNoDeposit()
 {
     const auto fileOf = [](const std::string& name) {
-        std::ifstream file(TEKIL_SOURCE_DIR "/tests/data/settlement/" + name);
+        std::ifstream file(sourceDirectory() + "/tests/data/settlement/" + name);
         return std::string(std::istreambuf_iterator<char>(file), {});
     };
     m_books->import(fileOf("camt054.xml"));

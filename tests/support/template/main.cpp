@@ -1,7 +1,9 @@
 // Makes the template database that tests copy: "key" prints what its content depends on, "make SOCKETDIR DATABASE"
-// makes it on a running cluster. A program of its own, so that tests of the window need nothing of core/.
+// makes it on a running cluster. "workspace DIR" creates an empty workspace.
+// A program of its own, so that tests of the window need nothing of core/.
 #include "core/base/digest.h"
 #include "core/db/migrator.h"
+#include "core/workspace/workspace.h"
 
 #include <cstdio>
 #include <string>
@@ -57,6 +59,10 @@ int main(int argc, char** argv)
     }
     if (verb == "make" && argc == 4)
         return make(argv[2], argv[3], schema);
-    std::fputs("usage: make_test_template key | make SOCKETDIR DATABASE\n", stderr);
+    if (verb == "workspace" && argc == 3) {
+        const auto made = workspace::Workspace::open(argv[2]);
+        return made ? 0 : fail(made.error());
+    }
+    std::fputs("usage: make_test_template key | make SOCKETDIR DATABASE | workspace DIR\n", stderr);
     return 2;
 }

@@ -1,6 +1,7 @@
 // tekil-bench: a short measurement tells what the bank booked, leaves nothing behind, and refuses what makes no sense.
 #include "core/base/json.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -18,7 +19,7 @@ namespace {
 
 std::string program()
 {
-    return std::string(TEKIL_BIN_DIR) + "/tekil-bench";
+    return buildDirectory() + "/bin/tekil-bench";
 }
 
 // A directory that the workspace's owner can enter, gone with the test.

@@ -1,6 +1,7 @@
 // An engine is killed at every named place, before providers of every class and banks of every behaviour; another one
 // takes over or is started; the client retries with its key. One payment and one engine of its own for each scenario,
 // so that exactly this payment is at exactly that place. Enumerated, not sampled.
+#include "tests/support/crash_sample.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 
@@ -381,6 +382,7 @@ private Q_SLOTS:
     {
         m_front.reset();
         m_banks.reset();
+        QVERIFY2(m_played > 0 || !qEnvironmentVariableIsSet("TEKIL_CRASH_ONLY"), "TEKIL_CRASH_ONLY matches nothing");
     }
 
     void noEffectIsDoubledWhereAnEngineIsKilled() { play(firstLife(), true); }
@@ -393,6 +395,7 @@ private:
     void play(std::vector<Scenario> scenarios, bool withSurvivor);
     QStringList doubled(const std::vector<BankCharge>& charges, const std::map<std::string, std::string>& names) const;
 
+    std::size_t m_played = 0;
     std::unique_ptr<Banks> m_banks;
     std::unique_ptr<Site> m_front; // whose payments go on side by side
 };
@@ -411,14 +414,8 @@ QStringList CrashEverywhereTest::doubled(const std::vector<BankCharge>& charges,
 
 void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivor)
 {
-    if (const char* const only = std::getenv("TEKIL_CRASH_ONLY")) // a part of a scenario's name, to look at one closely
-        std::erase_if(scenarios, [only](const Scenario& each) { return each.name().find(only) == std::string::npos; });
-    else if (std::getenv("TEKIL_CRASH_ALL") == nullptr) { // one in seven: every place, with pairs that move on
-        std::vector<Scenario> some;
-        for (std::size_t i = 0; i < scenarios.size(); i += 7)
-            some.push_back(scenarios[i]);
-        scenarios = std::move(some);
-    }
+    scenarios = crashSample(scenarios, 7);
+    m_played += scenarios.size();
     const auto began = std::chrono::steady_clock::now();
     const std::unique_ptr<Engine> survivor = withSurvivor ? m_front->start() : nullptr;
     QVERIFY(survivor != nullptr || !withSurvivor);

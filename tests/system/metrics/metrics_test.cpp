@@ -1,5 +1,6 @@
 // Metrics of real engines against known traffic, and their documentation and Prometheus rules.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -17,7 +18,7 @@ QString scrape(EngineLab& lab, const Engine& engine)
 
 QString sourceFile(const QString& path)
 {
-    QFile file(QStringLiteral(TEKIL_SOURCE_DIR "/") + path);
+    QFile file(QString::fromStdString(sourceDirectory() + "/") + path);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

@@ -1,5 +1,6 @@
 // The command line that operators and scripts rely on: exit codes, one clear line, the configuration file.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -229,7 +230,7 @@ void CommandLineTest::aDatabaseThatIsNotThereIsSaidSo()
 {
     const std::string log = (m_lab->directory() / "nowhere.log").string();
     const Ended ended = runToEnd(
-        {std::string(TEKIL_BIN_DIR) + "/tekild", "verify", "--dsn", "host=127.0.0.1 port=1 dbname=tekil user=x"},
+        {buildDirectory() + "/bin/tekild", "verify", "--dsn", "host=127.0.0.1 port=1 dbname=tekil user=x"},
         {.errorFile = log});
     QCOMPARE(ended.exitCode, 1);
     std::ifstream in(log);

@@ -1,6 +1,7 @@
 // Leases between engines: a holder that was paused, one that drains, a standby that is away, a capture that is found
 // late. Time is moved by writing the rows' times.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -31,7 +32,7 @@ private:
     static std::unique_ptr<Process> startBank(std::uint16_t port)
     {
         auto bank = std::make_unique<Process>(
-            Texts{std::string(TEKIL_BIN_DIR) + "/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
+            Texts{buildDirectory() + "/bin/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
             ProcessOptions{.errorFile = ""});
         return bank->readLine() ? std::move(bank) : nullptr;
     }

@@ -73,7 +73,7 @@ void LifetimeTest::sigtermEndsWhatIsInFlight()
     QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "20"));
     const auto before = std::chrono::steady_clock::now();
     m_lab->engine().process().send(SIGTERM);
-    std::this_thread::sleep_for(300ms);
+    QVERIFY(m_lab->becomes("select count(draining_at) from tekil.engine_instance", "1"));
     const Reply late = m_lab->post(payment("11.00"), freshKey());
     QVERIFY2(late.status == 503 || late.status == 0, late.head.c_str()); // draining, or the door is shut
     QVERIFY(m_lab->engine().process().wait(10s) == 0);

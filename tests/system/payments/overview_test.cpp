@@ -19,6 +19,7 @@ private Q_SLOTS:
             QCOMPARE(lab.post(payment("10.00"), freshKey()).status, 201);
         // A check that began after the payments ended.
         const std::string after = lab.sql("select clock_timestamp()");
+        lab.owner("update tekil.books_turn set next_at = 'epoch'");
         QVERIFY(lab.becomes("select count(*) > 0 from tekil.books_check where started_at > '" + after
                                 + "' and problems = 0 and accounts >= 3",
                             "t", std::chrono::seconds(60)));
@@ -59,6 +60,7 @@ private Q_SLOTS:
                 one.join();
             lab.restart();
         }
+        lab.expireLeases();
         QVERIFY(lab.becomes("select count(*) from tekil.payment where status = 'Processing'", "0",
                             std::chrono::seconds(120)));
         QCOMPARE(lab.judge(), std::string()); // tekild verify compares the counters with the payments

@@ -1,6 +1,7 @@
 // A provider that is away or silent: its breaker refuses new payments before their claim, what was accepted waits,
 // nothing fails by silence, and the other provider's payments go on.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -107,7 +108,7 @@ void ProviderAwayTest::anOpenBreakerRefusesBeforeTheClaimAndWhatWasAcceptedWaits
                            "tekil.provider_state s join tekil.provider v using (provider_id)",
                            "bank true,dead false"));
 
-    Process bank({std::string(TEKIL_BIN_DIR) + "/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
+    Process bank({buildDirectory() + "/bin/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
                  ProcessOptions{.errorFile = ""});
     QVERIFY(bank.readLine().has_value());
     QVERIFY(m_lab->becomes("select count(*) from tekil.payment where status <> 'Completed'", "0", 60s));

@@ -304,6 +304,8 @@ void PeoplePathTest::aKilledExecutorRefundsOnce()
     if (killed)
         QVERIFY(killed->process().wait(20s).has_value());
     QVERIFY(desk.refundsAtTheBank(request) <= 1);
+    if (place != "action.take.after:crash") // this one waits for the real lease
+        desk.lab.expireLeases();
     const auto heir = desk.start("actions,recovery");
     QVERIFY(heir);
     QVERIFY2(desk.lab.becomes(desk.statement(request), "executed", 30s), desk.stateOf(request).c_str());
@@ -336,6 +338,7 @@ void PeoplePathTest::aKilledExecutorResolvesOnce()
     const auto killed = desk.start("actions", place.toStdString() + ":crash");
     if (killed)
         QVERIFY(killed->process().wait(20s).has_value());
+    desk.lab.expireLeases();
     const auto heir = desk.start("actions");
     QVERIFY2(desk.lab.becomes(desk.statement(request), "executed", 30s), desk.stateOf(request).c_str());
     QCOMPARE(desk.lab.sql("select count(*) || ' ' || max(kind) from tekil.ledger_transaction where operation_id = '"

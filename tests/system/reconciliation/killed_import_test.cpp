@@ -1,5 +1,6 @@
 // An import that is killed in its middle leaves nothing, and the next one does it whole.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -42,7 +43,7 @@ void KilledImportTest::leavesNothingAndTheNextOneDoesItWhole()
           "from tekil.deposit) || ' ' || (select count(*) from tekil.deposit_word) from tekil.settlement_file";
     {
         Process import(
-            {std::string(TEKIL_BIN_DIR) + "/tekild", "settlement", "import", file, "--workspace", lab.workspace()});
+            {buildDirectory() + "/bin/tekild", "settlement", "import", file, "--workspace", lab.workspace()});
         // Nobody sees its rows yet, but the table has grown by them.
         QVERIFY(
             lab.becomes("select pg_relation_size('tekil.settlement_line') > 4000000", "t", std::chrono::seconds(120)));

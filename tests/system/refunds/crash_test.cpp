@@ -2,6 +2,7 @@
 // another one is started, the merchant retries with its key, and the bookkeeper judges. A database for each scenario,
 // so that exactly this refund is at exactly that place. Enumerated, not sampled (one in five, all with
 // TEKIL_CRASH_ALL).
+#include "tests/support/crash_sample.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 
@@ -180,15 +181,8 @@ std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, co
 
 void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
 {
-    std::vector<Scenario> scenarios = allScenarios();
-    if (const char* const only = std::getenv("TEKIL_CRASH_ONLY")) {
-        std::erase_if(scenarios, [only](const Scenario& each) { return each.name().find(only) == std::string::npos; });
-    } else if (std::getenv("TEKIL_CRASH_ALL") == nullptr) {
-        std::vector<Scenario> some;
-        for (std::size_t i = 0; i < scenarios.size(); i += kStride)
-            some.push_back(scenarios[i]);
-        scenarios = std::move(some);
-    }
+    const std::vector<Scenario> scenarios = crashSample(allScenarios(), kStride);
+    QVERIFY2(!scenarios.empty(), "TEKIL_CRASH_ONLY matches nothing");
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
     QStringList wrong;

@@ -1,6 +1,7 @@
 #include "tests/system/restore/server_copy.h"
 
 #include "core/db/connection.h"
+#include "tests/support/paths.h"
 
 #include <QTest>
 #include <unistd.h>
@@ -67,7 +68,7 @@ std::string ServerCopy::sql(const std::string& text, const std::string& user) co
 
 Ended ServerCopy::tekild(std::vector<std::string> arguments) const
 {
-    arguments.insert(arguments.begin(), {TEKIL_BIN_DIR "/tekild", "--dsn", dsn("tekil_owner")});
+    arguments.insert(arguments.begin(), {buildDirectory() + "/bin/tekild", "--dsn", dsn("tekil_owner")});
     return runToEnd(arguments);
 }
 

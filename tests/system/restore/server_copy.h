@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/support/cluster.h"
+#include "tests/support/paths.h"
 
 #include <QTemporaryDir>
 
@@ -26,7 +27,7 @@ public:
     void crash();
 
 private:
-    QTemporaryDir m_directory{QStringLiteral("/tmp/tekil-copy-XXXXXX")};
+    QTemporaryDir m_directory{QString::fromStdString(scratchDirectory() + "/tekil-copy-XXXXXX")};
     std::string m_database;
     std::unique_ptr<Process> m_server;
 };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 
 #include <QtGlobal>
 
@@ -65,7 +66,7 @@ class Place {
 public:
     Place()
     {
-        std::string pattern = "/tmp/tekil-place-XXXXXX";
+        std::string pattern = scratchDirectory() + "/tekil-place-XXXXXX";
         if (mkdtemp(pattern.data()) == nullptr || chmod(pattern.c_str(), 0755) != 0)
             qFatal("no temporary directory");
         root = pattern;
@@ -85,7 +86,7 @@ public:
         const std::filesystem::path log = root / ("stderr-" + freshKey());
         std::ofstream(log).close();
         chmod(log.c_str(), 0666);
-        arguments.insert(arguments.begin(), std::string(TEKIL_BIN_DIR) + "/tekild");
+        arguments.insert(arguments.begin(), buildDirectory() + "/bin/tekild");
         options.errorFile = log.string();
         Ended ended = runToEnd(arguments, options);
         if (errors != nullptr)

@@ -1,4 +1,5 @@
 // What a workspace refuses, in one line that says what to do, with everything left as it was; and what it copes with.
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/system/workspace/place.h"
 
@@ -187,9 +188,9 @@ private Q_SLOTS:
         const fs::path workspace = place.root / "w";
         std::vector<std::unique_ptr<Process>> programs;
         for (int i = 0; i < count; ++i)
-            programs.push_back(std::make_unique<Process>(Texts{std::string(TEKIL_BIN_DIR) + "/tekild", "run",
-                                                               "--workspace", workspace.string(), "--listen",
-                                                               "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
+            programs.push_back(std::make_unique<Process>(Texts{buildDirectory() + "/bin/tekild", "run", "--workspace",
+                                                               workspace.string(), "--listen", "127.0.0.1:0",
+                                                               "--admin-listen", "127.0.0.1:0"},
                                                          ProcessOptions{.errorFile = ""}));
         for (const auto& program : programs)
             QVERIFY(has(program->readLine(300s).value_or("nothing"), "\"ready\":true"));

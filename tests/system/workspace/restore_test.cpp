@@ -1,5 +1,6 @@
 // A backup brought back: nothing that was in flight is charged twice, nothing that was there is deleted, people sign
 // in.
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/system/workspace/place.h"
 
@@ -77,7 +78,7 @@ void RestoreTest::whatMayHaveBeenSentSinceIsNeverSentToAProviderThatKnowsNoKeys(
     QCOMPARE(lab.post(payment("10.00"), freshKey(), {"Prefer: respond-async"}).status, 202);
     QVERIFY(lab.becomes("select status from tekil.payment", "Processing"));
     const std::string file = backup(lab, "unsent.dump");
-    Process again({std::string(TEKIL_BIN_DIR) + "/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
+    Process again({buildDirectory() + "/bin/tekil-bank", "--listen", "127.0.0.1:" + std::to_string(port)},
                   {.errorFile = ""});
     QVERIFY(again.readLine().has_value());
     QVERIFY(lab.becomes("select status from tekil.payment", "Completed"));

@@ -183,6 +183,7 @@ private Q_SLOTS:
                          "provider; 0 unknown; 0 requests not yet accepted; killed: tekild (pid "
                              + std::to_string(pid) + ")"));
         QVERIFY(has(m_lab->tekild({"workspace", "status", "--json"}).output, "\"lastUncleanEnd\":{\"foundAt\":\""));
+        m_lab->expireLeases();
         QTRY_COMPARE_WITH_TIMEOUT(m_lab->post(body, key).status, 201, 90'000);
         QCOMPARE(m_lab->charges().size(), std::size_t(1));
         QCOMPARE(m_lab->judge(), std::string());

@@ -1,5 +1,6 @@
 // A backup written by the schema 27 release opens whole. tests/data/releases/README.md lists its content.
 #include "tests/support/engine_lab.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 using namespace tekil::test;
@@ -13,10 +14,11 @@ private Q_SLOTS:
         QCOMPARE(lab.engine().terminate().value_or(-1), 0);
         std::filesystem::remove_all(lab.workspace());
         std::string errors;
-        QVERIFY2(lab.tekild({"workspace", "restore", TEKIL_SOURCE_DIR "/tests/data/releases/schema27.backup"}, &errors)
-                         .exitCode
-                     == 0,
-                 errors.c_str());
+        QVERIFY2(
+            lab.tekild({"workspace", "restore", sourceDirectory() + "/tests/data/releases/schema27.backup"}, &errors)
+                    .exitCode
+                == 0,
+            errors.c_str());
         lab.restart();
         QCOMPARE(
             lab.sql("select string_agg(status || ' ' || amount_minor, ', ' order by invoice_id) from tekil.payment"),

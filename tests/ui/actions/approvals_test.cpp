@@ -1,8 +1,7 @@
 // A reversal from the first click to the last row: one person asks for it in their window, another decides in theirs.
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "tests/support/ui_desk.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/actions/approvals_page.h"
@@ -35,17 +34,6 @@ using namespace tekil::ui;
 using namespace tekil::ui::actions;
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-constexpr int kWait = 30'000;
-
-QVector<MakePage> makers()
-{
-    return {pageMaker<ApprovalsPage>(), pageMaker<payments::PaymentsPage>()};
-}
-
-} // namespace
-
 // Stands for the desktop: keeps what it was asked to open.
 class Desktop : public QObject {
     Q_OBJECT
@@ -55,18 +43,10 @@ public Q_SLOTS:
     void open(const QUrl& url) { opened = url; }
 };
 
-class ApprovalsTest : public QObject {
+class ApprovalsTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QVector<QPointer<MainWindow>> m_windows;
-
-    MainWindow* signIn(const QString& login)
-    {
-        m_windows << signedIn(conninfoOf(*m_database), login, makers());
-        return m_windows.back();
-    }
+    MainWindow* signIn(const QString& login) { return m_console->signIn(login); }
     static ApprovalsPage* approvals(MainWindow* window)
     {
         return static_cast<ApprovalsPage*>(window->page(u"approvals"_s));
@@ -83,11 +63,6 @@ class ApprovalsTest : public QObject {
                                      && inspector(window)->record()->operationId == QString::fromStdString(id),
                                  kWait);
     }
-    static void choose(QComboBox* box, const QString& code)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(box->findData(code) > 0, kWait);
-        box->setCurrentIndex(box->findData(code));
-    }
     static RequestDialog* askFor(MainWindow* window, const QString& kind)
     {
         Button* button = inspector(window)->acts()->button(kind);
@@ -101,7 +76,7 @@ class ApprovalsTest : public QObject {
             dialog->amountField()->selectAll();
             QTest::keyClicks(dialog->amountField(), amount);
         }
-        choose(dialog->reasonCodeField(), u"customer_request"_s);
+        pick(dialog->reasonCodeField(), u"customer_request"_s);
         QTest::keyClicks(dialog->reasonField(), u"ticket 7781"_s);
         QTRY_VERIFY_WITH_TIMEOUT(dialog->hasPreview() && dialog->actButton()->isEnabled(), kWait);
     }
@@ -127,59 +102,64 @@ class ApprovalsTest : public QObject {
     }
     std::string stateOf(const QString& id) const
     {
-        return m_database->sql("select state from tekil.action_request where request_id = '" + id.toStdString() + "'");
+        return m_console->sql("select state from tekil.action_request where request_id = '" + id.toStdString() + "'");
     }
-    std::string count(const std::string& what) const { return m_database->sql("select count(*) from " + what); }
+    std::string count(const std::string& what) const { return m_console->sql("select count(*) from " + what); }
 
 private Q_SLOTS:
+    void theConsoleKnowsEveryKindAsTheDatabaseDoes()
+    {
+        const QStringList objects = u"payment refund case case file limit operator"_s.split(u' ');
+        QStringList kinds;
+        for (const ActionKind& kind : actionKinds()) {
+            QVERIFY(!kind.text({}).name.isEmpty());
+            kinds << kind.code + u' ' + objects.at(static_cast<int>(kind.object))
+                         + (kind.needsEvidence ? u" t"_s : u" f"_s);
+        }
+        kinds.sort();
+        QCOMPARE(kinds.join(u',').toStdString(),
+                 m_console->sql("select string_agg(concat_ws(' ', kind, object, needs_evidence), ',' order by kind) "
+                                "from tekil.action_kind"));
+    }
+
     // Through every kind of change that a reading can bring: gone, come, moved, said anew.
     void theListOfRequestsKeepsQtsRules()
     {
-        RequestListModel model;
+        struct Source : PageSource {
+            void request(const PageRequest& request) override { Q_EMIT pageReady({request.id, rows, false, {}}); }
+            void cancel(quint64) override {}
+            QVector<RecordRow> rows;
+        } source;
+        KeysetModel model(requestColumns(), &source);
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
         int version = 0;
         for (const QString& ids : {u"abcd"_s, u"dcba"_s, u"bxd"_s, u""_s, u"aebxcd"_s, u"xbca"_s, u"xbca"_s}) {
             QVector<RequestHead> heads;
+            source.rows.clear();
             for (const QChar id : ids) {
                 RequestHead head;
                 head.id = id;
                 head.kind = u"reverse_payment"_s;
                 head.version = ++version;
                 heads << head;
+                source.rows << requestRow(head, version);
             }
-            model.setRequests(heads);
+            model.refresh();
             model.setNow(version);
             QCOMPARE(model.rowCount(), heads.size());
             for (int row = 0; row < heads.size(); ++row)
-                QCOMPARE(*model.at(row), heads.at(row));
+                QCOMPARE(model.raw(row, 1).value<RequestHead>(), heads.at(row));
         }
-    }
-
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        for (const QPointer<MainWindow>& window : m_windows)
-            delete window;
-        m_windows.clear();
-        waitForThreads(std::chrono::seconds(10));
-        m_seed.reset();
-        m_database.reset();
     }
 
     void operationsAsksForAReversalAndFinanceApprovesIt()
     {
-        const std::string payment = m_seed->payment("Completed", "45733", 125'000);
+        const std::string payment = m_console->seed().payment("Completed", "45733", 125'000);
         MainWindow* maker = signIn(u"operations1"_s);
         const QString id = requestReversal(maker, payment, u"400.50"_s);
         QCOMPARE(
-            m_database->sql("select kind || ' ' || amount_minor || ' ' || state || ' ' || reason_code || ' ' || reason"
-                            " from tekil.action_request"),
+            m_console->sql("select kind || ' ' || amount_minor || ' ' || state || ' ' || reason_code || ' ' || reason"
+                           " from tekil.action_request"),
             "reverse_payment 40050 pending customer_request ticket 7781");
         QCOMPARE(count("tekil.refund"), "0");
 
@@ -204,23 +184,23 @@ private Q_SLOTS:
 
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("approved"), kWait);
-        QCOMPARE(m_database->sql("select string_agg(o.login || ' ' || d.decision, ',') from tekil.action_decision d"
-                                 " join tekil.operator o on o.operator_id = d.decided_by"),
+        QCOMPARE(m_console->sql("select string_agg(o.login || ' ' || d.decision, ',') from tekil.action_decision d"
+                                " join tekil.operator o on o.operator_id = d.decided_by"),
                  "finance1 approve");
 
         // It is followed to its end.
-        QCOMPARE(m_seed->executeActions(), "executing");
-        m_seed->ringDoorbell();
+        QCOMPARE(m_console->seed().executeActions(), "executing");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.state, RequestState::Executing, kWait);
         QVERIFY(!detail->approveButton()->isVisible());
-        m_seed->endRefunds("refunded");
-        m_seed->ringDoorbell();
+        m_console->seed().endRefunds("refunded");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.state, RequestState::Executed, kWait);
-        QCOMPARE(m_database->sql(
-                     "select refunded_minor || '/' || refund_held_minor from tekil.payment where operation_id = '"
-                     + payment + "'"),
-                 "40050/0");
-        QCOMPARE(m_seed->problems(), std::string());
+        QCOMPARE(
+            m_console->sql("select refunded_minor || '/' || refund_held_minor from tekil.payment where operation_id = '"
+                           + payment + "'"),
+            "40050/0");
+        QCOMPARE(m_console->seed().problems(), std::string());
         shootScreens(*checker, u"approvals-executed"_s);
 
         // The rest can be asked for, and no more.
@@ -230,7 +210,7 @@ private Q_SLOTS:
 
     void onesOwnRequestIsOnlyWithdrawn()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         MainWindow* window = signIn(u"finance1"_s);
         const QString id = requestReversal(window, payment);
         window->showPage(u"approvals"_s);
@@ -246,7 +226,7 @@ private Q_SLOTS:
 
     void aRequestIsRejectedOnlyWithWordsForItsMaker()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
@@ -259,27 +239,27 @@ private Q_SLOTS:
         QTest::keyClicks(dialog->reasonField(), u"wrong invoice"_s);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("rejected"), kWait);
-        QCOMPARE(m_database->sql("select reason from tekil.action_decision"), "wrong invoice");
+        QCOMPARE(m_console->sql("select reason from tekil.action_decision"), "wrong invoice");
     }
 
     // One reading that fails brings no other request under the hand that is about to approve.
     void aRequestThatCannotBeReadAgainStaysInItsPlace()
     {
         MainWindow* maker = signIn(u"operations1"_s);
-        requestReversal(maker, m_seed->payment("Completed", "1"));
-        const QString id = requestReversal(maker, m_seed->payment("Completed", "2"));
+        requestReversal(maker, m_console->seed().payment("Completed", "1"));
+        const QString id = requestReversal(maker, m_console->seed().payment("Completed", "2"));
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
-        m_database->sql("alter view console.action_decision rename to action_decision_away");
-        m_seed->ringDoorbell();
+        m_console->sql("alter view console.action_decision rename to action_decision_away");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail->failureBand()->isVisible(), kWait);
         approvals(checker)->refreshNow();
-        QTest::qWait(500);
-        QCOMPARE(detail->requestId(), id);
+        settle();
+        QCOMPARE(detail->recordId(), id);
         QCOMPARE(detail->record()->head.id, id);
-        m_database->sql("alter view console.action_decision_away rename to action_decision");
-        m_seed->ringDoorbell();
+        m_console->sql("alter view console.action_decision_away rename to action_decision");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(!detail->failureBand()->isVisible(), kWait);
         QCOMPARE(detail->record()->head.id, id);
     }
@@ -287,7 +267,7 @@ private Q_SLOTS:
     // Balances change with every payment: what is read, marked or pressed beside them stays.
     void theReasonStaysWhileBalancesMove()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
@@ -298,8 +278,8 @@ private Q_SLOTS:
                 reason = label;
         QVERIFY(reason);
         const QJsonObject before = detail->record()->now;
-        m_seed->payment("Completed", "2");
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Completed", "2");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record()->now != before, kWait);
         QTest::qWait(50);
         QVERIFY(reason);
@@ -307,14 +287,14 @@ private Q_SLOTS:
 
     void whatChangedSinceTheRequestIsNotApproved()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->approveButton()->isEnabled(), kWait);
-        m_database->sql("update tekil.payment set version = version + 1 where operation_id = '" + payment + "'");
-        m_seed->ringDoorbell();
+        m_console->sql("update tekil.payment set version = version + 1 where operation_id = '" + payment + "'");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail->changedBand()->isVisible(), kWait);
         QVERIFY(!detail->approveButton()->isEnabled());
         QVERIFY(detail->rejectButton()->isEnabled() && detail->sendBackButton()->isEnabled());
@@ -324,14 +304,14 @@ private Q_SLOTS:
     // The window has not seen the change yet: the database refuses all the same, and its code becomes a sentence.
     void aRefusalIsToldInWords()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->approveButton()->isEnabled(), kWait);
         checker->session()->setPaused(true);
-        m_database->sql("update tekil.payment set version = version + 1 where operation_id = '" + payment + "'");
+        m_console->sql("update tekil.payment set version = version + 1 where operation_id = '" + payment + "'");
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(detail->actBand()->isVisible(), kWait);
         QCOMPARE(detail->actBand()->sentence(), u"It has changed since you looked at it."_s);
@@ -341,7 +321,7 @@ private Q_SLOTS:
 
     void whoeverOnlyReadsSeesTheActsAndWhyTheyAreNotTheirs()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         for (const auto& [login, why] :
              {std::pair(u"support1"_s, u"Your role (support) only reads; operations and finance act."_s),
@@ -364,7 +344,7 @@ private Q_SLOTS:
     // Above the limit one approval is not enough, and the second must be another person's.
     void aLargeAmountNeedsTwoDeciders()
     {
-        const std::string payment = m_seed->payment("Completed", "1", 2'000'000);
+        const std::string payment = m_console->seed().payment("Completed", "1", 2'000'000);
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* first = signIn(u"finance1"_s);
         choosesRequest(first, id);
@@ -383,8 +363,8 @@ private Q_SLOTS:
 
     void anUnknownPaymentIsResolvedWithEvidenceThatTheOtherPersonOpens()
     {
-        const std::string payment = m_seed->payment("Unknown", "45982");
-        m_seed->letSendsPass();
+        const std::string payment = m_console->seed().payment("Unknown", "45982");
+        m_console->seed().letSendsPass();
         MainWindow* maker = signIn(u"operations1"_s);
         openPayment(maker, payment);
         QPointer<RequestDialog> dialog = askFor(maker, u"resolve_charged"_s);
@@ -398,7 +378,7 @@ private Q_SLOTS:
             return file.open(QIODevice::WriteOnly) && file.write(content) == content.size() ? file.fileName()
                                                                                             : QString();
         };
-        choose(dialog->evidenceKindField(), u"provider_statement"_s);
+        pick(dialog->evidenceKindField(), u"provider_statement"_s);
         dialog->attach(fileOf(u"empty.csv"_s, {}));
         const auto isTold = [&dialog](const QString& note) {
             const auto notes = dialog->findChildren<FieldNote*>();
@@ -420,7 +400,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(dialog->actButton()->isEnabled(), kWait);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), kWait);
-        const QString id = QString::fromStdString(m_database->sql("select request_id from tekil.action_request"));
+        const QString id = QString::fromStdString(m_console->sql("select request_id from tekil.action_request"));
 
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
@@ -445,25 +425,25 @@ private Q_SLOTS:
 
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("approved"), kWait);
-        QCOMPARE(m_seed->executeActions(), "executed");
-        m_seed->ringDoorbell();
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.state, RequestState::Executed, kWait);
-        QCOMPARE(m_database->sql("select status from tekil.payment where operation_id = '" + payment + "'"),
+        QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + payment + "'"),
                  "Completed");
-        QCOMPARE(m_seed->problems(), std::string());
+        QCOMPARE(m_console->seed().problems(), std::string());
     }
 
     void aRefundWithoutAnAnswerIsToldAsUnknownAtTheProvider()
     {
-        const std::string payment = m_seed->payment("Completed", "1");
+        const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, id);
         QTest::mouseClick(approvals(checker)->detail()->approveButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("approved"), kWait);
-        m_seed->executeActions();
-        m_seed->endRefunds("unknown");
-        m_seed->ringDoorbell();
+        m_console->seed().executeActions();
+        m_console->seed().endRefunds("unknown");
+        m_console->seed().ringDoorbell();
         RequestDetail* detail = approvals(checker)->detail();
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.state, RequestState::Unknown, kWait);
         QVERIFY(detail->footNote().contains(u"What is held stays held"_s));
@@ -472,8 +452,8 @@ private Q_SLOTS:
     // Whoever asked and whoever approved are told how it ended, whatever page they look at; others are not.
     void howItEndedIsToldToMakerAndChecker()
     {
-        const std::string payment = m_seed->payment("Completed", "45733", 125'000);
-        m_seed->runEngine(false);
+        const std::string payment = m_console->seed().payment("Completed", "45733", 125'000);
+        m_console->seed().runEngine(false);
         MainWindow* maker = signIn(u"operations1"_s);
         const QString id = requestReversal(maker, payment);
         MainWindow* checker = signIn(u"finance1"_s);
@@ -488,17 +468,17 @@ private Q_SLOTS:
         other->showPage(u"payments"_s);
         QVERIFY(!maker->newsBand()->isVisible() && !checker->newsBand()->isVisible());
 
-        QCOMPARE(m_seed->executeActions(), "executing");
-        m_seed->endRefunds("unknown");
-        m_seed->ringDoorbell();
+        QCOMPARE(m_console->seed().executeActions(), "executing");
+        m_console->seed().endRefunds("unknown");
+        m_console->seed().ringDoorbell();
         for (MainWindow* window : {maker, checker}) {
             QTRY_VERIFY_WITH_TIMEOUT(window->newsBand()->isVisible(), kWait);
             QCOMPARE(window->newsBand()->sentence(),
                      u"Unknown at the provider: reversal of 1,250.00 TRY, invoice 45733"_s);
         }
         // Its end takes the place of what was told before.
-        m_seed->endRefunds("refunded");
-        m_seed->ringDoorbell();
+        m_console->seed().endRefunds("refunded");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("executed"), kWait);
         QTRY_COMPARE_WITH_TIMEOUT(maker->newsBand()->sentence(), u"Executed: reversal of 1,250.00 TRY, invoice 45733"_s,
                                   kWait);
@@ -512,17 +492,18 @@ private Q_SLOTS:
         // Told once: not again at the next sign-in.
         MainWindow* again = signIn(u"operations1"_s);
         QTRY_VERIFY_WITH_TIMEOUT(approvals(again)->detail(), kWait);
-        QTest::qWait(800);
+        settle();
         QVERIFY(!again->newsBand()->isVisible());
     }
 
     void whatElseWasAskedForOfThePaymentIsShownToWhoeverDecides()
     {
-        const std::string payment = m_seed->payment("Completed", "1", 90'000);
-        m_seed->approve("finance2", m_seed->request("operations2", "reverse_payment", payment, 30'000));
-        m_seed->executeActions();
-        m_seed->endRefunds("refunded");
-        const std::string id = m_seed->request("operations1", "reverse_payment", payment, 30'000);
+        const std::string payment = m_console->seed().payment("Completed", "1", 90'000);
+        m_console->seed().approve("finance2",
+                                  m_console->seed().request("operations2", "reverse_payment", payment, 30'000));
+        m_console->seed().executeActions();
+        m_console->seed().endRefunds("refunded");
+        const std::string id = m_console->seed().request("operations1", "reverse_payment", payment, 30'000);
         MainWindow* checker = signIn(u"finance1"_s);
         choosesRequest(checker, QString::fromStdString(id));
         QCOMPARE(approvals(checker)->detail()->record()->others.size(), 1);
@@ -535,7 +516,7 @@ private Q_SLOTS:
     void whatIsWrittenOutlivesEnterAndALock()
     {
         MainWindow* maker = signIn(u"operations1"_s);
-        openPayment(maker, m_seed->payment("Completed", "45733", 125'000));
+        openPayment(maker, m_console->seed().payment("Completed", "45733", 125'000));
         QPointer<RequestDialog> dialog = askFor(maker, u"reverse_payment"_s);
         fill(dialog, u"400.50"_s);
         QTest::keyClick(dialog->amountField(), Qt::Key_Return);
@@ -554,12 +535,12 @@ private Q_SLOTS:
 
     void anAmountInTheOtherNotationIsRefusedBeforeAnythingIsSent()
     {
-        const std::string payment = m_seed->payment("Completed", "1", 200'000);
+        const std::string payment = m_console->seed().payment("Completed", "1", 200'000);
         MainWindow* window = signIn(u"operations1"_s);
         setLanguage(Language::Turkish);
         openPayment(window, payment);
         RequestDialog* dialog = askFor(window, u"reverse_payment"_s);
-        choose(dialog->reasonCodeField(), u"customer_request"_s);
+        pick(dialog->reasonCodeField(), u"customer_request"_s);
         QTest::keyClicks(dialog->reasonField(), u"ticket"_s);
         const auto type = [dialog](const QString& text) {
             dialog->amountField()->selectAll();
@@ -575,7 +556,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->amountRow()->note()->text(), u"1.000,50 TRY: bin lira elli kuruş"_s);
         QTRY_VERIFY_WITH_TIMEOUT(dialog->actButton()->isEnabled(), kWait);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_database->sql("select amount_minor from tekil.action_request"), "100050", kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select amount_minor from tekil.action_request"), "100050", kWait);
     }
 
     void everyRefusalOfTheDatabaseHasASentence()
@@ -585,7 +566,7 @@ private Q_SLOTS:
             codes << QString::fromUtf8(kActionCodes.at(i).data(), static_cast<qsizetype>(kActionCodes.at(i).size()));
         QCOMPARE(knownRefusals(), codes);
         const QString all = QString::fromStdString(
-            m_database->sql("select string_agg(code, ',') from tekil.action_code"));
+            m_console->sql("select string_agg(code, ',') from tekil.action_code"));
         for (const QString& code : all.split(u','))
             if (code != u"done"_s && code != u"one_more_decider"_s)
                 QVERIFY2(!refusalWords(code, {}).sentence.startsWith(u"It was refused"_s), qPrintable(code));

@@ -1,9 +1,8 @@
 // An act whose answer is lost: never sent twice by itself, never under a second id, never called failed.
-#include "tests/support/payment_seed.h"
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "tests/support/ui_desk.h"
+#include "tests/support/ui_console.h"
 #include "ui/payments/payments_page.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/shell/appearance.h"
@@ -17,26 +16,17 @@ using namespace tekil::test;
 using namespace tekil::ui;
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-constexpr int kWait = 60'000;
-
-} // namespace
-
-class LostAnswerTest : public QObject {
+class LostAnswerTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
     std::unique_ptr<CuttingProxy> m_wire;
-    QPointer<MainWindow> m_window;
     std::string m_payment;
 
     void signIn()
     {
-        m_window = signedIn(u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(m_wire->port())
-                                .arg(QString::fromStdString(m_database->name())),
-                            u"operations1"_s, {pageMaker<payments::PaymentsPage>()});
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s,
+                                       u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(m_wire->port())
+                                           .arg(QString::fromStdString(m_console->database().name())));
     }
     Acts& acts() { return m_window->session()->acts(); }
     // A request for the whole payment, as the preview says it.
@@ -55,40 +45,34 @@ class LostAnswerTest : public QObject {
     // Holds the function's answer back in the database, so that the wire can be cut between the act and its answer.
     void slowDown(const std::string& seconds)
     {
-        m_database->sql(
+        m_console->sql(
             "create function tekil.wait_here() returns trigger language plpgsql as $$ begin perform pg_sleep(" + seconds
             + "); return new; end $$;"
               "create trigger wait_here before insert on tekil.action_request for each row execute function "
               "tekil.wait_here()");
     }
-    std::string requests() const { return m_database->sql("select count(*) from tekil.action_request"); }
-    std::string ids() const { return m_database->sql("select count(*) from tekil.client_action"); }
+    std::string requests() const { return m_console->sql("select count(*) from tekil.action_request"); }
+    std::string ids() const { return m_console->sql("select count(*) from tekil.client_action"); }
     bool isAtWork() const
     {
-        return m_database->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, acts'"
-                               " and wait_event = 'PgSleep'")
+        return m_console->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, acts'"
+                              " and wait_event = 'PgSleep'")
                != "0";
     }
 
 private Q_SLOTS:
     void init()
     {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-        m_payment = m_seed->payment("Completed", "1");
+        ConsoleTest::init();
+        m_payment = m_console->seed().payment("Completed", "1");
         m_wire = std::make_unique<CuttingProxy>(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
         signIn();
     }
     void cleanup()
     {
         m_wire->pass();
-        delete m_window;
-        waitForThreads(std::chrono::seconds(10));
+        m_console.reset();
         m_wire.reset();
-        m_seed.reset();
-        m_database.reset();
     }
 
     // Done, but its answer never came: it is found by its id, and exists once.
@@ -115,7 +99,7 @@ private Q_SLOTS:
                                   kWait);
         QCOMPARE(answer.value(u"outcome"_s).toString(), u"done"_s);
         QCOMPARE(requests(), "1");
-        QCOMPARE(m_database->sql("select string_agg(client_action_id::text, ',') from tekil.client_action"),
+        QCOMPARE(m_console->sql("select string_agg(client_action_id::text, ',') from tekil.client_action"),
                  id.toStdString());
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->actBand()->isVisible(), kWait);
     }
@@ -128,17 +112,17 @@ private Q_SLOTS:
         QVector<ActState::Kind> kinds;
         const QString id = acts().submit(act, this, [&](const ActState& state) { kinds << state.kind; });
         QTRY_VERIFY_WITH_TIMEOUT(isAtWork(), kWait);
-        m_database->sql("select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'");
+        m_console->sql("select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'PgSleep'");
         QTRY_VERIFY_WITH_TIMEOUT(!kinds.isEmpty() && kinds.back() == ActState::Kind::NeverArrived, kWait);
         QCOMPARE(kinds.front(), ActState::Kind::Checking);
         QCOMPARE(requests(), "0");
-        m_database->sql("drop trigger wait_here on tekil.action_request");
+        m_console->sql("drop trigger wait_here on tekil.action_request");
         QVERIFY(m_window->actBand()->isVisible());
         QVERIFY(m_window->actBand()->sentence().startsWith(u"It did not arrive"_s));
         QTest::mouseClick(m_window->actBand()->againButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(kinds.back(), ActState::Kind::Answered, kWait);
         QCOMPARE(requests(), "1");
-        QCOMPARE(m_database->sql("select string_agg(client_action_id::text, ',') from tekil.client_action"),
+        QCOMPARE(m_console->sql("select string_agg(client_action_id::text, ',') from tekil.client_action"),
                  id.toStdString());
     }
 
@@ -188,8 +172,8 @@ private Q_SLOTS:
         QVERIFY(settings.childGroups().isEmpty()); // its end is known
         settings.endGroup();
         const QString place = QString::fromStdString(
-            m_database->sql("select s.system_identifier || '/' || d.oid || '/operations1' from pg_control_system() s,"
-                            " pg_database d where d.datname = current_database()"));
+            m_console->sql("select s.system_identifier || '/' || d.oid || '/operations1' from pg_control_system() s,"
+                           " pg_database d where d.datname = current_database()"));
         delete m_window;
         waitForThreads(std::chrono::seconds(10));
         const QString lost = u"019cbdae-17be-7d51-84cb-d30304861dff"_s;
@@ -223,8 +207,8 @@ private Q_SLOTS:
         acts().submit(act, this, [&](const ActState& state) { over = state.isOver(); });
         QTRY_VERIFY_WITH_TIMEOUT(over, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(
-            m_database->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, acts'"),
-            "0", kWait);
+            m_console->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, acts'"), "0",
+            kWait);
         QCOMPARE(ids(), "1");
     }
 };

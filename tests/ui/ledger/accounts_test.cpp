@@ -1,8 +1,8 @@
 // The page of accounts over a real database, as a person sees and uses it; every figure against the rows.
 #include "sql_console.h"
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/db/list_query.h"
@@ -43,34 +43,18 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kWait = 30'000;
 const std::string kEngine = "'00000000-0000-7000-8000-0000000000ff'";
 // 2^53 + 1: the first whole number that a double cannot hold.
 constexpr std::int64_t kBeyondDouble = 9'007'199'254'740'993;
 
 } // namespace
 
-class AccountsTest : public QObject {
+class AccountsTest : public ConsoleTest {
     Q_OBJECT
-
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QPointer<MainWindow> m_window;
 
     void signIn(const QString& login = u"operations1"_s)
     {
-        SignInPlace place;
-        place.conninfo = QString::fromStdString(m_database->dsn("nobody"));
-        place.name = u"pay-core@db1"_s;
-        place.environment = Environment::Demo;
-        m_window = new MainWindow(place, login, nullptr,
-                                  {pageMaker<payments::PaymentsPage>(), pageMaker<AccountsPage>()});
-        m_window->resize(1440, 900);
-        m_window->show();
-        m_window->signInPage()->passwordField()->setText(u"right"_s);
-        QTest::mouseClick(m_window->signInPage()->signInButton(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session(), kWait);
-        m_window->showPage(u"accounts"_s);
+        m_window = m_console->signInAt(u"accounts"_s, login);
         QTRY_VERIFY_WITH_TIMEOUT(
             page()->model()->rowCount() > 0 || page()->model()->status().kind != RecordStatus::Kind::Loading, kWait);
     }
@@ -104,29 +88,22 @@ class AccountsTest : public QObject {
     {
         return cell(page()->model()->rowOf(QString::number(id)), column);
     }
-    void type(Field* field, const QString& text)
-    {
-        field->setFocus();
-        field->clear();
-        QTest::keyClicks(field, text);
-        QTest::keyClick(field, Qt::Key_Return);
-    }
     std::int64_t account(const std::string& currency, const std::string& owner, const std::string& kind = "customer")
     {
-        return std::stoll(m_database->sql("set search_path = pg_catalog; select tekil.open_account('" + currency
-                                          + "', '" + owner + "', '" + kind + "')"));
+        return std::stoll(m_console->sql("set search_path = pg_catalog; select tekil.open_account('" + currency + "', '"
+                                         + owner + "', '" + kind + "')"));
     }
     void fund(std::int64_t id, std::int64_t minor)
     {
-        QCOMPARE(m_database->sql("set search_path = pg_catalog; select tekil.fund_account(gen_random_uuid(), "
-                                 + std::to_string(id) + ", " + std::to_string(minor) + ", 'test')"),
+        QCOMPARE(m_console->sql("set search_path = pg_catalog; select tekil.fund_account(gen_random_uuid(), "
+                                + std::to_string(id) + ", " + std::to_string(minor) + ", 'test')"),
                  std::string("done"));
     }
     // Many entries at once, some a second, the last one now; the account and funding are kept right.
     void fundOften(std::int64_t id, int times, int aSecond = 3)
     {
         const std::string account = std::to_string(id), count = std::to_string(times), speed = std::to_string(aSecond);
-        m_database->sql(
+        m_console->sql(
             "set search_path = pg_catalog;"
             "insert into tekil.ledger_transaction (transaction_id, kind, posted_by, posted_at)"
             " select md5('f' || i)::uuid, 'funding', 'test', now() - i / "
@@ -145,7 +122,7 @@ class AccountsTest : public QObject {
     QStringList balancesOf(std::int64_t id, const std::string& until = "'infinity'") const
     {
         return QString::fromStdString(
-                   m_database->sql(
+                   m_console->sql(
                        "select string_agg(b.balance::text, ' ' order by b.posted_at desc, b.transaction_id desc, "
                        "b.line desc)"
                        " from (select e.*, sum(e.amount_minor * case a.normal_side when 'credit' then 1 else -1 end) "
@@ -171,7 +148,7 @@ class AccountsTest : public QObject {
             text.replace(QRegularExpression(u"(?<!:)"_s + name + u"\\b"_s), value.metaType().id() == QMetaType::QString
                                                                                 ? u"'%1'"_s.arg(value.toString())
                                                                                 : value.toString());
-        const std::string json = m_database->sql("explain (format json) " + text.toStdString());
+        const std::string json = m_console->sql("explain (format json) " + text.toStdString());
         QStringList scans;
         const std::function<void(const QJsonObject&)> walk = [&](const QJsonObject& node) {
             scans << node.value(u"Node Type"_s).toString() + u' ' + node.value(u"Relation Name"_s).toString() + u' '
@@ -189,16 +166,17 @@ class AccountsTest : public QObject {
     }
     void checkBooks()
     {
-        m_database->sql("set search_path = pg_catalog; update tekil.books_turn set next_at = 'epoch';"
-                        "select * from tekil.check_books("
-                        + kEngine + ", '10 seconds')");
+        m_console->sql("set search_path = pg_catalog; update tekil.books_turn set next_at = 'epoch';"
+                       "select * from tekil.check_books("
+                       + kEngine + ", '10 seconds')");
     }
     void seedDesk()
     {
         for (int i = 0; i < 12; ++i)
-            m_seed->payment(i % 5 == 3 ? "Failed" : "Completed", std::to_string(45'980 + i), 12'345 + i * 7'110);
-        m_seed->payment("Unknown", "45999", 100'000);
-        m_seed->payment("Processing", "46025", 125'000);
+            m_console->seed().payment(i % 5 == 3 ? "Failed" : "Completed", std::to_string(45'980 + i),
+                                      12'345 + i * 7'110);
+        m_console->seed().payment("Unknown", "45999", 100'000);
+        m_console->seed().payment("Processing", "46025", 125'000);
         fund(account("EUR", "C-20418"), 34'000);
         fund(account("KWD", "C-21340"), 412'250);
         fund(account("JPY", "C-21877"), 184'000);
@@ -207,39 +185,24 @@ class AccountsTest : public QObject {
                                                "Anadolu Uluslararası Turizm Seyahat ve Konaklama Hizmetleri A.Ş.");
         fund(longNamed, 5);
         const std::int64_t closed = account("TRY", "C-21188");
-        m_database->sql("update tekil.account set status = 'closed' where account_id = " + std::to_string(closed));
+        m_console->sql("update tekil.account set status = 'closed' where account_id = " + std::to_string(closed));
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        delete m_window;
-        waitForThreads(std::chrono::seconds(8));
-        m_seed.reset();
-        m_database.reset();
-    }
-
     void everyAccountIsListedWithItsMoneyInItsOwnDecimals()
     {
         seedDesk();
         checkBooks();
         signIn();
         QCOMPARE(QString::number(page()->model()->rowCount()),
-                 QString::fromStdString(m_database->sql("select count(*) from tekil.account")));
+                 QString::fromStdString(m_console->sql("select count(*) from tekil.account")));
         QCOMPARE(cell(0, u"account"_s), u"101"_s);
         QCOMPARE(cell(0, u"owner"_s), u"C-20418"_s);
         QCOMPARE(cell(0, u"reserved"_s), u"2,250.00"_s);
         const auto idOf = [this](const std::string& currency) {
             return std::stoll(
-                m_database->sql("select account_id from tekil.account where kind = 'customer' and currency = '"
-                                + currency + "' order by account_id limit 1"));
+                m_console->sql("select account_id from tekil.account where kind = 'customer' and currency = '"
+                               + currency + "' order by account_id limit 1"));
         };
         QCOMPARE(rowOf(idOf("JPY"), u"available"_s), u"184,000"_s);
         QCOMPARE(rowOf(idOf("KWD"), u"available"_s), u"412.250"_s);
@@ -247,7 +210,7 @@ private Q_SLOTS:
         settled(101); // the first one opens by itself
         QTRY_VERIFY_WITH_TIMEOUT(page()->books()->headline() == u"Books balance"_s, kWait);
         QVERIFY2(page()->statusParts().front().endsWith(u"accounts"_s), qPrintable(page()->statusParts().join(u'|')));
-        QCOMPARE(m_seed->problems(), std::string());
+        QCOMPARE(m_console->seed().problems(), std::string());
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->rowCount() > 8, kWait);
         detail()->ledger()->select(detail()->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail()->legs()->isVisible(), kWait);
@@ -261,13 +224,13 @@ private Q_SLOTS:
         seedDesk();
         signIn();
         const auto count = [this](const QString& filter, int wanted) {
-            type(page()->filterField(), filter);
+            typeInto(page()->filterField(), filter);
             QTRY_VERIFY2_WITH_TIMEOUT(
                 page()->model()->status().kind == RecordStatus::Kind::Ready && page()->model()->rowCount() == wanted,
                 qPrintable(filter + u" gives "_s + QString::number(page()->model()->rowCount())), kWait);
         };
         const auto rows = [this](const std::string& where) {
-            return std::stoi(m_database->sql("select count(*) from tekil.account where " + where));
+            return std::stoi(m_console->sql("select count(*) from tekil.account where " + where));
         };
         count(u"101"_s, 1);
         count(u"101..103"_s, rows("account_id between 101 and 103"));
@@ -283,12 +246,12 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->table()->findChild<TableNotice*>()->what(),
                                   u"No account matches owner:system."_s, kWait);
         shootScreens(*m_window, u"accounts-none-match"_s);
-        type(page()->filterField(), u"color:red"_s);
+        typeInto(page()->filterField(), u"color:red"_s);
         QVERIFY2(page()->filterField()->error().startsWith(u"“color” is not a field"_s),
                  qPrintable(page()->filterField()->error()));
-        type(page()->filterField(), u"kind:bank"_s);
+        typeInto(page()->filterField(), u"kind:bank"_s);
         QCOMPARE(page()->filterField()->error(), u"“bank” is not a kind: customer, merchant or system."_s);
-        type(page()->filterField(), u"try eur"_s);
+        typeInto(page()->filterField(), u"try eur"_s);
         QCOMPARE(page()->filterField()->error(), u"“eur” says again what another word says."_s);
         // What can be written is offered: first the field, then its values.
         page()->filterField()->clear();
@@ -308,10 +271,10 @@ private Q_SLOTS:
 
     void availableIsPostedLessReservedToBeReadAsASum()
     {
-        m_seed->payment("Completed", "45801", 34'900);
-        m_seed->payment("Failed", "45777", 560'000);
-        m_seed->payment("Unknown", "45982", 100'000);
-        m_seed->payment("Processing", "46025", 125'000);
+        m_console->seed().payment("Completed", "45801", 34'900);
+        m_console->seed().payment("Failed", "45777", 560'000);
+        m_console->seed().payment("Unknown", "45982", 100'000);
+        m_console->seed().payment("Processing", "46025", 125'000);
         signIn();
         open(101);
         const std::int64_t posted = 900'000'000 - 34'900;
@@ -373,7 +336,7 @@ private Q_SLOTS:
         QCOMPARE(shownBalances(), oldestFirst.mid(0, 400));
         // The other side is debited normally: its balance grows as this one's does.
         const std::int64_t funding = std::stoll(
-            m_database->sql("select account_id from tekil.account where purpose = 'funding'"));
+            m_console->sql("select account_id from tekil.account where purpose = 'funding'"));
         open(funding);
         QCOMPARE(shownBalances(), balancesOf(funding).mid(0, shownBalances().size()));
         QCOMPARE(entry(0, u"other"_s), QString::number(id) + u" C-1"_s);
@@ -390,7 +353,7 @@ private Q_SLOTS:
         open(id);
         detail()->entries()->fetchMore({});
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 300, kWait);
-        m_database->sql(
+        m_console->sql(
             "set search_path = pg_catalog;"
             "insert into tekil.ledger_transaction (transaction_id, kind, posted_by, posted_at)"
             " values (md5('late')::uuid, 'funding', 'test', now() - interval '50 seconds');"
@@ -400,7 +363,7 @@ private Q_SLOTS:
             + ", 7)) as l (line, account, moved);"
               "update tekil.account set available_minor = available_minor + 7 where account_id in ("
             + std::to_string(id) + ", tekil.system_account('funding', 'TRY', null))");
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 301, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(shownBalances(), balancesOf(id), kWait);
     }
@@ -410,28 +373,28 @@ private Q_SLOTS:
         const std::int64_t id = account("TRY", "C-1");
         fundOften(id, 30);
         const std::string yesterday = "date_trunc('day', now(), 'UTC') - interval '1 day' + interval '10 hours'";
-        m_database->sql("set search_path = pg_catalog; alter table tekil.ledger_entry disable trigger append_only;"
-                        "update tekil.ledger_entry set posted_at = "
-                        + yesterday
-                        + " where transaction_id in (select md5('f' || i)::uuid from generate_series(21, 30) i)");
+        m_console->sql("set search_path = pg_catalog; alter table tekil.ledger_entry disable trigger append_only;"
+                       "update tekil.ledger_entry set posted_at = "
+                       + yesterday
+                       + " where transaction_id in (select md5('f' || i)::uuid from generate_series(21, 30) i)");
         setFormatter(Formatter(Language::English, QTimeZone::utc()));
         signIn();
         open(id);
-        type(detail()->asOfField(), u"yesterday"_s);
+        typeInto(detail()->asOfField(), u"yesterday"_s);
         const std::string midnight = "date_trunc('day', now(), 'UTC')";
         QTRY_COMPARE_WITH_TIMEOUT(shownBalances(), balancesOf(id, midnight), kWait);
         QCOMPARE(shownBalances().size(), 10);
         QVERIFY2(detail()->asOfSentence().endsWith(u"posted 2.55 TRY"_s), qPrintable(detail()->asOfSentence()));
         shootScreens(*m_window, u"accounts-as-of"_s);
         setFormatter(Formatter(Language::English, QTimeZone::utc()));
-        type(detail()->asOfField(), u"yesterday 10:00"_s); // before that minute there was nothing
+        typeInto(detail()->asOfField(), u"yesterday 10:00"_s); // before that minute there was nothing
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 0, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(
             detail()->ledger()->findChild<TableNotice*>()->what().startsWith(u"Nothing was posted before "_s), kWait);
         QVERIFY(detail()->asOfSentence().endsWith(u"posted 0.00 TRY"_s));
-        type(detail()->asOfField(), u"4th of March"_s);
+        typeInto(detail()->asOfField(), u"4th of March"_s);
         QCOMPARE(detail()->asOfField()->error(), u"Write a day, or a day and a time: 2026-03-04 14:00."_s);
-        type(detail()->asOfField(), u"2999-01-01"_s);
+        typeInto(detail()->asOfField(), u"2999-01-01"_s);
         QCOMPARE(detail()->asOfField()->error(), u"This has not come yet."_s);
         QTest::keyClick(detail()->asOfField(), Qt::Key_Escape);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 30, kWait);
@@ -478,17 +441,17 @@ private Q_SLOTS:
         // No digit is cut for want of room.
         shootScreens(*m_window, u"accounts-large"_s);
         // A sum that no 64 bits hold is told all the same, and this one is no longer what the entries say.
-        m_database->sql(
+        m_console->sql(
             "update tekil.account set available_minor = 9223372036854775807, reserved_minor = 10 where account_id = "
             + std::to_string(other));
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->postedMinor, u"9223372036854775817"_s, kWait);
         QVERIFY(detail()->check()->sentence().startsWith(u"The stored balance 92233720368547758.17 TRY is not what"_s));
     }
 
     void bothLegsStandUnderTheChosenEntryAndLeadToPaymentAndAccount()
     {
-        const QString payment = QString::fromStdString(m_seed->payment("Completed", "45982", 34'900));
+        const QString payment = QString::fromStdString(m_console->seed().payment("Completed", "45982", 34'900));
         signIn();
         open(101);
         QCOMPARE(detail()->entries()->rowCount(), 2);
@@ -503,7 +466,7 @@ private Q_SLOTS:
         // The other side, and from there back.
         QTest::mouseClick(detail()->otherButton(), Qt::LeftButton);
         const std::int64_t collection = std::stoll(
-            m_database->sql("select account_id from tekil.account where purpose = 'collection'"));
+            m_console->sql("select account_id from tekil.account where purpose = 'collection'"));
         settled(collection);
         QVERIFY(!detail()->legs()->isVisible());
         QTRY_COMPARE_WITH_TIMEOUT(page()->table()->currentId(), QString::number(collection), kWait);
@@ -515,7 +478,7 @@ private Q_SLOTS:
         QCOMPARE(m_window->page()->id(), u"payments"_s);
         auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
-        QCOMPARE(inspector->operationId(), payment);
+        QCOMPARE(inspector->recordId(), payment);
         // Money that was funded belongs to no payment.
         m_window->showPage(u"accounts"_s);
         open(101);
@@ -531,8 +494,8 @@ private Q_SLOTS:
         const std::int64_t sharded = account("TRY", "shop", "merchant"),
                            appended = account("TRY", "market", "merchant");
         const auto become = [this](std::int64_t id, const std::string& mode) {
-            QCOMPARE(m_database->sql("set search_path = pg_catalog; select tekil.set_posting_mode(gen_random_uuid(), "
-                                     + std::to_string(id) + ", " + mode + ", 'test')"),
+            QCOMPARE(m_console->sql("set search_path = pg_catalog; select tekil.set_posting_mode(gen_random_uuid(), "
+                                    + std::to_string(id) + ", " + mode + ", 'test')"),
                      std::string("done"));
         };
         fund(sharded, 1'000);
@@ -563,12 +526,12 @@ private Q_SLOTS:
 
     void whatIsHeldForARefundStandsBesideWhatIsHeldForPayments()
     {
-        const QString payment = QString::fromStdString(m_seed->payment("Completed", "45982", 34'900));
-        QCOMPARE(m_database->sql("set search_path = pg_catalog; select tekil.start_refund(gen_random_uuid(), '"
-                                 + payment.toStdString() + "', 4900, 'damaged', 'finance1', null)"),
+        const QString payment = QString::fromStdString(m_console->seed().payment("Completed", "45982", 34'900));
+        QCOMPARE(m_console->sql("set search_path = pg_catalog; select tekil.start_refund(gen_random_uuid(), '"
+                                + payment.toStdString() + "', 4900, 'damaged', 'finance1', null)"),
                  std::string("started"));
         signIn();
-        open(std::stoll(m_database->sql("select account_id from tekil.account where purpose = 'collection'")));
+        open(std::stoll(m_console->sql("select account_id from tekil.account where purpose = 'collection'")));
         QCOMPARE(detail()->reservations()->model()->rowCount(), 1);
         QCOMPARE(hold(0, u"amount"_s), u"49.00"_s);
         QCOMPARE(hold(0, u"outcome"_s), u"refund is Processing"_s);
@@ -576,7 +539,7 @@ private Q_SLOTS:
         QTest::keyClick(detail()->reservations()->mainView(), Qt::Key_Return);
         auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
-        QCOMPARE(inspector->operationId(), payment);
+        QCOMPARE(inspector->recordId(), payment);
     }
 
     // Each offered sort goes by its index, and no page reads the whole ledger.
@@ -584,10 +547,10 @@ private Q_SLOTS:
     {
         const std::int64_t id = account("TRY", "C-1");
         fundOften(id, 20'000);
-        m_database->sql(
+        m_console->sql(
             "set search_path = pg_catalog; insert into tekil.account (kind, owner_name, currency, normal_side)"
             " select 'customer', 'C-' || i, 'TRY', 'credit' from generate_series(1, 5000) i");
-        m_database->sql("analyze");
+        m_console->sql("analyze");
         for (const QString& order : {u"newest"_s, u"oldest"_s})
             for (const QString& after : {QString(), u"older"_s, u"newer_or_same"_s}) {
                 ListQuery entries(sql::console::ledger::entries);
@@ -615,7 +578,7 @@ private Q_SLOTS:
 
     void supportSeesNoCustomersNameAndCannotFindByIt()
     {
-        const QString payment = QString::fromStdString(m_seed->payment("Completed", "1"));
+        const QString payment = QString::fromStdString(m_console->seed().payment("Completed", "1"));
         signIn(u"support1"_s);
         open(101);
         QCOMPARE(cell(0, u"owner"_s), u"•••18"_s);
@@ -623,7 +586,7 @@ private Q_SLOTS:
         detail()->ledger()->select(detail()->entries()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(detail()->legs()->isVisible(), kWait);
         QVERIFY(detail()->legs()->accessibleDescription().contains(u"101 •••18"_s));
-        type(page()->filterField(), u"C-20418"_s);
+        typeInto(page()->filterField(), u"C-20418"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 0, kWait);
         m_window->page(u"payments"_s)->open(payment);
         auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page(u"payments"_s)->inspector());
@@ -639,24 +602,24 @@ private Q_SLOTS:
         signIn();
         open(101);
         QVERIFY(detail()->check()->sentence().startsWith(u"Running balance equals"_s));
-        m_database->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
+        m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().contains(u"is not what the entries say"_s), kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->books()->headline(), u"Books do not balance"_s, kWait);
         shootScreens(*m_window, u"accounts-alarm"_s);
-        m_database->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
+        m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().startsWith(u"Running balance equals"_s), kWait);
     }
 
     // An entry may be committed later than the checkpoint thought: until all are added up anew nothing is called wrong.
     void aDifferenceFromACheckpointAloneIsNotCalledWrong()
     {
-        m_seed->payment("Completed", "1");
+        m_console->seed().payment("Completed", "1");
         checkBooks();
-        m_database->sql(
+        m_console->sql(
             "insert into tekil.account_checkpoint (account_id, posted_minor, entries, until, whole_at) select 101, "
             "available_minor + reserved_minor - 5, 2, now(), now() from tekil.account where account_id = 101"
             " on conflict (account_id) do update set posted_minor = excluded.posted_minor, until = excluded.until");
@@ -667,15 +630,15 @@ private Q_SLOTS:
 
     void whatIsPostedWhileSomebodyLooksAppearsWithItsBalance()
     {
-        m_seed->payment("Completed", "1", 100);
+        m_console->seed().payment("Completed", "1", 100);
         signIn();
         open(101);
         QCOMPARE(shownBalances().size(), 2);
-        const std::string second = m_seed->payment("Processing", "2", 200);
-        m_seed->ringDoorbell();
+        const std::string second = m_console->seed().payment("Processing", "2", 200);
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->reservedMinor, 200, kWait);
-        m_seed->finish(second, "captured");
-        m_seed->ringDoorbell();
+        m_console->seed().finish(second, "captured");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(shownBalances(), balancesOf(101), kWait);
         QCOMPARE(shownBalances().size(), 3);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->reservedMinor, 0, kWait);
@@ -684,7 +647,7 @@ private Q_SLOTS:
 
     void ctrlKFindsAnAccountByItsNumber()
     {
-        m_seed->payment("Completed", "101");
+        m_console->seed().payment("Completed", "101");
         signIn();
         m_window->showPage(u"payments"_s);
         Field* field = m_window->topBar()->findBox()->field();
@@ -719,7 +682,7 @@ private Q_SLOTS:
     {
         seedDesk();
         const std::int64_t closed = std::stoll(
-            m_database->sql("select account_id from tekil.account where status = 'closed'"));
+            m_console->sql("select account_id from tekil.account where status = 'closed'"));
         signIn();
         open(closed);
         QVERIFY(!detail()->record()->isOpen);
@@ -729,26 +692,26 @@ private Q_SLOTS:
         QVERIFY(!detail()->reservations()->isVisible());
         shootScreens(*m_window, u"accounts-closed"_s);
         const std::int64_t longNamed = std::stoll(
-            m_database->sql("select account_id from tekil.account where owner_name like 'Anadolu%'"));
+            m_console->sql("select account_id from tekil.account where owner_name like 'Anadolu%'"));
         open(longNamed);
         shootScreens(*m_window, u"accounts-long-name"_s);
     }
 
     void aRoleThatMayNotReadIsToldAndAnErrorNeverLooksLikeAnEmptyTable()
     {
-        m_seed->payment("Completed", "1");
-        m_database->sql("revoke select on console.account from tekil_support, tekil_auditor, tekil_admin");
+        m_console->seed().payment("Completed", "1");
+        m_console->sql("revoke select on console.account from tekil_support, tekil_auditor, tekil_admin");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->table()->findChild<TableNotice*>()->what(), u"Your role may not read this."_s,
                                   kWait);
         shootScreens(*m_window, u"accounts-error"_s);
-        m_database->sql("grant select on console.account to tekil_support");
+        m_console->sql("grant select on console.account to tekil_support");
         page()->model()->reload();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"account"_s), u"101"_s, kWait);
         // Once read, what is shown stays and the band says that it is older.
         settled(101);
-        m_database->sql("revoke select on console.account from tekil_support");
-        m_seed->ringDoorbell();
+        m_console->sql("revoke select on console.account from tekil_support");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->status().kind == RecordStatus::Kind::Failed, kWait);
         QCOMPARE(detail()->entries()->rowCount(), 2);
     }
@@ -761,19 +724,19 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->rowCount() > 8, kWait);
         const int rows = detail()->entries()->rowCount();
         const TestDatabase other(TestDatabase::Content::Empty); // the page's own lets nobody in for a while
-        other.sql("alter database " + m_database->name() + " allow_connections false");
+        other.sql("alter database " + m_console->database().name() + " allow_connections false");
         other.sql(
             "select pg_terminate_backend(pid) from pg_stat_activity where application_name like 'tekil console%'");
         QTRY_VERIFY_WITH_TIMEOUT(m_window->connectionBand()->isVisible(), kWait);
         QVERIFY(!isCurrent(page()));
         QCOMPARE(detail()->entries()->rowCount(), rows);
         QVERIFY(detail()->balance()->isVisible());
-        QTest::qWait(1200);
+        settle();
         shootScreens(*m_window, u"accounts-lost"_s);
-        other.sql("alter database " + m_database->name() + " allow_connections true");
+        other.sql("alter database " + m_console->database().name() + " allow_connections true");
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->connectionBand()->isVisible(), 60'000);
-        m_seed->payment("Completed", "99", 100);
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Completed", "99", 100);
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), rows + 1, kWait);
     }
 
@@ -781,7 +744,7 @@ private Q_SLOTS:
     {
         const std::int64_t id = account("TRY", "C-1");
         fundOften(id, 5);
-        m_seed->payment("Completed", "1");
+        m_console->seed().payment("Completed", "1");
         signIn();
         open(101);
         detail()->open(id);
@@ -803,14 +766,14 @@ private Q_SLOTS:
                                                QAbstractItemModelTester::FailureReportingMode::QtTest);
         const QAbstractItemModelTester holds(detail()->reservations()->model(),
                                              QAbstractItemModelTester::FailureReportingMode::QtTest);
-        m_seed->payment("Processing", "777", 500);
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Processing", "777", 500);
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->held.size(), 3, kWait);
-        type(page()->filterField(), u"eur"_s);
+        typeInto(page()->filterField(), u"eur"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->status().kind, RecordStatus::Kind::Ready, kWait);
-        type(page()->filterField(), {});
+        typeInto(page()->filterField(), {});
         const std::int64_t other = std::stoll(
-            m_database->sql("select account_id from tekil.account where currency = 'EUR' limit 1"));
+            m_console->sql("select account_id from tekil.account where currency = 'EUR' limit 1"));
         open(other);
     }
 
@@ -829,14 +792,14 @@ private Q_SLOTS:
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_J);
             QTest::qWait(60);
             const GuiWatchdog::Pause pause(watchdog);
-            m_database->sql("select pg_notify('tekil_changed', '')");
+            m_console->sql("select pg_notify('tekil_changed', '')");
         }
         QVERIFY2(!watchdog.stalled(), watchdog.report());
     }
 
     void theLanguageChangesWhatStands()
     {
-        m_seed->payment("Unknown", "1");
+        m_console->seed().payment("Unknown", "1");
         signIn();
         open(101);
         setLanguage(Language::Turkish);

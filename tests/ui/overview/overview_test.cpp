@@ -1,8 +1,8 @@
 // The page Overview over a real database: what it says against the rows, and what it says when it cannot know.
-#include "tests/support/payment_seed.h"
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/overview/engine_list.h"
@@ -25,31 +25,16 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kWait = 30'000;
 const std::string kEngine = "'00000000-0000-7000-8000-0000000000ff'";
 
 } // namespace
 
-class OverviewTest : public QObject {
+class OverviewTest : public ConsoleTest {
     Q_OBJECT
-
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QPointer<MainWindow> m_window;
 
     void signIn(const QString& login = u"operations1"_s, const QString& conninfo = {})
     {
-        SignInPlace place;
-        place.conninfo = conninfo.isEmpty() ? QString::fromStdString(m_database->dsn("nobody")) : conninfo;
-        place.name = u"pay-core@db1"_s;
-        place.environment = Environment::Demo;
-        m_window = new MainWindow(place, login, nullptr,
-                                  {pageMaker<OverviewPage>(), pageMaker<payments::PaymentsPage>()});
-        m_window->resize(1440, 900);
-        m_window->show();
-        m_window->signInPage()->passwordField()->setText(u"right"_s);
-        QTest::mouseClick(m_window->signInPage()->signInButton(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session(), kWait);
+        m_window = m_console->signInAt(u"overview"_s, login, conninfo);
         QTRY_VERIFY_WITH_TIMEOUT(page()->reading(), kWait);
     }
     OverviewPage* page() const { return static_cast<OverviewPage*>(m_window->page(u"overview"_s)); }
@@ -59,40 +44,25 @@ class OverviewTest : public QObject {
     // Alive for as long as a test takes.
     void beat()
     {
-        m_database->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() + interval '5 minutes'");
+        m_console->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() + interval '5 minutes'");
     }
     void checkBooks()
     {
-        m_database->sql("set search_path = pg_catalog; update tekil.books_turn set next_at = 'epoch';"
-                        "select * from tekil.check_books("
-                        + kEngine + ", '10 seconds')");
+        m_console->sql("set search_path = pg_catalog; update tekil.books_turn set next_at = 'epoch';"
+                       "select * from tekil.check_books("
+                       + kEngine + ", '10 seconds')");
     }
     void seedSome()
     {
         for (int i = 0; i < 6; ++i)
-            m_seed->payment("Completed", std::to_string(100 + i), 12'345);
-        m_seed->payment("Failed", "200");
-        m_seed->payment("Unknown", "300", 4'403'240);
-        m_seed->payment("Unknown", "301", 100);
-        m_seed->payment("Processing", "400", 2'148'010);
+            m_console->seed().payment("Completed", std::to_string(100 + i), 12'345);
+        m_console->seed().payment("Failed", "200");
+        m_console->seed().payment("Unknown", "300", 4'403'240);
+        m_console->seed().payment("Unknown", "301", 100);
+        m_console->seed().payment("Processing", "400", 2'148'010);
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        delete m_window;
-        waitForThreads(std::chrono::seconds(8));
-        m_seed.reset();
-        m_database.reset();
-    }
-
     void figuresAreThoseOfTheRows()
     {
         seedSome();
@@ -109,13 +79,13 @@ private Q_SLOTS:
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Completed).count, u"6"_s);
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Failed).count, u"1"_s);
         QCOMPARE(page()->reading()->oldestUnknown->operationId,
-                 QString::fromStdString(m_database->sql(
+                 QString::fromStdString(m_console->sql(
                      "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1")));
         QCOMPARE(page()->books()->headline(), u"Books balance"_s);
         QVERIFY2(page()->books()->detail().contains(u"accounts, 14 entries"_s), qPrintable(page()->books()->detail()));
         QVERIFY(page()->engines()->lines().front().startsWith(u"tekild · host · 1 runs"_s));
         QVERIFY(page()->statusParts().contains(u"10 payments"_s));
-        QCOMPARE(m_seed->problems(), std::string());
+        QCOMPARE(m_console->seed().problems(), std::string());
         shootScreens(*m_window, u"overview-full"_s);
     }
 
@@ -149,11 +119,10 @@ private Q_SLOTS:
     void ratesCountSecondsThatWereSeenAndGapsStayGaps()
     {
         // Engines were alive for forty of the sixty seconds, and counted 2 a second in each of them.
-        m_database->sql(
-            "insert into tekil.engine_beat select date_trunc('second', clock_timestamp()) - n * interval '1 "
-            "second', "
-            + kEngine + " from generate_series(-5, 40) n");
-        m_database->sql(
+        m_console->sql("insert into tekil.engine_beat select date_trunc('second', clock_timestamp()) - n * interval '1 "
+                       "second', "
+                       + kEngine + " from generate_series(-5, 40) n");
+        m_console->sql(
             "insert into tekil.payment_flow select date_trunc('second', clock_timestamp()) - n * interval '1 second', "
             + kEngine + ", 'accept', 'New', 'Processing', 'TRY', 2, 200 from generate_series(-5, 40) n");
         signIn();
@@ -178,7 +147,7 @@ private Q_SLOTS:
     void booksThatDoNotBalanceAreAnAlarmWithTheRow()
     {
         seedSome();
-        m_database->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
+        m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
         beat();
         signIn();
@@ -187,7 +156,7 @@ private Q_SLOTS:
         QVERIFY2(page()->books()->detail().startsWith(u"Account 101: balance "_s),
                  qPrintable(page()->books()->detail()));
         shootScreens(*m_window, u"overview-alarm"_s);
-        m_database->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
+        m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
         QTRY_COMPARE_WITH_TIMEOUT(page()->books()->state(), BooksState::Balance, kWait);
     }
@@ -195,7 +164,7 @@ private Q_SLOTS:
     void booksThatNobodyChecksAreNotCalledBalanced()
     {
         checkBooks();
-        m_database->sql("update tekil.books_check set ended_at = ended_at - interval '12 minutes'");
+        m_console->sql("update tekil.books_check set ended_at = ended_at - interval '12 minutes'");
         signIn();
         QCOMPARE(page()->books()->state(), BooksState::Stale);
         QVERIFY(page()->books()->detail().contains(u"12 min"_s));
@@ -228,11 +197,11 @@ private Q_SLOTS:
 
     void whatChangesIsShownWithoutAsking()
     {
-        m_seed->payment("Unknown", "1");
+        m_console->seed().payment("Unknown", "1");
         signIn();
         QCOMPARE(face(Tile::Unknown).value, u"1"_s);
-        m_seed->payment("Unknown", "2");
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Unknown", "2");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(face(Tile::Unknown).value, u"2"_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading()->payments(PaymentState::Unknown), 2, kWait);
     }
@@ -249,7 +218,7 @@ private Q_SLOTS:
 
     void withoutAnEngineTheWindowSaysSinceWhen()
     {
-        m_database->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() - interval '3 minutes'");
+        m_console->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() - interval '3 minutes'");
         signIn();
         QTRY_VERIFY_WITH_TIMEOUT(engineBand()->isVisible(), kWait);
         QVERIFY2(engineBand()->sentence().startsWith(u"No engine runs: nothing is being processed since "_s),
@@ -258,26 +227,27 @@ private Q_SLOTS:
         shootScreens(*m_window, u"overview-no-engine"_s);
         beat();
         QTRY_VERIFY_WITH_TIMEOUT(!engineBand()->isVisible(), kWait);
-        m_database->sql("update tekil.engine_instance set draining_at = clock_timestamp(), heartbeat_at = "
-                        "clock_timestamp() + interval '1 minute'");
+        m_console->sql("update tekil.engine_instance set draining_at = clock_timestamp(), heartbeat_at = "
+                       "clock_timestamp() + interval '1 minute'");
         QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Every engine drains: no new payment is taken."_s, kWait);
         QVERIFY(engineBand()->isVisible());
     }
 
     void whatADeadEngineLeftIsCountedDown()
     {
-        const std::string first = m_seed->payment("Processing", "1"), second = m_seed->payment("Processing", "2");
-        m_database->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() - interval '1 minute'");
-        m_database->sql(
+        const std::string first = m_console->seed().payment("Processing", "1"),
+                          second = m_console->seed().payment("Processing", "2");
+        m_console->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() - interval '1 minute'");
+        m_console->sql(
             "insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, heartbeat_at)"
             " values (gen_random_uuid(), 'tekild', '0', 'other', 2, '{api}', clock_timestamp() + interval '5 "
             "minutes')");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 2 payments after an unclean end."_s, kWait);
         shootScreens(*m_window, u"overview-recovering"_s);
-        m_seed->finish(first, "captured");
+        m_console->seed().finish(first, "captured");
         QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 1 payment after an unclean end."_s, kWait);
-        m_seed->finish(second, "captured");
+        m_console->seed().finish(second, "captured");
         QTRY_VERIFY_WITH_TIMEOUT(!engineBand()->isVisible(), kWait);
     }
 
@@ -287,7 +257,7 @@ private Q_SLOTS:
         beat();
         CuttingProxy wire(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
         signIn(u"operations1"_s, u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(wire.port())
-                                     .arg(QString::fromStdString(m_database->name())));
+                                     .arg(QString::fromStdString(m_console->database().name())));
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
         GuiWatchdog watchdog;
         wire.cut();
@@ -306,7 +276,7 @@ private Q_SLOTS:
         {
             const GuiWatchdog::Pause pause(watchdog);
             shootScreens(*m_window, u"overview-lost"_s);
-            m_seed->payment("Unknown", "900");
+            m_console->seed().payment("Unknown", "900");
         }
         wire.pass();
         QTRY_VERIFY_WITH_TIMEOUT(!connectionBand()->isVisible(), 60'000);
@@ -319,7 +289,7 @@ private Q_SLOTS:
     {
         CuttingProxy wire(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
         signIn(u"operations1"_s, u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(wire.port())
-                                     .arg(QString::fromStdString(m_database->name())));
+                                     .arg(QString::fromStdString(m_console->database().name())));
         GuiWatchdog watchdog;
         wire.stall(Way::Both);
         QTRY_VERIFY_WITH_TIMEOUT(connectionBand()->isVisible(), kWait);
@@ -336,7 +306,7 @@ private Q_SLOTS:
     {
         seedSome();
         signIn();
-        m_database->sql(
+        m_console->sql(
             "create or replace function console.version() returns int language sql immutable as 'select 42'");
         QTRY_VERIFY_WITH_TIMEOUT(connectionBand()->isVisible(), kWait);
         QVERIFY2(connectionBand()->sentence().contains(u"version 42, this console %1"_s.arg(kConsoleVersion)),
@@ -349,15 +319,15 @@ private Q_SLOTS:
         QVERIFY(answer->failed());
         QCOMPARE(answer->error->code, ErrorCode::SchemaMismatch);
         shootScreens(*m_window, u"overview-wrong-schema"_s);
-        m_database->sql("create or replace function console.version() returns int language sql immutable as 'select "
-                        + std::to_string(kConsoleVersion) + "'");
+        m_console->sql("create or replace function console.version() returns int language sql immutable as 'select "
+                       + std::to_string(kConsoleVersion) + "'");
         QTRY_VERIFY_WITH_TIMEOUT(!connectionBand()->isVisible(), 60'000);
     }
 
     void aLoginThatIsTakenAwayIsSaidAndMaySignInAgain()
     {
         signIn();
-        m_database->sql("update tekil.operator set disabled = true where login = 'operations1'");
+        m_console->sql("update tekil.operator set disabled = true where login = 'operations1'");
         QTRY_VERIFY_WITH_TIMEOUT(connectionBand()->isVisible(), kWait);
         QCOMPARE(connectionBand()->sentence(), u"This login was disabled."_s);
         QVERIFY(!isCurrent(page()));
@@ -370,7 +340,7 @@ private Q_SLOTS:
     {
         seedSome();
         signIn();
-        m_database->sql("drop view console.books_problem");
+        m_console->sql("drop view console.books_problem");
         QTRY_VERIFY_WITH_TIMEOUT(page()->failure()->isVisible(), kWait);
         QCOMPARE(page()->failure()->sentence(), u"The overview could not be read."_s);
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);

@@ -3,8 +3,8 @@
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_watchdog.h"
-#include "tests/ui/pages/whole_console.h"
 #include "ui/actions/request_detail.h"
 #include "ui/actions/request_list.h"
 #include "ui/payments/payments_page.h"
@@ -25,10 +25,9 @@ enum class Fault : std::uint8_t { ServerStopped, BackendsKilled, WireCut, WireSi
 
 } // namespace
 
-class FaultsTest : public QObject {
+class FaultsTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<WholeConsole> m_console;
     std::unique_ptr<CuttingProxy> m_wire;
     std::optional<Fault> m_fault; // that is not mended yet
 
@@ -73,7 +72,7 @@ class FaultsTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_console = std::make_unique<WholeConsole>();
+        ConsoleTest::init();
         m_console->seedDay();
         m_wire = std::make_unique<CuttingProxy>(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
     }
@@ -96,7 +95,7 @@ private Q_SLOTS:
     {
         QFETCH(int, fault);
         MainWindow* window = signIn(u"finance1"_s);
-        recovery::UnknownPage* unknown = WholeConsole::unknown(window);
+        recovery::PaymentsPanel* unknown = WholeConsole::unknown(window)->payments();
         actions::RequestDetail* request = WholeConsole::approvals(window)->detail();
         QTRY_VERIFY_WITH_TIMEOUT(request->record() && request->approveButton()->isEnabled(), kWait);
         window->showPage(u"unknown"_s);
@@ -113,9 +112,9 @@ private Q_SLOTS:
             strike(static_cast<Fault>(fault));
         }
         QTRY_VERIFY_WITH_TIMEOUT(window->connectionBand()->isVisible(), kWait);
-        for (DeskPage* page : window->findChildren<DeskPage*>()) {
+        for (DeskPage* page : window->pages()) {
             window->showPage(page->id());
-            QTest::qWait(100);
+            settle();
             QVERIFY2(!isCurrent(page), qPrintable(page->id()));
             QVERIFY(window->connectionBand()->isVisible());
         }

@@ -1,8 +1,8 @@
 // The Metrics page and the Overview's charts, against known samples.
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_misread.h"
-#include "tests/ui/pages/whole_console.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/metrics/threshold_dialog.h"
 #include "ui/overview/overview_page.h"
@@ -24,11 +24,9 @@ using namespace Qt::Literals::StringLiterals;
 using charts::MetricChart;
 using metrics::MetricsPage;
 
-class MetricsPageTest : public QObject {
+class MetricsPageTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<WholeConsole> m_console;
-    MainWindow* m_window = nullptr;
     MetricsPage* m_page = nullptr;
     qint64 m_start = 0; // the first sampled second
 
@@ -81,15 +79,13 @@ class MetricsPageTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_console = std::make_unique<WholeConsole>();
+        ConsoleTest::init();
         m_start = QDateTime::currentSecsSinceEpoch() - 90;
         record(0, 19, 1, 3, 1);
         record(40, 59, 1, 3, 1);
         record(10, 10, 2, 97, 0); // a second engine
         m_console->sql("select tekil.roll_up_metrics(now())");
     }
-    void cleanup() { m_console.reset(); }
-
     void theConsoleKnowsEveryMetricAndUnit()
     {
         QStringList known;

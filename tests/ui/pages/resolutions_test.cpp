@@ -1,7 +1,7 @@
 // Unknown refunds, contrary evidence and bookings, as operators meet them in the console.
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
-#include "tests/ui/pages/whole_console.h"
+#include "tests/support/ui_console.h"
 #include "ui/actions/request_detail.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/request_dialog.h"
@@ -59,7 +59,7 @@ private Q_SLOTS:
         recovery::RefundsPanel* refunds = WholeConsole::unknown(window)->refunds();
         QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 1, kWait);
         refunds->table()->select(QString::fromStdString(console.sql("select refund_id from tekil.refund")));
-        requestAndApprove(console, refunds->actionBar()->button(u"resolve_refunded"_s));
+        requestAndApprove(console, refunds->acts()->button(u"resolve_refunded"_s));
         QTRY_COMPARE_WITH_TIMEOUT(refunds->count(), 0, kWait);
         QCOMPARE(console.sql("select status from tekil.refund"), "Completed"s);
     }

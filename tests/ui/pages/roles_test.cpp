@@ -2,7 +2,7 @@
 // database has nothing.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "tests/ui/pages/whole_console.h"
+#include "tests/support/ui_console.h"
 #include "ui/actions/request_detail.h"
 #include "ui/actions/request_list.h"
 #include "ui/ledger/account_detail.h"
@@ -22,10 +22,8 @@ using namespace tekil::test;
 using namespace tekil::ui;
 using namespace Qt::Literals::StringLiterals;
 
-class RolesTest : public QObject {
+class RolesTest : public ConsoleTest {
     Q_OBJECT
-
-    std::unique_ptr<WholeConsole> m_console;
 
     static void people()
     {
@@ -45,13 +43,8 @@ class RolesTest : public QObject {
                               " where o.login = '"
                               + login.toStdString() + "'");
     }
-    static void choose(QComboBox* box, const QString& code)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(box->findData(code) >= 0, kWait);
-        box->setCurrentIndex(box->findData(code));
-    }
     // Note, take, ask, ask for a resolution, hand over: from the list to the last row.
-    void workThrough(recovery::UnknownPage* page, const QString& login)
+    void workThrough(recovery::PaymentsPanel* page, const QString& login)
     {
         QWidget* list = page->table()->mainView();
         // The list has the focus again, as a desktop gives it back when a form closes.
@@ -80,8 +73,8 @@ class RolesTest : public QObject {
         QTest::mouseClick(page->acts()->button(u"notCharged"_s), Qt::LeftButton);
         QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
         QVERIFY(form);
-        choose(form->reasonCodeField(), u"provider_answer"_s);
-        choose(form->evidenceKindField(), u"provider_statement"_s);
+        pick(form->reasonCodeField(), u"provider_answer"_s);
+        pick(form->evidenceKindField(), u"provider_statement"_s);
         QTest::keyClicks(form->reasonField(), u"bank says no"_s);
         QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->actButton()->isEnabled(), kWait);
@@ -94,7 +87,7 @@ class RolesTest : public QObject {
         QTest::mouseClick(page->acts()->button(u"handOver"_s), Qt::LeftButton);
         auto* over = openDialog<recovery::HandOverDialog>();
         QVERIFY(over);
-        choose(over->personField(), u"operations2"_s);
+        pick(over->personField(), u"operations2"_s);
         QTest::mouseClick(over->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select o.login from tekil.desk_take join tekil.operator o using "
                                                  "(operator_id)"),
@@ -104,11 +97,9 @@ class RolesTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_console = std::make_unique<WholeConsole>();
+        ConsoleTest::init();
         m_console->seedDay();
     }
-    void cleanup() { m_console.reset(); }
-
     void theUnknownDeskAsEachRole_data() { people(); }
     void theUnknownDeskAsEachRole()
     {
@@ -118,7 +109,7 @@ private Q_SLOTS:
         MainWindow* window = m_console->signIn(login);
         QCOMPARE(window->page()->id(), landing);
         window->showPage(u"unknown"_s);
-        recovery::UnknownPage* page = WholeConsole::unknown(window);
+        recovery::PaymentsPanel* page = WholeConsole::unknown(window)->payments();
         QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 5, kWait);
         QTest::keyClick(page->table()->mainView(), Qt::Key_N);
         QCOMPARE(page->table()->currentId(), page->model()->recordId(0));
@@ -136,7 +127,7 @@ private Q_SLOTS:
         }
         for (const Qt::Key key : {Qt::Key_T, Qt::Key_O, Qt::Key_P})
             QTest::keyClick(page->table()->mainView(), key);
-        QTest::qWait(300);
+        settle();
         QCOMPARE(actsOf(login), "0");
         QCOMPARE(m_console->sql("select count(*) from tekil.desk_take"), "0");
     }
@@ -183,7 +174,7 @@ private Q_SLOTS:
             QTest::mouseClick(reverse, Qt::LeftButton);
             QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
             QVERIFY(form);
-            choose(form->reasonCodeField(), u"customer_request"_s);
+            pick(form->reasonCodeField(), u"customer_request"_s);
             QTest::keyClicks(form->reasonField(), u"ticket 7782"_s);
             QTRY_VERIFY_WITH_TIMEOUT(form->actButton()->isEnabled(), kWait);
             QTest::keyClick(form->reasonField(), Qt::Key_Return, Qt::ControlModifier);
@@ -218,7 +209,7 @@ private Q_SLOTS:
             QVERIFY(!detail->approveButton()->isEnabled() && !detail->rejectButton()->isEnabled());
             QVERIFY2(detail->footNote().contains(u"does not decide; finance does"_s), qPrintable(detail->footNote()));
             QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
-            QTest::qWait(300);
+            settle();
             QCOMPARE(m_console->sql(state), "pending");
             QCOMPARE(actsOf(login), "0");
             return;

@@ -3,9 +3,9 @@
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
-#include "tests/ui/pages/whole_console.h"
 #include "ui/shell/standing_bands.h"
 
 #include <QAbstractButton>
@@ -69,10 +69,9 @@ QStringList cutWords(const QWidget* window)
 
 } // namespace
 
-class StatesTest : public QObject {
+class StatesTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<WholeConsole> m_console;
     std::unique_ptr<CuttingProxy> m_wire;
 
     void prepare(State state)
@@ -106,7 +105,7 @@ class StatesTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_console = std::make_unique<WholeConsole>();
+        ConsoleTest::init();
         m_wire = std::make_unique<CuttingProxy>(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
     }
     void cleanup()
@@ -130,9 +129,9 @@ private Q_SLOTS:
                                                    .arg(QString::fromStdString(m_console->database().name())));
         if (static_cast<State>(state) == State::Failed)
             breakReading();
-        for (DeskPage* page : window->findChildren<DeskPage*>()) {
+        for (DeskPage* page : window->pages()) {
             window->showPage(page->id());
-            QTest::qWait(400);
+            settle();
         }
         if (static_cast<State>(state) == State::Stale) {
             m_wire->cut();
@@ -141,9 +140,9 @@ private Q_SLOTS:
         QStringList cut;
         for (const QSize size : {QSize(1280, 720), QSize(1440, 900)}) {
             window->resize(size);
-            for (DeskPage* page : window->findChildren<DeskPage*>()) {
+            for (DeskPage* page : window->pages()) {
                 window->showPage(page->id());
-                QTest::qWait(150);
+                settle();
                 const QString where
                     = u"%1-%2-%3"_s.arg(page->id(), QString::fromUtf8(QTest::currentDataTag())).arg(size.width());
                 const QStringList wrong = lastingFaults([&] { return cutWords(window) + misreadTexts(*window); });

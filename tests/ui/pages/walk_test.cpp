@@ -3,8 +3,8 @@
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_contrast.h"
-#include "tests/ui/pages/whole_console.h"
 #include "ui/actions/request_detail.h"
 #include "ui/actions/request_list.h"
 #include "ui/reconciliation/cases/case_detail.h"
@@ -199,16 +199,14 @@ QStringList paleIn(QWidget& window)
 
 } // namespace
 
-class WalkTest : public QObject {
+class WalkTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<WholeConsole> m_console;
-    MainWindow* m_window = nullptr;
     QStringList m_complaints;
 
     void look(QWidget& window, const QString& where)
     {
-        QTest::qWait(400);
+        settle();
         QStringList found = lastingFaults(
             [&] { return namelessIn(window) + clashesIn(window) + brokenOrderIn(window); });
         for (const Theme theme : {Theme::Light, Theme::Dark}) {
@@ -240,7 +238,7 @@ class WalkTest : public QObject {
         QTest::mouseClick(opens, Qt::LeftButton);
         QPointer<Dialog> dialog = openDialog<Dialog>();
         QVERIFY(dialog);
-        QTest::qWait(600);
+        settle();
         look(*dialog, where);
         QVERIFY(dialog->cancelButton()->isDefault() && !dialog->actButton()->isDefault());
         QTest::keyClick(dialog, Qt::Key_Escape);
@@ -251,14 +249,12 @@ private Q_SLOTS:
     void init()
     {
         m_complaints.clear();
-        m_console = std::make_unique<WholeConsole>();
+        ConsoleTest::init();
         m_console->seedDay();
         SettlementSeed(m_console->database()).file("day.csv", {{"sale", "", "BNK-4", 57'600}}, false, true);
         m_console->sql("insert into tekil.settlement_profile (name, version, content, state, at) values"
                        " ('tekil-bank', 0, 'title = \"bank\"', 'usable', clock_timestamp())");
     }
-    void cleanup() { m_console.reset(); }
-
     // What the walk is worth: it sees each of these faults where they are.
     void theWalkSeesWhatIsWrong()
     {
@@ -290,12 +286,12 @@ private Q_SLOTS:
     void everyPageCanBeHeardReachedAndRead()
     {
         m_window = m_console->signIn(u"operations1"_s);
-        const auto pages = m_window->findChildren<DeskPage*>();
+        const auto pages = m_window->pages();
         QVERIFY(pages.size() >= 5);
         for (DeskPage* page : pages) {
             m_window->showPage(page->id());
             page->focusContent();
-            QTest::qWait(500);
+            settle();
             if (auto* table = page->findChild<RecordTable*>(); table && table->model()->rowCount() > 0)
                 table->select(table->model()->recordId(0));
             look(*m_window, page->id());
@@ -304,7 +300,7 @@ private Q_SLOTS:
         reconciliation::ReconciliationPage* page = reconciliationPage();
         for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Files, Tab::Profiles}) {
             page->showTab(tab);
-            QTest::qWait(500);
+            settle();
             look(*m_window, page->id() + u", tab %1"_s.arg(static_cast<int>(tab)));
         }
         noComplaints();
@@ -313,9 +309,9 @@ private Q_SLOTS:
     void whatIsOldIsPalerAndCanStillBeRead()
     {
         m_window = m_console->signIn(u"finance1"_s);
-        for (DeskPage* page : m_window->findChildren<DeskPage*>()) {
+        for (DeskPage* page : m_window->pages()) {
             m_window->showPage(page->id());
-            QTest::qWait(500);
+            settle();
             setCurrent(page, false);
             const QStringList pale = lastingFaults([this] { return paleIn(*m_window); });
             for (const QString& one : pale)
@@ -328,7 +324,7 @@ private Q_SLOTS:
     void everyFormCanBeHeardReachedAndRead()
     {
         m_window = m_console->signIn(u"operations1"_s);
-        recovery::UnknownPage* unknown = WholeConsole::unknown(m_window);
+        recovery::PaymentsPanel* unknown = WholeConsole::unknown(m_window)->payments();
         QTRY_VERIFY_WITH_TIMEOUT(unknown->model()->rowCount() > 0, kWait);
         unknown->table()->select(unknown->model()->recordId(0));
         auto* inspector = static_cast<payments::PaymentInspector*>(unknown->inspector());

@@ -1,7 +1,7 @@
 // The page of payments over a real database, as a person sees and uses it.
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/payments/payments_page.h"
@@ -38,38 +38,12 @@ using namespace tekil::ui;
 using namespace tekil::ui::payments;
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-constexpr int kWait = 30'000;
-
-void shoot(QWidget& widget, const QString& name)
-{
-    const QString folder = qEnvironmentVariable("TEKIL_SHOTS");
-    if (!folder.isEmpty())
-        QVERIFY(imageOf(widget).save(folder + u'/' + name + u".png"_s));
-}
-
-} // namespace
-
-class PaymentsTest : public QObject {
+class PaymentsTest : public ConsoleTest {
     Q_OBJECT
-
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QPointer<MainWindow> m_window;
 
     void signIn(const QString& login = u"operations1"_s)
     {
-        SignInPlace place;
-        place.conninfo = QString::fromStdString(m_database->dsn("nobody"));
-        place.name = u"pay-core@db1"_s;
-        place.environment = Environment::Demo;
-        m_window = new MainWindow(place, login, nullptr, {pageMaker<PaymentsPage>()});
-        m_window->resize(1440, 900);
-        m_window->show();
-        m_window->signInPage()->passwordField()->setText(u"right"_s);
-        QTest::mouseClick(m_window->signInPage()->signInButton(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->session(), kWait);
+        m_window = m_console->signInAt(u"payments"_s, login);
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->status().kind == RecordStatus::Kind::Ready, kWait);
     }
     PaymentsPage* page() const { return static_cast<PaymentsPage*>(m_window->page()); }
@@ -95,33 +69,18 @@ class PaymentsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        delete m_window;
-        waitForThreads(std::chrono::seconds(8));
-        m_seed.reset();
-        m_database.reset();
-    }
-
     void newestPaymentStandsFirstAndNewOnesAppearByThemselves()
     {
-        m_seed->payment("Completed", "1");
-        m_seed->payment("Failed", "2");
+        m_console->seed().payment("Completed", "1");
+        m_console->seed().payment("Failed", "2");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
         QCOMPARE(cell(0, u"invoice"_s), u"2"_s);
         QCOMPARE(cell(1, u"state"_s), u"Completed"_s);
-        m_seed->payment("Processing", "3");
+        m_console->seed().payment("Processing", "3");
         QElapsedTimer since;
         since.start();
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 3, kWait);
         QVERIFY2(since.elapsed() < 9'000, "it waited for the slow poll");
         QCOMPARE(cell(0, u"invoice"_s), u"3"_s);
@@ -129,14 +88,14 @@ private Q_SLOTS:
 
     void aStateThatChangesIsShownAndTheSelectionStays()
     {
-        const std::string id = m_seed->payment("Processing", "1");
-        m_seed->payment("Completed", "2");
+        const std::string id = m_console->seed().payment("Processing", "1");
+        m_console->seed().payment("Completed", "2");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
         QVERIFY(page()->table()->select(QString::fromStdString(id)));
-        m_seed->payment("Completed", "3");
-        m_seed->finish(id, "captured");
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Completed", "3");
+        m_console->seed().finish(id, "captured");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 3, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(cell(2, u"state"_s), u"Completed"_s, kWait);
         QCOMPARE(page()->table()->currentId(), QString::fromStdString(id));
@@ -146,7 +105,7 @@ private Q_SLOTS:
 
     void inspectorShowsBothLegsAndTheReservationOfACompletedPayment()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "45982"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "45982"));
         signIn();
         m_window->page()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
@@ -158,18 +117,19 @@ private Q_SLOTS:
         const auto* block = inspector()->findChild<EntriesBlock*>();
         QVERIFY(block->accessibleDescription().contains(u"−1,000.00 TRY"_s));
         QVERIFY(texts(inspector()).contains(u"bank-77"_s));
-        QCOMPARE(m_seed->problems(), std::string());
+        QCOMPARE(m_console->seed().problems(), std::string());
     }
 
     void unknownPaymentSaysWhyAndWhatWouldBeWritten()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Unknown", "45982"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
         for (int i = 0; i < 24; ++i)
-            m_seed->payment(i % 5 == 1   ? "Failed"
-                            : i % 7 == 2 ? "Unknown"
-                            : i > 21     ? "Processing"
-                                         : "Completed",
-                            (i % 4 == 0 ? "FTR-2026-0031" : "460") + std::to_string(i + 10), 7'425 + i * 91'300);
+            m_console->seed().payment(i % 5 == 1   ? "Failed"
+                                      : i % 7 == 2 ? "Unknown"
+                                      : i > 21     ? "Processing"
+                                                   : "Completed",
+                                      (i % 4 == 0 ? "FTR-2026-0031" : "460") + std::to_string(i + 10),
+                                      7'425 + i * 91'300);
         signIn();
         m_window->page()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
@@ -177,27 +137,24 @@ private Q_SLOTS:
         QVERIFY(inspector()->record()->entries.isEmpty());
         QVERIFY(texts(inspector()).contains(u"after the request was sent"_s));
         QVERIFY(!texts(inspector()).contains(u"no_answer"_s));
-        QTest::qWait(1200);
-        shoot(*m_window, u"unknown-light-en"_s);
+        settle();
+        shootScreens(*m_window, u"payments-unknown"_s);
         toggleTheme();
-        QTest::qWait(200);
-        shoot(*m_window, u"unknown-dark-en"_s);
+        settle();
         toggleTheme();
         setLanguage(Language::Turkish);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(),
                                   u"Durum"_s, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(texts(inspector()).contains(u"Neden belirsiz"_s), kWait);
-        shoot(*m_window, u"unknown-light-tr"_s);
         setLanguage(Language::English);
         m_window->resize(1280, 720);
-        QTest::qWait(1200);
-        shoot(*m_window, u"payments-1280x720"_s);
+        settle();
         shootScreens(*m_window, u"payments-full-1280x720"_s);
     }
 
     void supportSeesNeitherCustomersNorBodies()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "1"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "1"));
         signIn(u"support1"_s);
         m_window->page()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
@@ -207,8 +164,9 @@ private Q_SLOTS:
 
     void findsByOperationIdByInvoicePrefixAndByKey()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "FTR-77", 5'000, "order 77 x"));
-        m_seed->payment("Completed", "FTR-78");
+        const QString id = QString::fromStdString(
+            m_console->seed().payment("Completed", "FTR-77", 5'000, "order 77 x"));
+        m_console->seed().payment("Completed", "FTR-78");
         signIn();
         const auto found = [this](const QString& text) {
             std::optional<FindAnswer> answer;
@@ -224,10 +182,10 @@ private Q_SLOTS:
 
     void aCustomersPaymentsAreFoundByTheirIdAndFromAPaymentThatHidesIt()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "1"));
-        m_seed->payment("Failed", "2");
-        const std::string other = m_seed->payment("Completed", "3");
-        m_database->sql("update tekil.payment set customer_id = 'C-9' where operation_id = '" + other + "'");
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "1"));
+        m_console->seed().payment("Failed", "2");
+        const std::string other = m_console->seed().payment("Completed", "3");
+        m_console->sql("update tekil.payment set customer_id = 'C-9' where operation_id = '" + other + "'");
         signIn(u"support1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 3, kWait);
         type(u"customer:C-20418"_s);
@@ -253,7 +211,7 @@ private Q_SLOTS:
 
     void theCustomerIsToldWhatIsProvedInBothLanguages()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Unknown", "1"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "1"));
         signIn(u"support1"_s);
         m_window->page()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
@@ -265,8 +223,8 @@ private Q_SLOTS:
         QCOMPARE(copies.size(), 2);
         QTest::mouseClick(copies.back(), Qt::LeftButton);
         QVERIFY(QGuiApplication::clipboard()->text().contains(u"1.000,00 TRY"_s));
-        m_seed->finish(id.toStdString(), "captured");
-        m_seed->ringDoorbell();
+        m_console->seed().finish(id.toStdString(), "captured");
+        m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(texts(block).contains(u"Your payment of 1,000.00 TRY was charged on "_s), kWait);
     }
 
@@ -307,7 +265,7 @@ private Q_SLOTS:
         record.provider = u"bank"_s;
         record.currency = u"TRY"_s;
         const auto kinds = [this](const std::string& table) {
-            return QString::fromStdString(m_database->sql("select string_agg(kind, ' ' order by kind) from " + table))
+            return QString::fromStdString(m_console->sql("select string_agg(kind, ' ' order by kind) from " + table))
                 .split(u' ');
         };
         for (const QString& kind : kinds("tekil.key_event_kind")) {
@@ -323,17 +281,17 @@ private Q_SLOTS:
 
     void ctrlKFindsAndEnterOpens()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "77"));
-        m_seed->payment("Completed", "88");
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "77"));
+        m_console->seed().payment("Completed", "88");
         signIn();
         QTest::keyClick(m_window, Qt::Key_K, Qt::ControlModifier);
         Field* field = m_window->topBar()->findBox()->field();
         QTRY_VERIFY_WITH_TIMEOUT(field->hasFocus(), kWait);
         QTest::keyClicks(field, u"shop-77"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 1, kWait);
-        shoot(*m_window, u"find"_s);
+        shootScreens(*m_window, u"find"_s);
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(inspector()->record() && inspector()->operationId() == id, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(inspector()->record() && inspector()->recordId() == id, kWait);
         QVERIFY(page()->table()->isAncestorOf(QApplication::focusWidget()));
     }
 
@@ -345,24 +303,24 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(field->hasFocus(), kWait);
         QTest::keyClicks(field, u"shop-99"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->topBar()->findBox()->results()->notice().isEmpty(), kWait);
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "99"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "99"));
         QTest::keyClick(field, Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(inspector()->operationId(), id, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(inspector()->recordId(), id, kWait);
     }
 
     // A record that nobody sees is not read at every change, and is up to date when it is seen again.
     void aHiddenRecordIsReadWhenItIsShown()
     {
-        const std::string id = m_seed->payment("Unknown", "1");
+        const std::string id = m_console->seed().payment("Unknown", "1");
         signIn();
         m_window->page()->open(QString::fromStdString(id));
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
         QTest::keyClick(m_window, Qt::Key_F4);
         QVERIFY(!inspector()->isVisible());
-        m_seed->finish(id, "captured");
-        m_seed->ringDoorbell();
+        m_console->seed().finish(id, "captured");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"state"_s), u"Completed"_s, kWait);
-        QTest::qWait(300);
+        settle();
         QCOMPARE(inspector()->record()->state, PaymentState::Unknown);
         QTest::keyClick(m_window, Qt::Key_F4);
         QTRY_COMPARE_WITH_TIMEOUT(inspector()->record()->state, PaymentState::Completed, kWait);
@@ -370,8 +328,8 @@ private Q_SLOTS:
 
     void escClosesTheRecordAndThenClearsTheFilter()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "1"));
-        m_seed->payment("Completed", "2");
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "1"));
+        m_console->seed().payment("Completed", "2");
         signIn();
         type(u"invoice:1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
@@ -406,9 +364,9 @@ private Q_SLOTS:
 
     void filterNarrowsAndAnUnknownWordIsExplained()
     {
-        m_seed->payment("Completed", "1", 50'000);
-        m_seed->payment("Unknown", "2", 250'000);
-        m_seed->payment("Unknown", "3", 20'000);
+        m_console->seed().payment("Completed", "1", 50'000);
+        m_console->seed().payment("Unknown", "2", 250'000);
+        m_console->seed().payment("Unknown", "3", 20'000);
         signIn();
         type(u"state:unknown amount>1000"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
@@ -416,7 +374,7 @@ private Q_SLOTS:
         type(u"state:unkown"_s);
         QCOMPARE(page()->filterField()->error(), u"“unkown” is not a state. Did you mean unknown? (character 7)"_s);
         QCOMPARE(page()->model()->rowCount(), 1);
-        shoot(*m_window, u"filter-error"_s);
+        shootScreens(*m_window, u"filter-error"_s);
         type(
             u"created:yesterday..today account:101..199 currency:try merchant:shop provider:bank type:sale invoice:1 key:shop-1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"invoice"_s), u"1"_s, kWait);
@@ -424,14 +382,14 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 0, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No payment matches invoice:9*."_s,
                                   kWait);
-        shoot(*m_window, u"nothing-matches"_s);
+        shootScreens(*m_window, u"nothing-matches"_s);
     }
 
     // Who knows no id knows an amount and a day; and writes both as in every other place of the window.
     void anAmountIsFoundInTheReadersOwnNotation()
     {
-        m_seed->payment("Completed", "1", 125'050);
-        m_seed->payment("Completed", "2", 20'000);
+        m_console->seed().payment("Completed", "1", 125'050);
+        m_console->seed().payment("Completed", "2", 20'000);
         signIn(u"support1"_s);
         QTest::keyClick(m_window, Qt::Key_K, Qt::ControlModifier);
         Field* field = m_window->topBar()->findBox()->field();
@@ -453,8 +411,8 @@ private Q_SLOTS:
 
     void aProvidersReferenceFindsItsPayment()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "1"));
-        m_seed->payment("Unknown", "2");
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "1"));
+        m_console->seed().payment("Unknown", "2");
         signIn(u"support1"_s);
         std::optional<FindAnswer> answer;
         page()->find(u"bank-77"_s, [&](const FindAnswer& got) { answer = got; });
@@ -466,17 +424,17 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
         // A refund of it leads to it, by its own id and by what the provider calls it.
         const QString refund = u"019cbdae-17be-7d51-84cb-0000000000aa"_s;
-        m_database->sql("insert into tekil.refund (refund_id, operation_id, merchant_id, provider_id, account_id, "
-                        "amount_minor, currency, requested_by, status, provider_reference, created_at, updated_at, "
-                        "completed_at) select '"
-                        + refund.toStdString() + "', p.operation_id, p.merchant_id, p.provider_id, p.account_id, 100, "
-                        + "p.currency, 'shop', 'Completed', 'bank-r1', now(), now(), now() from tekil.payment p "
-                        + "where p.operation_id = '" + id.toStdString() + "'");
+        m_console->sql("insert into tekil.refund (refund_id, operation_id, merchant_id, provider_id, account_id, "
+                       "amount_minor, currency, requested_by, status, provider_reference, created_at, updated_at, "
+                       "completed_at) select '"
+                       + refund.toStdString() + "', p.operation_id, p.merchant_id, p.provider_id, p.account_id, 100, "
+                       + "p.currency, 'shop', 'Completed', 'bank-r1', now(), now(), now() from tekil.payment p "
+                       + "where p.operation_id = '" + id.toStdString() + "'");
         // So does a key that was refused since this payment had paid the invoice.
-        m_database->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts) values "
-                        "(2, 'shop-again', gen_random_uuid(), 'refused', jsonb_build_object('code', "
-                        "'duplicate-operation', 'firstOperationId', '"
-                        + id.toStdString() + "'))");
+        m_console->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts) values "
+                       "(2, 'shop-again', gen_random_uuid(), 'refused', jsonb_build_object('code', "
+                       "'duplicate-operation', 'firstOperationId', '"
+                       + id.toStdString() + "'))");
         for (const QString& name : {refund, u"bank-r1"_s, u"shop-again"_s}) {
             answer.reset();
             page()->find(name, [&](const FindAnswer& got) { answer = got; });
@@ -488,8 +446,8 @@ private Q_SLOTS:
 
     void theFilterOffersItsFieldsAndTheirValues()
     {
-        m_seed->payment("Completed", "1");
-        m_seed->payment("Unknown", "2");
+        m_console->seed().payment("Completed", "1");
+        m_console->seed().payment("Unknown", "2");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
         page()->focusFilter();
@@ -507,7 +465,7 @@ private Q_SLOTS:
 
     void ctrlEnterOpensTheRecordInAWindowOfItsOwn()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "1"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "1"));
         signIn();
         QTRY_VERIFY_WITH_TIMEOUT(page()->table()->select(id), kWait);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_Return, Qt::ControlModifier);
@@ -516,7 +474,7 @@ private Q_SLOTS:
             if (auto* one = qobject_cast<PaymentInspector*>(window); one && one->isVisible())
                 own = one;
         QVERIFY(own);
-        QCOMPARE(own->operationId(), id);
+        QCOMPARE(own->recordId(), id);
         delete own;
     }
 
@@ -524,15 +482,14 @@ private Q_SLOTS:
     {
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"There are no payments yet."_s, kWait);
-        QTest::qWait(1100);
-        shoot(*m_window, u"empty"_s);
+        settle();
         shootScreens(*m_window, u"payments-empty"_s);
     }
 
     void selectionIsSummedExactly()
     {
-        m_seed->payment("Completed", "1", 10);
-        m_seed->payment("Completed", "2", 20);
+        m_console->seed().payment("Completed", "1", 10);
+        m_console->seed().payment("Completed", "2", 20);
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
         page()->table()->mainView()->selectAll();
@@ -542,7 +499,7 @@ private Q_SLOTS:
 
     void olderPagesAreReadAsTheReaderScrolls()
     {
-        m_database->sql(
+        m_console->sql(
             "insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_id, collection_account_id,"
             " provider_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency, status, created_at, "
             "updated_at)"
@@ -566,14 +523,14 @@ private Q_SLOTS:
 
     void lostConnectionKeepsTheDataHatchedAndComesBack()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Unknown", "1"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "1"));
         for (int i = 2; i < 20; ++i)
-            m_seed->payment(i % 4 ? "Completed" : "Failed", std::to_string(i));
+            m_console->seed().payment(i % 4 ? "Completed" : "Failed", std::to_string(i));
         signIn();
         m_window->page()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
         const TestDatabase other(TestDatabase::Content::Empty); // the page's own lets nobody in for a while
-        other.sql("alter database " + m_database->name() + " allow_connections false");
+        other.sql("alter database " + m_console->database().name() + " allow_connections false");
         other.sql(
             "select pg_terminate_backend(pid) from pg_stat_activity where application_name like 'tekil console%'");
         QTRY_VERIFY_WITH_TIMEOUT(band()->isVisible(), kWait);
@@ -585,27 +542,26 @@ private Q_SLOTS:
                                   u"Durum"_s, kWait);
         QCOMPARE(page()->model()->rowCount(), 19);
         setLanguage(Language::English);
-        QTest::qWait(1500);
-        shoot(*m_window, u"connection-lost"_s);
+        settle();
         shootScreens(*m_window, u"payments-lost"_s);
-        other.sql("alter database " + m_database->name() + " allow_connections true");
+        other.sql("alter database " + m_console->database().name() + " allow_connections true");
         QTRY_VERIFY_WITH_TIMEOUT(!band()->isVisible(), 2 * kWait);
         QVERIFY(isCurrent(page()));
-        m_seed->payment("Completed", "99");
-        m_seed->ringDoorbell();
+        m_console->seed().payment("Completed", "99");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"invoice"_s), u"99"_s, kWait);
     }
 
     void windowIsNeverStalled()
     {
         for (int i = 0; i < 60; ++i)
-            m_seed->payment("Completed", std::to_string(i));
+            m_console->seed().payment("Completed", std::to_string(i));
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 60, kWait);
         GuiWatchdog watchdog;
         const auto sql = [&](const std::string& text) {
             const GuiWatchdog::Pause pause(watchdog);
-            m_database->sql(text);
+            m_console->sql(text);
         };
         for (int i = 0; i < 8; ++i) {
             sql("select pg_notify('tekil_changed', '')");

@@ -2,9 +2,9 @@
 // says.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
-#include "tests/ui/reconciliation/reconciliation_desk.h"
 #include "ui/actions/approvals_page.h"
 #include "ui/actions/request_detail.h"
 #include "ui/lists/scope_chips.h"
@@ -37,10 +37,9 @@ using namespace tekil::ui;
 using namespace tekil::ui::reconciliation;
 using namespace Qt::Literals::StringLiterals;
 
-class CasesTest : public QObject {
+class CasesTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<ReconciliationDesk> m_desk;
     ReconciliationPage* m_page = nullptr;
 
     CasesPanel* cases() const { return m_page->cases(); }
@@ -67,19 +66,11 @@ class CasesTest : public QObject {
     }
     std::string takenBy() const
     {
-        return m_desk->sql("select coalesce(string_agg(o.login, ','), '') from tekil.desk_take t join tekil.operator o"
-                           " using (operator_id) where t.kind = 'case'");
+        return m_console->sql(
+            "select coalesce(string_agg(o.login, ','), '') from tekil.desk_take t join tekil.operator o"
+            " using (operator_id) where t.kind = 'case'");
     }
-    static void pick(QComboBox* box, const QString& code)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(box->findData(code) >= 0, kWait);
-        box->setCurrentIndex(box->findData(code));
-    }
-
 private Q_SLOTS:
-    void init() { m_desk = std::make_unique<ReconciliationDesk>(); }
-    void cleanup() { m_desk.reset(); }
-
     // Every kind of case that the database opens has its words here, and none more.
     void everyKindOfCaseHasItsWords()
     {
@@ -87,7 +78,7 @@ private Q_SLOTS:
         known.sort();
         const QStringList stored
             = QString::fromStdString(
-                  m_desk->sql("select string_agg(kind, ',' order by kind collate \"C\") from tekil.case_kind"))
+                  m_console->sql("select string_agg(kind, ',' order by kind collate \"C\") from tekil.case_kind"))
                   .split(u',');
         for (const QString& kind : stored)
             QVERIFY2(known.contains(kind), qPrintable(kind));
@@ -95,34 +86,34 @@ private Q_SLOTS:
 
     void whatAFileContradictsIsACaseWithItsMoneyAndItsDay()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn();
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation();
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().open, 2, kWait);
         QCOMPARE(cases()->counts().atRisk, (QVector<Amount>{{92'500, 2, u"TRY"_s}}));
-        QCOMPARE(m_desk->window()->rail()->badge(u"reconciliation"_s), 2);
+        QCOMPARE(m_console->window()->rail()->badge(u"reconciliation"_s), 2);
         QCOMPARE(cell(*cases()->model(), rowOfKind(u"late_capture"_s), u"atRisk"_s), u"349.00"_s);
         choose(u"late_capture"_s);
-        const std::string due = m_desk->sql(
+        const std::string due = m_console->sql(
             "select due_on from console.reconciliation_case where kind = 'late_capture'");
         QCOMPARE(cell(*cases()->model(), rowOfKind(u"late_capture"_s), u"due"_s), QString::fromStdString(due));
         for (const QString& said : {u"invoice 46001"_s, u"due "_s + QString::fromStdString(due), u"BNK-3"_s,
                                     u"bank-2026-03-05.csv, line 4"_s})
             QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(cases()->detail()).contains(said), qPrintable(said), kWait);
-        shootScreens(*m_desk->window(), u"cases"_s);
-        m_desk->window()->resize(1280, 720);
-        shootScreens(*m_desk->window(), u"cases-1280x720"_s);
+        shootScreens(*m_console->window(), u"cases"_s);
+        m_console->window()->resize(1280, 720);
+        shootScreens(*m_console->window(), u"cases-1280x720"_s);
         // From the case to its payment.
         QTest::mouseClick(cases()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->window()->page()->id(), u"payments"_s, kWait);
-        m_desk->window()->goBack();
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->window()->page()->id(), u"reconciliation"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"payments"_s, kWait);
+        m_console->window()->goBack();
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"reconciliation"_s, kWait);
     }
 
     void aCaseIsTakenAlsoWhileItsRecordIsHidden()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn(u"operations1"_s);
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation(u"operations1"_s);
         Q_EMIT m_page->inspectorWanted(false);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
         cases()->table()->select(cases()->model()->recordId(0));
@@ -135,8 +126,8 @@ private Q_SLOTS:
     // By keys: next, take, note; then hand over. The database has each.
     void aCaseIsTakenNotedAndHandedOver()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn(u"operations1"_s);
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation(u"operations1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
         QWidget* list = cases()->table()->mainView();
         const auto isReady = [&](const QString& act) {
@@ -156,8 +147,8 @@ private Q_SLOTS:
         QVERIFY(note);
         QTest::keyClicks(note->noteField(), u"asked the bank"_s);
         QTest::mouseClick(note->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->sql("select kind || ' ' || note from tekil.desk_note"), "case asked the bank",
-                                  kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select kind || ' ' || note from tekil.desk_note"),
+                                  "case asked the bank", kWait);
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(cases()->detail()).contains(u"asked the bank"_s), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"handOver"_s), kWait);
         QTest::mouseClick(cases()->acts()->button(u"handOver"_s), Qt::LeftButton);
@@ -172,10 +163,10 @@ private Q_SLOTS:
     // engine does.
     void aStrangeChargeIsMatchedToItsPaymentByTwoPeople()
     {
-        const std::string unknown = m_desk->payments().payment("Unknown", "45982", 57'600);
-        m_desk->payments().letSendsPass();
-        m_desk->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}});
-        m_page = m_desk->signIn(u"finance1"_s);
+        const std::string unknown = m_console->seed().payment("Unknown", "45982", 57'600);
+        m_console->seed().letSendsPass();
+        m_console->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}});
+        m_page = m_console->openReconciliation(u"finance1"_s);
         choose(u"unexpected_charge"_s);
         Button* match = cases()->detail()->acts()->button(u"force_match"_s);
         QTRY_VERIFY_WITH_TIMEOUT(match->isVisible() && match->isEnabled(), kWait);
@@ -195,18 +186,19 @@ private Q_SLOTS:
         shootScreens(*form, u"match-request"_s);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
-        const std::string id = m_desk->sql("select request_id from tekil.action_request where kind = 'force_match'"
-                                           " and state = 'pending' and evidence ->> 'payment' = '"
-                                           + unknown + "'");
+        const std::string id = m_console->sql("select request_id from tekil.action_request where kind = 'force_match'"
+                                              " and state = 'pending' and evidence ->> 'payment' = '"
+                                              + unknown + "'");
         QVERIFY(!id.empty());
         QTRY_VERIFY_WITH_TIMEOUT(cases()->detail()->record() && cases()->detail()->record()->request, kWait);
         QVERIFY(!match->isEnabled());
-        QCOMPARE(m_desk->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Unknown");
-        m_desk->payments().approve("finance2", id);
-        QCOMPARE(m_desk->payments().executeActions(), "executed");
-        QCOMPARE(m_desk->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Completed");
-        QCOMPARE(m_desk->payments().problems(), std::string());
-        m_desk->payments().ringDoorbell();
+        QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Unknown");
+        m_console->seed().approve("finance2", id);
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + unknown + "'"),
+                 "Completed");
+        QCOMPARE(m_console->seed().problems(), std::string());
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
 
         // It was not that one's: the match is taken back in the same way.
@@ -223,21 +215,21 @@ private Q_SLOTS:
         shootScreens(*back, u"match-taken-back"_s);
         QTest::mouseClick(back->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!back || !back->isVisible(), kWait);
-        m_desk->payments().approve(
-            "finance2", m_desk->sql("select request_id from tekil.action_request where kind = 'undo_match'"));
-        QCOMPARE(m_desk->payments().executeActions(), "executed");
-        QCOMPARE(
-            m_desk->sql("select string_agg(kind || ' ' || state, ', ' order by kind) from tekil.reconciliation_case"),
-            "missing_charge open, unexpected_charge open");
-        QCOMPARE(m_desk->payments().problems(), std::string());
+        m_console->seed().approve(
+            "finance2", m_console->sql("select request_id from tekil.action_request where kind = 'undo_match'"));
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql(
+                     "select string_agg(kind || ' ' || state, ', ' order by kind) from tekil.reconciliation_case"),
+                 "missing_charge open, unexpected_charge open");
+        QCOMPARE(m_console->seed().problems(), std::string());
     }
 
     // A charge of a failed payment was given back: one says so with what proves it, another decides, and no payment
     // changes.
     void aChargeThatWasGivenBackEndsItsCaseByTwoPeople()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn(u"finance1"_s);
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation(u"finance1"_s);
         choose(u"late_capture"_s);
         Button* back = cases()->detail()->acts()->button(u"return_charge"_s);
         QTRY_VERIFY_WITH_TIMEOUT(back->isVisible() && back->isEnabled(), kWait);
@@ -256,23 +248,23 @@ private Q_SLOTS:
         shootScreens(*form, u"return-request"_s);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
-        const std::string id = m_desk->sql(
+        const std::string id = m_console->sql(
             "select request_id from tekil.action_request where kind = 'return_charge' and state = 'pending'");
         QTRY_VERIFY_WITH_TIMEOUT(cases()->detail()->record() && cases()->detail()->record()->request, kWait);
-        m_desk->payments().approve("finance2", id);
-        QCOMPARE(m_desk->payments().executeActions(), "executed");
-        QCOMPARE(m_desk->sql("select state from tekil.reconciliation_case where kind = 'late_capture'"), "resolved");
-        QCOMPARE(m_desk->payments().problems(), std::string());
+        m_console->seed().approve("finance2", id);
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql("select state from tekil.reconciliation_case where kind = 'late_capture'"), "resolved");
+        QCOMPARE(m_console->seed().problems(), std::string());
     }
 
     // What only fits by its amount is proposed: one person refuses it, and it counts once two have confirmed it.
     void whatIsOnlyProposedIsRefusedByOneAndConfirmedByTwo()
     {
-        const std::string one = m_desk->payments().payment("Unknown", "45982", 57'600);
-        m_desk->payments().payment("Unknown", "45983", 41'000);
-        m_desk->payments().letSendsPass();
-        m_desk->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}, {"sale", "", "BNK-5", 41'000}});
-        m_page = m_desk->signIn(u"finance1"_s);
+        const std::string one = m_console->seed().payment("Unknown", "45982", 57'600);
+        m_console->seed().payment("Unknown", "45983", 41'000);
+        m_console->seed().letSendsPass();
+        m_console->settlement().file("strange.csv", {{"sale", "", "BNK-4", 57'600}, {"sale", "", "BNK-5", 41'000}});
+        m_page = m_console->openReconciliation(u"finance1"_s);
         m_page->showTab(ReconciliationPage::Tab::Proposals);
         ProposalsPanel* proposals = m_page->proposals();
         QTRY_COMPARE_WITH_TIMEOUT(proposals->count(), 2, kWait);
@@ -283,7 +275,7 @@ private Q_SLOTS:
             return QString();
         };
         proposals->table()->select(rowOf(u"invoice 45983"_s));
-        shootScreens(*m_desk->window(), u"proposals"_s);
+        shootScreens(*m_console->window(), u"proposals"_s);
         QTRY_VERIFY_WITH_TIMEOUT(proposals->acts()->button(u"refuse"_s)->isEnabled(), kWait);
         QTest::mouseClick(proposals->acts()->button(u"refuse"_s), Qt::LeftButton);
         auto* why = openDialog<recovery::NoteDialog>();
@@ -292,7 +284,7 @@ private Q_SLOTS:
         QTest::mouseClick(why->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(proposals->count(), 1, kWait);
         QCOMPARE(
-            m_desk->sql("select outcome || ' ' || reason from tekil.settlement_proposal where outcome is not null"),
+            m_console->sql("select outcome || ' ' || reason from tekil.settlement_proposal where outcome is not null"),
             "refused another customer");
         proposals->table()->select(rowOf(u"invoice 45982"_s));
         QTRY_VERIFY_WITH_TIMEOUT(proposals->acts()->button(u"accept"_s)->isEnabled(), kWait);
@@ -305,18 +297,18 @@ private Q_SLOTS:
         QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->sql("select count(*) from tekil.action_request where kind = 'force_match'"
-                                              " and state = 'pending' and evidence ->> 'payment' = '"
-                                              + one + "'"),
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.action_request where kind = 'force_match'"
+                                                 " and state = 'pending' and evidence ->> 'payment' = '"
+                                                 + one + "'"),
                                   "1", kWait);
     }
 
     void casesAreNarrowedByWhatTheyWaitFor()
     {
-        m_desk->seedDay();
-        m_desk->sql("update tekil.reconciliation_case set opened_at = opened_at - interval '20 days' where kind = "
-                    "'late_capture'");
-        m_page = m_desk->signIn();
+        m_console->seedSettlementDay();
+        m_console->sql("update tekil.reconciliation_case set opened_at = opened_at - interval '20 days' where kind = "
+                       "'late_capture'");
+        m_page = m_console->openReconciliation();
         QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().overdue, 1, kWait);
         QTest::mouseClick(cases()->scopes()->chip(u"overdue"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 1, kWait);
@@ -329,8 +321,8 @@ private Q_SLOTS:
 
     void escTakesNobodyFromTheirTab()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn();
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation();
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         for (int i = 0; i < 3; ++i)
@@ -341,8 +333,8 @@ private Q_SLOTS:
 
     void aFileShowsItsProofItsCountsAndWhatItLeavesOpen()
     {
-        const std::string id = m_desk->seedDay();
-        m_page = m_desk->signIn();
+        const std::string id = m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation();
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         const auto shown = [this](const QString& column) { return cell(*files()->model(), 0, column); };
@@ -358,9 +350,9 @@ private Q_SLOTS:
         QCOMPARE(detail->proof()->counts()->sentence(), u"Read 6 = New 4 + Known 0 + Skipped 1 + Rejected 1"_s);
         QCOMPARE(detail->record()->report.rules.value(u"R3"_s), 2);
         // The unknown payment was completed by it.
-        QCOMPARE(m_desk->sql("select status from tekil.payment where invoice_id = '45982'"), "Completed");
-        QTest::qWait(300);
-        shootScreens(*m_desk->window(), u"files"_s);
+        QCOMPARE(m_console->sql("select status from tekil.payment where invoice_id = '45982'"), "Completed");
+        settle();
+        shootScreens(*m_console->window(), u"files"_s);
         detail->tabs()->setCurrentIndex(1);
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Open)->rowCount(), 2, kWait);
         detail->tabs()->setCurrentIndex(3);
@@ -369,41 +361,42 @@ private Q_SLOTS:
         QCOMPARE(cell(*detail->model(FileRows::Rejects), 0, u"raw"_s), u"charge;BNK-9;12,x;TRY"_s);
         detail->tabs()->setCurrentIndex(2);
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Lines)->rowCount(), 4, kWait);
-        shootScreens(*m_desk->window(), u"file-lines"_s);
+        shootScreens(*m_console->window(), u"file-lines"_s);
         // A line leads to its payment.
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Lines)->rowCount(), 4, kWait);
         detail->table(FileRows::Lines)->select(detail->model(FileRows::Lines)->recordId(0));
         QTest::mouseClick(detail->acts()->button(u"payment"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->window()->page()->id(), u"payments"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->window()->page()->id(), u"payments"_s, kWait);
     }
 
     void aFileThatContradictsItselfStandsOut()
     {
-        m_desk->settlement().keptAside("broken.csv");
-        m_page = m_desk->signIn();
+        m_console->settlement().keptAside("broken.csv");
+        m_page = m_console->openReconciliation();
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(*files()->model(), 0, u"standing"_s), u"Kept aside"_s);
         files()->table()->select(files()->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(
             textsUnder(files()->detail()).contains(u"the file says 1500.00, its lines say 1400.00"_s), kWait);
-        shootScreens(*m_desk->window(), u"file-aside"_s);
+        shootScreens(*m_console->window(), u"file-aside"_s);
     }
 
     // What a person brought waits; whoever asks for its release does not decide it, and the payment ends only then.
     void aHeldFileIsReleasedByTwoPeople()
     {
-        const std::string unknown = m_desk->payments().payment("Unknown", "45982", 100'000);
-        m_desk->payments().letSendsPass();
-        const std::string file = m_desk->settlement().file("by-hand.csv", {{"sale", unknown, "BNK-2", 100'000}}, true);
-        m_page = m_desk->signIn(u"finance1"_s);
+        const std::string unknown = m_console->seed().payment("Unknown", "45982", 100'000);
+        m_console->seed().letSendsPass();
+        const std::string file = m_console->settlement().file("by-hand.csv", {{"sale", unknown, "BNK-2", 100'000}},
+                                                              true);
+        m_page = m_console->openReconciliation(u"finance1"_s);
         m_page->open(u"file/"_s + QString::fromStdString(file));
         FileDetail* detail = files()->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record() && detail->record()->isHeld(), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"unknown payment completes"_s), kWait);
         Button* release = detail->acts()->button(u"release"_s);
         QTRY_VERIFY_WITH_TIMEOUT(release->isVisible() && release->isEnabled(), kWait);
-        shootScreens(*m_desk->window(), u"file-held"_s);
+        shootScreens(*m_console->window(), u"file-held"_s);
         QTest::mouseClick(release, Qt::LeftButton);
         QPointer<actions::RequestDialog> form = openDialog<actions::RequestDialog>();
         QVERIFY(form);
@@ -415,33 +408,34 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(detail->record() && !detail->record()->requestId.isEmpty(), kWait);
         QVERIFY(!release->isVisible());
-        QCOMPARE(m_desk->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Unknown");
+        QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Unknown");
         // The other person sees each payment that it ends.
-        m_page = m_desk->signIn(u"finance2"_s);
-        m_desk->window()->showPage(u"approvals"_s);
-        auto* approvals = static_cast<actions::ApprovalsPage*>(m_desk->window()->page(u"approvals"_s));
+        m_page = m_console->openReconciliation(u"finance2"_s);
+        m_console->window()->showPage(u"approvals"_s);
+        auto* approvals = static_cast<actions::ApprovalsPage*>(m_console->window()->page(u"approvals"_s));
         QTRY_VERIFY_WITH_TIMEOUT(approvals->detail()->record() && approvals->detail()->approveButton()->isEnabled(),
                                  kWait);
-        shootScreens(*m_desk->window(), u"release-approval"_s);
+        shootScreens(*m_console->window(), u"release-approval"_s);
         QTest::mouseClick(approvals->detail()->approveButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_desk->sql("select state from tekil.action_request"), "approved", kWait);
-        QCOMPARE(m_desk->payments().executeActions(), "executed");
-        m_desk->settlement().apply(file);
-        QCOMPARE(m_desk->sql("select status from tekil.payment where operation_id = '" + unknown + "'"), "Completed");
-        QCOMPARE(m_desk->payments().problems(), std::string());
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select state from tekil.action_request"), "approved", kWait);
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        m_console->settlement().apply(file);
+        QCOMPARE(m_console->sql("select status from tekil.payment where operation_id = '" + unknown + "'"),
+                 "Completed");
+        QCOMPARE(m_console->seed().problems(), std::string());
     }
 
     void whoeverOnlyReadsSeesWhyNothingCanBeDone()
     {
-        m_desk->seedDay();
-        m_page = m_desk->signIn(u"support1"_s);
+        m_console->seedSettlementDay();
+        m_page = m_console->openReconciliation(u"support1"_s);
         choose(u"unexpected_charge"_s);
         for (const QString& act : {u"take"_s, u"note"_s, u"handOver"_s}) {
             QVERIFY(!cases()->acts()->button(act)->isEnabled());
             QVERIFY(cases()->acts()->button(act)->accessibleDescription().contains(u"only reads"_s));
         }
         QTest::keyClick(cases()->table()->mainView(), Qt::Key_T);
-        QTest::qWait(200);
+        settle();
         QCOMPARE(takenBy(), std::string());
         // What the provider calls it may name a person.
         QVERIFY(!textsUnder(cases()->detail()).contains(u"BNK-4"_s));
@@ -450,9 +444,9 @@ private Q_SLOTS:
 
     void nothingYetAndAllDoneSayDifferentThings()
     {
-        m_page = m_desk->signIn();
+        m_page = m_console->openReconciliation();
         QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
-        shootScreens(*m_desk->window(), u"cases-empty"_s);
+        shootScreens(*m_console->window(), u"cases-empty"_s);
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(),
                                   u"No settlement files have been imported."_s, kWait);

@@ -1,9 +1,10 @@
 // Payouts: whether the money has come, and a match that was wrong is taken back by two people. And why a record was
 // refused, in Turkish.
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
-#include "tests/ui/reconciliation/reconciliation_desk.h"
 #include "ui/lists/scope_chips.h"
 #include "ui/reconciliation/files/reason_words.h"
 #include "ui/reconciliation/payouts/payout_detail.h"
@@ -29,10 +30,9 @@ using namespace tekil::ui;
 using namespace tekil::ui::reconciliation;
 using namespace Qt::Literals::StringLiterals;
 
-class PayoutsTest : public QObject {
+class PayoutsTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<ReconciliationDesk> m_desk;
     ReconciliationPage* m_page = nullptr;
 
     PayoutsPanel* panel() const { return m_page->payouts(); }
@@ -41,35 +41,30 @@ class PayoutsTest : public QObject {
         const KeysetModel& model = *panel()->model();
         return model.index(row, model.columnOf(column)).data().toString();
     }
-    static void pick(QComboBox* box, const QString& code)
-    {
-        QTRY_VERIFY_WITH_TIMEOUT(box->findData(code) >= 0, kWait);
-        box->setCurrentIndex(box->findData(code));
-    }
     // A payout of 925.00, and what came to the bank account for it.
     void seed(std::int64_t cameMinor) const
     {
-        m_desk->settlement().file("psp-2026-03-05.csv", {{"payout", "", "PAY-1", -92'500}});
-        const std::string statement = m_desk->settlement().file("statement.sta", {{"entry", "", "BANK-1", cameMinor}});
-        m_desk->sql("insert into tekil.deposit (line_id, file_id, amount_minor, currency, came_on) select line_id, "
-                    "file_id, amount_minor, currency, current_date from tekil.settlement_line where file_id = "
-                    + statement);
-        m_desk->sql("select tekil.book_arrivals(array[row(array(select payout_id from tekil.payout), array(select "
-                    "line_id from tekil.deposit), 'R11', true)::tekil.payout_fit], 'engine', gen_random_uuid())");
+        m_console->settlement().file("psp-2026-03-05.csv", {{"payout", "", "PAY-1", -92'500}});
+        const std::string statement = m_console->settlement().file("statement.sta",
+                                                                   {{"entry", "", "BANK-1", cameMinor}});
+        m_console->sql("insert into tekil.deposit (line_id, file_id, amount_minor, currency, came_on) select line_id, "
+                       "file_id, amount_minor, currency, current_date from tekil.settlement_line where file_id = "
+                       + statement);
+        m_console->sql("select tekil.book_arrivals(array[row(array(select payout_id from tekil.payout), array(select "
+                       "line_id from tekil.deposit), 'R11', true)::tekil.payout_fit], 'engine', gen_random_uuid())");
     }
 
 private Q_SLOTS:
-    void init() { m_desk = std::make_unique<ReconciliationDesk>(); }
     void cleanup()
     {
         setLanguage(Language::English);
-        m_desk.reset();
+        m_console.reset();
     }
 
     void aWrongMatchIsTakenBackByTwoPeople()
     {
         seed(92'500);
-        m_page = m_desk->signIn(u"finance1"_s);
+        m_page = m_console->openReconciliation(u"finance1"_s);
         m_page->showTab(ReconciliationPage::Tab::Payouts);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"arrived"_s), u"925.00"_s);
@@ -77,7 +72,7 @@ private Q_SLOTS:
         panel()->table()->select(panel()->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(panel()->detail()->record(), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"statement.sta, line 2"_s), kWait);
-        shootScreens(*m_desk->window(), u"payouts"_s);
+        shootScreens(*m_console->window(), u"payouts"_s);
         Button* undo = panel()->detail()->acts()->button(u"undo"_s);
         QTRY_VERIFY_WITH_TIMEOUT(undo->isVisible() && undo->isEnabled(), kWait);
         QTest::mouseClick(undo, Qt::LeftButton);
@@ -88,15 +83,15 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
-        const std::string id = m_desk->sql(
+        const std::string id = m_console->sql(
             "select request_id from tekil.action_request where kind = 'undo_arrival' and state = 'pending'");
         QVERIFY(!id.empty());
         QTRY_VERIFY_WITH_TIMEOUT(!undo->isEnabled(), kWait);
-        QCOMPARE(m_desk->sql("select count(*) from tekil.payout_arrival"), "1");
-        m_desk->payments().approve("finance2", id);
-        QCOMPARE(m_desk->payments().executeActions(), "executed");
-        QCOMPARE(m_desk->sql("select count(*) from tekil.payout_arrival"), "0");
-        m_desk->payments().ringDoorbell();
+        QCOMPARE(m_console->sql("select count(*) from tekil.payout_arrival"), "1");
+        m_console->seed().approve("finance2", id);
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QCOMPARE(m_console->sql("select count(*) from tekil.payout_arrival"), "0");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"arrived"_s), u"–"_s, kWait);
         QCOMPARE(cell(0, u"state"_s), u"Expected"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!undo->isVisible(), kWait);
@@ -105,7 +100,7 @@ private Q_SLOTS:
     void whatCameShortLeadsToItsCase()
     {
         seed(90'000);
-        m_page = m_desk->signIn(u"support1"_s);
+        m_page = m_console->openReconciliation(u"support1"_s);
         m_page->showTab(ReconciliationPage::Tab::Payouts);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"state"_s), u"Less came"_s);
@@ -125,7 +120,7 @@ private Q_SLOTS:
     void refusalsAreToldInTurkish()
     {
         setLanguage(Language::Turkish);
-        const QDir folder(QStringLiteral(TEKIL_SOURCE_DIR "/tests/data/settlement"));
+        const QDir folder(QString::fromStdString(sourceDirectory() + "/tests/data/settlement"));
         int told = 0;
         for (const QString& name : folder.entryList({u"*.csv.expected.json"_s})) {
             QFile file(folder.filePath(name));

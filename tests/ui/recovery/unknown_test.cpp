@@ -1,8 +1,7 @@
 // The desk of unknown payments: what waits, for how long, why; and the work on it, one payment or a whole outage.
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "tests/support/ui_desk.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
 #include "ui/actions/approvals_page.h"
@@ -13,7 +12,6 @@
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/recovery/work_dialogs.h"
 #include "ui/recovery/cause_list.h"
-#include "ui/recovery/list_bar.h"
 #include "ui/recovery/risk_line.h"
 #include "ui/recovery/unknown_page.h"
 #include "ui/shell/appearance.h"
@@ -36,37 +34,20 @@ using namespace tekil::ui;
 using namespace tekil::ui::recovery;
 using namespace Qt::Literals::StringLiterals;
 
-namespace {
-
-constexpr int kWait = 30'000;
-
-QVector<MakePage> makers()
-{
-    return {pageMaker<UnknownPage>(), pageMaker<actions::ApprovalsPage>(), pageMaker<payments::PaymentsPage>()};
-}
-
-} // namespace
-
-class UnknownTest : public QObject {
+class UnknownTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QPointer<MainWindow> m_window;
-
-    UnknownPage* page() const { return static_cast<UnknownPage*>(m_window->page(u"unknown"_s)); }
+    PaymentsPanel* page() const { return WholeConsole::unknown(m_window)->payments(); }
     void signIn(const QString& login = u"operations1"_s)
     {
-        delete m_window;
-        m_window = signedIn(conninfoOf(*m_database), login, makers());
-        m_window->showPage(u"unknown"_s);
+        m_window = m_console->signInAt(u"unknown"_s, login);
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->status().kind == RecordStatus::Kind::Ready, kWait);
     }
     std::string unknown(const std::string& invoice, std::int64_t amountMinor, const std::string& ago)
     {
-        const std::string id = m_seed->payment("Unknown", invoice, amountMinor);
-        m_database->sql("update tekil.idempotency_record set created_at = clock_timestamp() - interval '" + ago
-                        + "', locked_until = clock_timestamp() + interval '1 h' where operation_id = '" + id + "'");
+        const std::string id = m_console->seed().payment("Unknown", invoice, amountMinor);
+        m_console->sql("update tekil.idempotency_record set created_at = clock_timestamp() - interval '" + ago
+                       + "', locked_until = clock_timestamp() + interval '1 h' where operation_id = '" + id + "'");
         return id;
     }
     // An outage of four, and two that stand alone.
@@ -78,13 +59,13 @@ class UnknownTest : public QObject {
         unknown("4", 100'000, "14 min");
         unknown("5", 254'100, "27 h");
         unknown("6", 89'900, "1 min");
-        m_database->sql("update tekil.payment set unknown_reason = 'unreadable_answer' where invoice_id = '6'");
-        m_seed->letSendsPass();
+        m_console->sql("update tekil.payment set unknown_reason = 'unreadable_answer' where invoice_id = '6'");
+        m_console->seed().letSendsPass();
     }
     // More payments of the same outage than anybody would make one by one; the last one `ago`.
     void growOutage(int payments, const std::string& ago)
     {
-        m_database->sql(
+        m_console->sql(
             "with made as (insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_id,"
             " collection_account_id, provider_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency,"
             " status, unknown_reason, created_at, updated_at) select gen_random_uuid(), 1, 'k' || gen_random_uuid(), "
@@ -110,7 +91,7 @@ class UnknownTest : public QObject {
     }
     void choose(const QString& order)
     {
-        QMenu* menu = page()->listBar()->orderButton()->menu();
+        QMenu* menu = page()->orderButton()->menu();
         Q_EMIT menu->aboutToShow();
         for (QAction* action : menu->actions())
             if (action->text() == order)
@@ -119,7 +100,7 @@ class UnknownTest : public QObject {
     }
     void filter(const QString& words)
     {
-        Field* field = page()->listBar()->field();
+        Field* field = page()->filterBar()->field();
         field->setFocus();
         field->clear();
         QTest::keyClicks(field, words);
@@ -128,7 +109,7 @@ class UnknownTest : public QObject {
     void press(const QString& act) { QTest::mouseClick(page()->acts()->button(act), Qt::LeftButton); }
     std::string takes() const
     {
-        return m_database->sql(
+        return m_console->sql(
             "select coalesce(string_agg(p.invoice_id || ' ' || o.login, ',' order by p.invoice_id), '')"
             " from tekil.desk_take t join tekil.operator o on o.operator_id = t.operator_id"
             " join tekil.payment p on p.operation_id::text = t.object_id");
@@ -136,21 +117,6 @@ class UnknownTest : public QObject {
     QAbstractButton* causeRow(int i) const { return page()->causes()->rowOf(page()->reading().causes.at(i).key()); }
 
 private Q_SLOTS:
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        delete m_window;
-        waitForThreads(std::chrono::seconds(10));
-        m_seed.reset();
-        m_database.reset();
-    }
-
     void theOldestStandsFirstWithTheMoneyAtRiskAndItsAges()
     {
         seedAnOutage();
@@ -167,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(reading.ages.at(4).money.amounts(), (QVector<Amount>{{254'100, 2, u"TRY"_s}}));
         QTRY_COMPARE_WITH_TIMEOUT(m_window->rail()->badge(u"unknown"_s), 6, kWait);
         page()->table()->select(page()->model()->recordId(1));
-        QTest::qWait(1'500);
+        settle();
         shootScreens(*m_window, u"unknown"_s);
         m_window->resize(1280, 720);
         shootScreens(*m_window, u"unknown-1280x720"_s);
@@ -203,19 +169,19 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 4"_s, kWait);
         const QPointer<QAbstractButton> row = causeRow(0);
         growOutage(40, "10 min");
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 44, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 44"_s, kWait);
         QVERIFY(row); // whoever presses it meanwhile has pressed it
         growOutage(3, "2 min");
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 47, kWait);
         QTest::mouseClick(page()->riskLine()->findChildren<QAbstractButton*>().at(1), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 44"_s, kWait);
         QCOMPARE(page()->model()->rowCount(), 44);
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"44 taken."_s, kWait);
-        QCOMPARE(m_database->sql("select count(*) from tekil.desk_take"), "44");
+        QCOMPARE(m_console->sql("select count(*) from tekil.desk_take"), "44");
     }
 
     // A selected payment that ends by itself is not the reader's word for all of its outage.
@@ -227,11 +193,12 @@ private Q_SLOTS:
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"1"_s, u"2"_s, u"3"_s, u"4"_s}), kWait);
         page()->table()->select(page()->model()->recordId(1));
-        m_seed->finish(m_database->sql("select operation_id from tekil.payment where invoice_id = '2'"), "declined");
-        m_seed->ringDoorbell();
+        m_console->seed().finish(m_console->sql("select operation_id from tekil.payment where invoice_id = '2'"),
+                                 "declined");
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"1"_s, u"3"_s, u"4"_s}), kWait);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_T);
-        QTest::qWait(300);
+        settle();
         QCOMPARE(takes(), std::string());
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->accessibleDescription(),
                                   u"What was selected has left the list."_s, kWait);
@@ -251,17 +218,17 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s, u"4"_s, u"6"_s, u"2"_s}), kWait);
         choose(u"Most money × age first"_s);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s, u"4"_s, u"2"_s, u"6"_s}), kWait);
-        QCOMPARE(page()->listBar()->orderButton()->text(), u"Most money × age first"_s);
+        QCOMPARE(page()->orderButton()->text(), u"Most money × age first"_s);
         filter(u"amount>1000 provider:bank"_s);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s}), kWait);
         filter(u"customer:C-1"_s);
-        QCOMPARE(page()->listBar()->field()->error(), u"“customer” is not a field. (character 1)"_s);
+        QCOMPARE(page()->filterBar()->field()->error(), u"“customer” is not a field. (character 1)"_s);
         saveView(u"unknown"_s, u"operations1"_s,
                  {u"Small"_s, u"amount<900"_s, kByAmount, Qt::AscendingOrder, page()->table()->chosenColumns()});
-        Q_EMIT page()->listBar()->views()->chosen(savedViews(u"unknown"_s, u"operations1"_s).front());
+        Q_EMIT page()->filterBar()->views()->chosen(savedViews(u"unknown"_s, u"operations1"_s).front());
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"2"_s, u"6"_s}), kWait);
         signIn(); // and the next day begins as this one ended
-        QTRY_COMPARE_WITH_TIMEOUT(page()->listBar()->filter(), u"amount<900"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->filterBar()->filter(), u"amount<900"_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"2"_s, u"6"_s}), kWait);
         filter({});
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
@@ -286,13 +253,13 @@ private Q_SLOTS:
         seedAnOutage();
         signIn();
         const QString id = QString::fromStdString(
-            m_database->sql("select operation_id from tekil.payment where invoice_id = '3'"));
+            m_console->sql("select operation_id from tekil.payment where invoice_id = '3'"));
         for (const QString& words :
              {u"invoice:3"_s, u"invoice:3*"_s, u"key:shop-3"_s, u"key:shop-3*"_s, u"3"_s, id, u"id:"_s + id,
               u"amount:1210"_s, u"amount>=1210 amount<=1210"_s, u"amount>1209.99 amount<1210.01"_s,
               u"merchant:market provider:bank currency:try created:yesterday..today invoice:3"_s}) {
             filter(words);
-            QCOMPARE(page()->listBar()->field()->error(), QString());
+            QCOMPARE(page()->filterBar()->field()->error(), QString());
             QTRY_VERIFY2_WITH_TIMEOUT(invoices() == QStringList{u"3"_s}, qPrintable(words), kWait);
         }
     }
@@ -311,8 +278,8 @@ private Q_SLOTS:
     void whatCannotBeAskedForTwiceSaysSo()
     {
         seedAnOutage();
-        const std::string id = m_database->sql("select operation_id from tekil.payment where invoice_id = '1'");
-        m_seed->request("operations2", "resolve_not_charged", id);
+        const std::string id = m_console->sql("select operation_id from tekil.payment where invoice_id = '1'");
+        m_console->seed().request("operations2", "resolve_not_charged", id);
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         page()->table()->select(QString::fromStdString(id));
@@ -328,8 +295,8 @@ private Q_SLOTS:
     void aRecordsOwnWindowLeadsToItsRequest()
     {
         seedAnOutage();
-        const std::string id = m_database->sql("select operation_id from tekil.payment where invoice_id = '1'");
-        const std::string request = m_seed->request("operations2", "resolve_not_charged", id);
+        const std::string id = m_console->sql("select operation_id from tekil.payment where invoice_id = '1'");
+        const std::string request = m_console->seed().request("operations2", "resolve_not_charged", id);
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         page()->table()->select(QString::fromStdString(id));
@@ -340,7 +307,7 @@ private Q_SLOTS:
         QTest::mouseClick(window->pendingBand()->findChild<Button*>(), Qt::LeftButton);
         QCOMPARE(m_window->page()->id(), u"approvals"_s);
         const auto* approvals = static_cast<actions::ApprovalsPage*>(m_window->page());
-        QCOMPARE(approvals->detail()->requestId(), QString::fromStdString(request));
+        QCOMPARE(approvals->detail()->recordId(), QString::fromStdString(request));
         delete window;
     }
 
@@ -351,7 +318,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 4"_s, kWait);
-        m_database->sql("alter view console.unknown_payment rename to unknown_payment_away");
+        m_console->sql("alter view console.unknown_payment rename to unknown_payment_away");
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(),
                                   u"Nothing was done. The database could not answer."_s, kWait);
@@ -361,9 +328,9 @@ private Q_SLOTS:
     void aWholeOutageIsTakenAndWhatSomebodyElseHasIsTold()
     {
         seedAnOutage();
-        m_database->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
-                        " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
-                        " where p.invoice_id = '3' and o.login = 'operations2'");
+        m_console->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
+                       " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
+                       " where p.invoice_id = '3' and o.login = 'operations2'");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
@@ -374,23 +341,23 @@ private Q_SLOTS:
         QCOMPARE(page()->resultBand()->accessibleDescription(),
                  u"1 not: operations2 works on it. Ask operations2 to hand it over."_s);
         // One act, one id; each payment has its own line in the log.
-        QCOMPARE(m_database->sql("select count(*) from tekil.client_action"), "1");
-        QCOMPARE(m_database->sql("select count(*) from tekil.audit_log where act = 'desk.take'"), "4");
+        QCOMPARE(m_console->sql("select count(*) from tekil.client_action"), "1");
+        QCOMPARE(m_console->sql("select count(*) from tekil.audit_log where act = 'desk.take'"), "4");
     }
 
     // What a person has taken and left behind at the end of the shift is marked, until they are back.
     void whatASignedOutPersonHasIsMarked()
     {
         seedAnOutage();
-        m_database->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
-                        " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
-                        " where p.invoice_id = '5' and o.login = 'operations2'");
+        m_console->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
+                       " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
+                       " where p.invoice_id = '5' and o.login = 'operations2'");
         signIn();
         const int with = page()->model()->columnOf(u"with"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         QCOMPARE(page()->model()->index(0, with).data().toString(), u"operations2, away"_s);
-        const QPointer<MainWindow> other = signedIn(conninfoOf(*m_database), u"operations2"_s, makers());
-        m_seed->ringDoorbell();
+        const QPointer<MainWindow> other = m_console->signIn(u"operations2"_s);
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->index(0, with).data().toString(), u"operations2"_s, kWait);
         delete other;
     }
@@ -399,7 +366,7 @@ private Q_SLOTS:
     void whatNoEngineAsksAboutIsQueuedAndSaysSinceWhen()
     {
         seedAnOutage();
-        m_seed->runEngine(false);
+        m_console->seed().runEngine(false);
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         page()->table()->select(page()->model()->recordId(0));
@@ -411,8 +378,8 @@ private Q_SLOTS:
         const int again = page()->model()->columnOf(u"again"_s);
         const auto shown = [&] { return page()->model()->index(0, again).data().toString(); };
         QTRY_VERIFY_WITH_TIMEOUT(shown().startsWith(u"queued since "_s), kWait);
-        m_seed->runEngine(true);
-        m_seed->ringDoorbell();
+        m_console->seed().runEngine(true);
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(shown(), u"next"_s, kWait);
     }
 
@@ -420,15 +387,15 @@ private Q_SLOTS:
     void theRecordSaysWhatWasTriedAndWhatWasNoted()
     {
         seedAnOutage();
-        m_seed->runEngine(true);
-        const std::string id = m_database->sql("select operation_id from tekil.payment where invoice_id = '5'");
-        m_database->sql("update tekil.idempotency_record set recovery_tries = 4 where operation_id = '" + id + "'");
-        m_database->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts) select"
-                        " merchant_id, idempotency_key, operation_id, 'inquiry', '{\"proof\":\"unknown\",\"code\":"
-                        "\"pending\"}' from tekil.payment where invoice_id = '5'");
-        m_database->sql("insert into tekil.desk_note (kind, object_id, note, operator_id, at) select 'payment', '" + id
-                        + "', 'bank answers tomorrow', operator_id, clock_timestamp() from tekil.operator where login ="
-                          " 'operations2'");
+        m_console->seed().runEngine(true);
+        const std::string id = m_console->sql("select operation_id from tekil.payment where invoice_id = '5'");
+        m_console->sql("update tekil.idempotency_record set recovery_tries = 4 where operation_id = '" + id + "'");
+        m_console->sql("insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts) select"
+                       " merchant_id, idempotency_key, operation_id, 'inquiry', '{\"proof\":\"unknown\",\"code\":"
+                       "\"pending\"}' from tekil.payment where invoice_id = '5'");
+        m_console->sql("insert into tekil.desk_note (kind, object_id, note, operator_id, at) select 'payment', '" + id
+                       + "', 'bank answers tomorrow', operator_id, clock_timestamp() from tekil.operator where login ="
+                         " 'operations2'");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         page()->table()->select(page()->model()->recordId(0));
@@ -447,11 +414,11 @@ private Q_SLOTS:
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"ask"_s)->text(), u"Ask for all 4 now"_s, kWait);
         press(u"ask"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_database->sql("select count(*) from tekil.ask_now"), "4", kWait);
-        QCOMPARE(m_database->sql("select count(*) from tekil.idempotency_record where status = 'Unknown'"
-                                 " and locked_until <= clock_timestamp()"),
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.ask_now"), "4", kWait);
+        QCOMPARE(m_console->sql("select count(*) from tekil.idempotency_record where status = 'Unknown'"
+                                " and locked_until <= clock_timestamp()"),
                  "4");
-        QCOMPARE(m_database->sql("select count(distinct at) from tekil.ask_now"), "1"); // of the person's minute
+        QCOMPARE(m_console->sql("select count(distinct at) from tekil.ask_now"), "1"); // of the person's minute
     }
 
     // By keys alone: next, take, note; give back and hand over.
@@ -473,7 +440,7 @@ private Q_SLOTS:
         QVERIFY(note);
         QTest::keyClicks(note->noteField(), u"bank says tomorrow"_s);
         QTest::mouseClick(note->actButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(m_database->sql("select note from tekil.desk_note"), "bank says tomorrow", kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select note from tekil.desk_note"), "bank says tomorrow", kWait);
         QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"handOver"_s)->isEnabled(), kWait);
         press(u"handOver"_s);
         auto* over = openDialog<HandOverDialog>();
@@ -513,11 +480,11 @@ private Q_SLOTS:
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), kWait);
         QCOMPARE(
-            m_database->sql("select r.kind || ' ' || p.invoice_id || ' ' || r.state || ' ' || (r.evidence ->> 'text')"
-                            " from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id"),
+            m_console->sql("select r.kind || ' ' || p.invoice_id || ' ' || r.state || ' ' || (r.evidence ->> 'text')"
+                           " from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id"),
             "resolve_not_charged 1 pending letter 12");
         // Nothing has moved: the reservation stays until another person has decided.
-        QCOMPARE(m_database->sql("select count(*) from tekil.balance_reservation where status = 'Active'"), "6");
+        QCOMPARE(m_console->sql("select count(*) from tekil.balance_reservation where status = 'Active'"), "6");
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->isPending(0), kWait);
     }
 
@@ -536,13 +503,13 @@ private Q_SLOTS:
         QCOMPARE(page()->acts()->button(u"take"_s)->accessibleDescription(),
                  u"Your role (support) only reads; operations and finance act."_s);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_T);
-        QTest::qWait(300);
+        settle();
         QCOMPARE(takes(), std::string());
     }
 
     void nothingUnknownSaysSo()
     {
-        m_seed->payment("Completed", "1");
+        m_console->seed().payment("Completed", "1");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No unknown payments."_s, kWait);
         QVERIFY(!page()->causes()->isVisible());
@@ -552,9 +519,9 @@ private Q_SLOTS:
     // B110 and its kin: a thousand in one outage are a list like any other, and the window stands still at no moment.
     void aThousandInOneOutageAreOneCause()
     {
-        m_seed->payment("Unknown", "1", 1'000);
+        m_console->seed().payment("Unknown", "1", 1'000);
         growOutage(1500, "35 min");
-        m_seed->runEngine(true);
+        m_console->seed().runEngine(true);
         signIn();
         QTRY_VERIFY_WITH_TIMEOUT(!page()->reading().causes.isEmpty(), kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().all.payments, 1501, kWait);
@@ -565,7 +532,7 @@ private Q_SLOTS:
         press(u"ask"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"1000 are asked about next."_s, kWait);
         QVERIFY2(!watchdog.stalled(), watchdog.report());
-        QCOMPARE(m_database->sql("select count(*) from tekil.ask_now"), "1000");
+        QCOMPARE(m_console->sql("select count(*) from tekil.ask_now"), "1000");
         // All of them chosen one by one, page after page by money and age, while each of them changes.
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         choose(u"Most money × age first"_s);
@@ -573,11 +540,11 @@ private Q_SLOTS:
         page()->table()->mainView()->selectAll();
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->accessibleDescription(),
                                   u"Select at most 1,000 payments."_s, kWait);
-        m_database->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
-                        " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
-                        " where o.login = 'operations2'");
+        m_console->sql("insert into tekil.desk_take (kind, object_id, operator_id, at) select 'payment',"
+                       " p.operation_id::text, o.operator_id, clock_timestamp() from tekil.payment p, tekil.operator o"
+                       " where o.login = 'operations2'");
         QSignalSpy told(page(), &DeskPage::statusChanged);
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         const int with = page()->model()->columnOf(u"with"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!page()->model()->raw(1500, with).toString().isEmpty(), kWait);
         QVERIFY2(told.count() < 50, qPrintable(QString::number(told.count()))); // and not for each row

@@ -1,8 +1,8 @@
 // The application around its windows: closing asks and drains, a second person has a window of their own, and the
 // engine's failures are bands.
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
 #include "ui/overview/overview_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
@@ -27,8 +27,6 @@ using namespace tekil::ui;
 using namespace Qt::Literals::StringLiterals;
 
 namespace {
-
-constexpr int kWait = 30'000;
 
 // An engine as the console's own one looks from the window.
 class PlayedEngine : public EmbeddedEngine {
@@ -57,19 +55,16 @@ QVector<MakePage> makers()
 
 } // namespace
 
-class DeskTest : public QObject {
+class DeskTest : public ConsoleTest {
     Q_OBJECT
 
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
     std::unique_ptr<PlayedEngine> m_engine;
     std::unique_ptr<Desk> m_desk;
-    QPointer<MainWindow> m_window;
 
     void open(const QString& record = {})
     {
         SignInPlace place;
-        place.conninfo = QString::fromStdString(m_database->dsn("nobody"));
+        place.conninfo = QString::fromStdString(m_console->database().dsn("nobody"));
         place.environment = Environment::Demo;
         m_desk = std::make_unique<Desk>(DeskOptions{place, u"operations1"_s, record}, m_engine.get(), makers());
         m_window = m_desk->openWindow();
@@ -108,14 +103,11 @@ class DeskTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
+        ConsoleTest::init();
         m_engine = std::make_unique<PlayedEngine>();
         m_engine->now.phase = EngineStatus::Phase::Running;
         m_engine->now.databaseReady = true;
-        m_engine->now.conninfo = QString::fromStdString(m_database->dsn("nobody"));
+        m_engine->now.conninfo = QString::fromStdString(m_console->database().dsn("nobody"));
     }
     void cleanup()
     {
@@ -128,9 +120,7 @@ private Q_SLOTS:
                 delete window;
         m_desk.reset();
         m_engine.reset();
-        waitForThreads(std::chrono::seconds(8));
-        m_seed.reset();
-        m_database.reset();
+        m_console.reset();
     }
 
     void closingWithPaymentsOnTheirWayAsksAndMayBeTakenBack()
@@ -203,13 +193,13 @@ private Q_SLOTS:
 
     void aLockedWindowShowsNothingAndTheSamePersonGoesOnWhereItWas()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Unknown", "45982"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
         open(id);
         signIn(m_window);
         DeskPage* page = m_window->page();
         auto* inspector = static_cast<payments::PaymentInspector*>(page->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
-        Q_EMIT inspector->windowRequested(id);
+        inspector->openInWindow(id);
         const auto own = [] {
             for (QWidget* window : QApplication::topLevelWidgets())
                 if (qobject_cast<payments::PaymentInspector*>(window))
@@ -230,25 +220,25 @@ private Q_SLOTS:
         QTest::mouseClick(door->signInButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"operations1 has locked this window."_s, kWait);
         QVERIFY(m_window->isLocked());
-        m_database->sql("alter role operations1 nologin");
+        m_console->sql("alter role operations1 nologin");
         door->passwordField()->setText(u"right"_s);
         QTest::mouseClick(door->signInButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"The server refused this sign-in."_s, kWait);
-        m_database->sql("alter role operations1 login");
+        m_console->sql("alter role operations1 login");
         QVERIFY(m_window->isLocked());
         door->passwordField()->setText(u"right"_s);
         QTest::mouseClick(door->signInButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->isLocked(), kWait);
         QCOMPARE(m_window->session(), session); // not a new one: what was open is open
         QVERIFY(page->isVisible() && own()->isVisible());
-        QCOMPARE(inspector->operationId(), id);
+        QCOMPARE(inspector->recordId(), id);
         QVERIFY(m_window->windowTitle().contains(u"operations1 ·"_s));
         delete own();
     }
 
     void aWindowThatNobodyTouchesLocksAndTheOtherPersonsStaysOpen()
     {
-        const QString payment = QString::fromStdString(m_seed->payment("Unknown", "45982"));
+        const QString payment = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
         open();
         signIn(m_window);
         Q_EMIT m_window->anotherWindowWanted();
@@ -264,8 +254,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_window->isLocked(), kWait);
         QVERIFY(!other->isLocked());
         // A record's own window belongs to the one that opened it.
-        Q_EMIT static_cast<payments::PaymentInspector*>(other->page(u"payments"_s)->inspector())
-            ->windowRequested(payment);
+        static_cast<payments::PaymentInspector*>(other->page(u"payments"_s)->inspector())->openInWindow(payment);
         QWidget* own = nullptr;
         for (QWidget* window : QApplication::topLevelWidgets())
             if (qobject_cast<payments::PaymentInspector*>(window))
@@ -288,13 +277,13 @@ private Q_SLOTS:
 
     void openShowsThePaymentAfterTheSignIn()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Unknown", "45982"));
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
         open(id);
         signIn(m_window);
         QCOMPARE(m_window->page()->id(), u"payments"_s);
         auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record(), kWait);
-        QCOMPARE(inspector->operationId(), id);
+        QCOMPARE(inspector->recordId(), id);
         QVERIFY(inspector->isVisible());
     }
 
@@ -337,7 +326,7 @@ private Q_SLOTS:
         logins.flush();
         PlayedEngine engine;
         engine.now.databaseReady = true;
-        engine.now.conninfo = QString::fromStdString(m_database->dsn("nobody"));
+        engine.now.conninfo = QString::fromStdString(m_console->database().dsn("nobody"));
         MainWindow window({{}, {}, Environment::Demo, logins.fileName()}, {}, &engine, allPages());
         window.show();
         window.enterDemo();

@@ -1,9 +1,8 @@
 // The window's frame over a seeded database with every page: where each role begins, alarms, the way back, saved views,
 // and a search that is stopped.
-#include "tests/support/payment_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
-#include "tests/support/ui_desk.h"
+#include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/ledger/accounts_page.h"
@@ -32,8 +31,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kWait = 30'000;
-
 QMenu* menuNamed(QMenu* menu, const QString& part)
 {
     for (const QAction* action : menu->actions())
@@ -52,17 +49,13 @@ QAction* actionNamed(QMenu* menu, const QString& text)
 
 } // namespace
 
-class FrameTest : public QObject {
+class FrameTest : public ConsoleTest {
     Q_OBJECT
-
-    std::unique_ptr<TestDatabase> m_database;
-    std::unique_ptr<PaymentSeed> m_seed;
-    QPointer<MainWindow> m_window;
 
     void signIn(const QString& login = u"operations1"_s)
     {
         delete m_window;
-        m_window = signedIn(conninfoOf(*m_database), login, allPages());
+        m_window = m_console->signIn(login);
     }
     AlarmStrip* strip() const { return m_window->alarmStrip(); }
     payments::PaymentsPage* payments() const
@@ -76,41 +69,18 @@ class FrameTest : public QObject {
     // A payment that has been unknown for longer than a settlement takes.
     std::string oldUnknown(const std::string& invoice)
     {
-        std::string id = m_seed->payment("Unknown", invoice);
-        m_database->sql("update tekil.idempotency_record set created_at = clock_timestamp() - interval '26 hours' "
-                        "where operation_id = '"
-                        + id + "'");
+        std::string id = m_console->seed().payment("Unknown", invoice);
+        m_console->sql("update tekil.idempotency_record set created_at = clock_timestamp() - interval '26 hours' "
+                       "where operation_id = '"
+                       + id + "'");
         return id;
     }
     void openCase(const std::string& operationId, const std::string& truth)
     {
-        m_database->sql("select tekil.open_cases('{late_capture}', '{" + operationId + "}', '{" + truth
-                        + "}', array['{}']::jsonb[], '00000000-0000-7000-8000-0000000000ff')");
+        m_console->sql("select tekil.open_cases('{late_capture}', '{" + operationId + "}', '{" + truth
+                       + "}', array['{}']::jsonb[], '00000000-0000-7000-8000-0000000000ff')");
     }
-    void type(Field* field, const QString& text)
-    {
-        field->setFocus();
-        field->clear();
-        QTest::keyClicks(field, text);
-        QTest::keyClick(field, Qt::Key_Return);
-    }
-
 private Q_SLOTS:
-    void init()
-    {
-        QSettings().clear();
-        applyAppearance(Language::English);
-        m_database = std::make_unique<TestDatabase>();
-        m_seed = std::make_unique<PaymentSeed>(*m_database);
-    }
-    void cleanup()
-    {
-        delete m_window;
-        waitForThreads(std::chrono::seconds(8));
-        m_seed.reset();
-        m_database.reset();
-    }
-
     void everyRoleBeginsWhereItsWorkWaits_data()
     {
         QTest::addColumn<QString>("login");
@@ -131,7 +101,8 @@ private Q_SLOTS:
 
     void anAlarmIsAcknowledgedInTheStripAndComesBackWhenItGrowsWorse()
     {
-        const std::string first = m_seed->payment("Failed", "1"), second = m_seed->payment("Failed", "2");
+        const std::string first = m_console->seed().payment("Failed", "1"),
+                          second = m_console->seed().payment("Failed", "2");
         openCase(first, "bank-1");
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 1, kWait);
@@ -139,21 +110,21 @@ private Q_SLOTS:
         QTest::mouseClick(strip()->acknowledgeButton(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 0, kWait);
         QCOMPARE(
-            m_database->sql("select string_agg(a.kind || ' ' || a.subject || ' ' || a.answer || ' ' || o.login, ',')"
-                            " from tekil.alarm_answer a join tekil.operator o using (operator_id)"),
+            m_console->sql("select string_agg(a.kind || ' ' || a.subject || ' ' || a.answer || ' ' || o.login, ',')"
+                           " from tekil.alarm_answer a join tekil.operator o using (operator_id)"),
             std::string("case critical acknowledged operations1"));
         QCOMPARE(strip()->allButton()->text(), u"1 answered"_s);
         QVERIFY(menuNamed(strip()->allMenu(), u"acknowledged by operations1"_s));
         openCase(second, "bank-2"); // what is known says nothing of what comes later
-        m_seed->ringDoorbell();
+        m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 1, kWait);
         QCOMPARE(strip()->line(0)->text(), u"2 critical cases"_s);
     }
 
     void theMostUrgentAlarmStandsFirstAndLeadsToItsWork()
     {
-        const std::string failed = m_seed->payment("Failed", "1");
-        m_seed->payment("Completed", "2");
+        const std::string failed = m_console->seed().payment("Failed", "1");
+        m_console->seed().payment("Completed", "2");
         openCase(failed, "bank-1");
         oldUnknown("3");
         signIn(u"support1"_s);
@@ -188,17 +159,17 @@ private Q_SLOTS:
         QTest::keyClicks(dialog->reasonField(), u"settlement comes at 18:00"_s);
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 0, kWait);
-        QCOMPARE(m_database->sql("select answer || ' ' || (until - at) || ' ' || reason from tekil.alarm_answer"),
+        QCOMPARE(m_console->sql("select answer || ' ' || (until - at) || ' ' || reason from tekil.alarm_answer"),
                  std::string("shelved 04:00:00 settlement comes at 18:00"));
         // And by key, from a list: the letter A answers what is left, and there is nothing.
         m_window->showPage(u"payments"_s);
         QTest::keyClick(payments()->table()->mainView(), Qt::Key_A);
-        QTest::qWait(300);
-        QCOMPARE(m_database->sql("select count(*) from tekil.alarm_answer"), std::string("1"));
+        settle();
+        QCOMPARE(m_console->sql("select count(*) from tekil.alarm_answer"), std::string("1"));
         QMenu* about = menuNamed(strip()->allMenu(), u"shelved by operations1"_s);
         QVERIFY(about);
         actionNamed(about, u"Acknowledge"_s)->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_database->sql("select count(*) from tekil.alarm_answer"), std::string("2"), kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.alarm_answer"), std::string("2"), kWait);
     }
 
     void theLetterAInAListAcknowledgesTheFirstAlarm()
@@ -210,7 +181,7 @@ private Q_SLOTS:
         payments()->filterField()->setFocus();
         QTest::keyClicks(payments()->filterField(), u"a"_s); // typed, not pressed
         QCOMPARE(payments()->filterField()->text(), u"a"_s);
-        QTest::qWait(300);
+        settle();
         QCOMPARE(strip()->shown().size(), 1);
         payments()->table()->mainView()->setFocus();
         QTest::keyClick(payments()->table()->mainView(), Qt::Key_A);
@@ -219,10 +190,10 @@ private Q_SLOTS:
 
     void altLeftLeadsBackToTheListAndTheRecordBefore()
     {
-        const QString id = QString::fromStdString(m_seed->payment("Completed", "45982"));
-        m_seed->payment("Failed", "2");
+        const QString id = QString::fromStdString(m_console->seed().payment("Completed", "45982"));
+        m_console->seed().payment("Failed", "2");
         signIn(u"support1"_s);
-        type(payments()->filterField(), u"invoice:45982"_s);
+        typeInto(payments()->filterField(), u"invoice:45982"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
         payments()->open(id);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
@@ -237,18 +208,18 @@ private Q_SLOTS:
         QTest::keyClick(m_window, Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(m_window->page()->id(), u"payments"_s);
         QCOMPARE(payments()->filterField()->text(), u"invoice:45982"_s);
-        QCOMPARE(inspector()->operationId(), id);
+        QCOMPARE(inspector()->recordId(), id);
         QTest::keyClick(m_window, Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(m_window->page(), accounts);
     }
 
     void aFilterIsThereAgainAtTheNextSignInAndAViewUnderItsName()
     {
-        m_seed->payment("Completed", "1", 125'050);
-        m_seed->payment("Completed", "2", 20'000);
+        m_console->seed().payment("Completed", "1", 125'050);
+        m_console->seed().payment("Completed", "2", 20'000);
         signIn(u"support1"_s);
         payments()->table()->setColumnHidden(u"merchant"_s, true);
-        type(payments()->filterField(), u"amount>1,000.50"_s);
+        typeInto(payments()->filterField(), u"amount>1,000.50"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
         QMenu* menu = payments()->views()->viewsMenu();
         Q_EMIT menu->aboutToShow();
@@ -259,7 +230,7 @@ private Q_SLOTS:
         signIn(u"support1"_s);
         QCOMPARE(payments()->filterField()->text(), u"amount>1000.5"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
-        type(payments()->filterField(), {});
+        typeInto(payments()->filterField(), {});
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 2, kWait);
         payments()->table()->setColumnHidden(u"merchant"_s, false);
         setLanguage(Language::Turkish);
@@ -278,29 +249,29 @@ private Q_SLOTS:
     void aLongSearchIsToldAndStoppedOnTheServer()
     {
         for (int i = 0; i < 9; ++i)
-            m_seed->payment("Completed", std::to_string(i));
+            m_console->seed().payment("Completed", std::to_string(i));
         signIn(u"support1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 9, kWait);
-        m_database->sql(
+        m_console->sql(
             "create or replace function console.reads_customers() returns boolean language plpgsql stable as "
             "$$ begin perform pg_sleep(0.5); return false; end $$");
         m_window->session()->setPaused(true); // or a regular reading asks for the list anew
-        type(payments()->filterField(), u"state:completed"_s);
+        typeInto(payments()->filterField(), u"state:completed"_s);
         auto* stop = m_window->statusLine()->findChild<IconButton*>();
         QTRY_VERIFY_WITH_TIMEOUT(stop->isVisible(), kWait);
         QTest::mouseClick(stop, Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->status().what, u"You stopped the search."_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(
-            m_database->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, lists' "
-                            "and state = 'active'"),
+            m_console->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, lists' "
+                           "and state = 'active'"),
             std::string("0"), kWait);
         QCOMPARE(payments()->model()->rowCount(), 0); // nine of all would be taken for what matches
     }
 
     void ctrlKFindsARequestByItsId()
     {
-        const std::string payment = m_seed->payment("Completed", "45982");
-        const std::string request = m_database->sql(
+        const std::string payment = m_console->seed().payment("Completed", "45982");
+        const std::string request = m_console->sql(
             "set session authorization operations1;"
             "select console.request_action('019cbdae-17be-7d51-84cb-000000000001', 'reverse_payment', '"
             + payment

@@ -1,6 +1,7 @@
 // Each file of tests/data/settlement against what is expected of it: its report beside it as NAME.expected.json.
 // TEKIL_WRITE_EXPECTED=1 writes them anew; what it writes is read before it is believed.
 #include "core/base/json.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/unit/reconciliation/reading.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 QDir folder()
 {
-    return QDir(QString::fromUtf8(TEKIL_SOURCE_DIR) + QStringLiteral("/tests/data/settlement"));
+    return QDir(QString::fromStdString(sourceDirectory()) + QStringLiteral("/tests/data/settlement"));
 }
 
 std::string answerFor(const std::string& name)

@@ -3,6 +3,7 @@
 
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/sniff.h"
+#include "tests/support/paths.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -44,7 +45,7 @@ inline std::string bytesOf(const std::string& path)
 
 inline std::string settlementFile(const std::string& name)
 {
-    return bytesOf(std::string(TEKIL_SOURCE_DIR) + "/tests/data/settlement/" + name);
+    return bytesOf(sourceDirectory() + "/tests/data/settlement/" + name);
 }
 
 struct Kept {

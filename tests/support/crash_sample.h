@@ -1,0 +1,27 @@
+// Chooses the scenarios of a crash matrix that one run plays.
+#pragma once
+
+#include <QtGlobal>
+
+#include <cstdlib>
+#include <string>
+#include <vector>
+
+namespace tekil::test {
+
+// Those whose name contains TEKIL_CRASH_ONLY; all with TEKIL_CRASH_ALL; otherwise one in `stride`, starting at
+// TEKIL_CRASH_SAMPLE, which packaging/test derives from the commit id.
+template <class Scenario>
+std::vector<Scenario> crashSample(const std::vector<Scenario>& all, std::size_t stride)
+{
+    const char* const only = std::getenv("TEKIL_CRASH_ONLY");
+    const auto offset = static_cast<std::size_t>(qEnvironmentVariableIntValue("TEKIL_CRASH_SAMPLE")) % stride;
+    std::vector<Scenario> chosen;
+    for (std::size_t i = 0; i < all.size(); ++i)
+        if (only ? all[i].name().find(only) != std::string::npos
+                 : qEnvironmentVariableIsSet("TEKIL_CRASH_ALL") || i % stride == offset)
+            chosen.push_back(all[i]);
+    return chosen;
+}
+
+} // namespace tekil::test
