@@ -24,8 +24,10 @@ public:
     ~DatabaseTask() override { stop(); }
 
 private:
+    Result<void> runOnce(const DatabaseWork& work);
     void cancel();
 
+    std::uint64_t m_runs = 0;
     const bool m_cancels;
     JobConnection m_connection;
 };
