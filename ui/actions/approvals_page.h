@@ -32,7 +32,6 @@ private:
     EmptyText emptyText() const override;
     QString countText(std::int64_t count, bool isExact) const override;
     void retranslate() override;
-    void refreshRows() override { model()->readAgain(); }
 
     Tab tab() const { return static_cast<Tab>(m_tabs->currentIndex()); }
     bool decides() const;

@@ -237,7 +237,7 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
 void RequestDetail::build()
 {
     auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setContentsMargins(1, 0, 0, 0);
     whole->addWidget(m_stack);
     auto* empty = new QWidget;
     auto* emptyColumn = new QVBoxLayout(empty);
@@ -699,6 +699,7 @@ void RequestDetail::paintEvent(QPaintEvent*)
     painter.fillRect(rect(), t.base);
     if (!t.current && m_record)
         drawHatch(painter, rect(), t);
+    drawHairline(painter, rect(), Qt::LeftEdge, t.lineStrong);
 }
 
 } // namespace tekil::ui::actions

@@ -211,8 +211,9 @@ void ListPage::requery()
 
 void ListPage::refreshIfShown()
 {
-    if (!m_started || !m_session->state().reads()
-        || (!isVisible() && m_spec.reading != ListSpec::Reading::EvenWhileHidden))
+    m_missed = !m_started || !m_session->state().reads()
+               || (!isVisible() && m_spec.reading != ListSpec::Reading::EvenWhileHidden);
+    if (m_missed)
         return;
     m_model->setNow(m_session->serverNowUs());
     refreshRows();
@@ -355,7 +356,8 @@ void ListPage::showEvent(QShowEvent* event)
     DeskPage::showEvent(event);
     if (!m_started)
         requery();
-    refreshIfShown();
+    if (m_missed || !m_session->isPaused())
+        refreshIfShown();
 }
 
 } // namespace tekil::ui

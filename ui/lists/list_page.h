@@ -77,7 +77,7 @@ protected:
     virtual void retranslate() {}
 
     virtual void requery(); // the filter or the order has changed
-    virtual void refreshRows() { m_model->refresh(); } // the database may have changed
+    virtual void refreshRows() { m_model->readAgain(); } // the database may have changed
     virtual void showRecord(const QString& id) { m_spec.detail->open(id); }
     virtual void onEmptyAction();
     virtual void updateActions() {}
@@ -128,6 +128,7 @@ private:
     QString m_sentId;
     std::int64_t m_fullRefreshUs = 0;
     bool m_started = false;
+    bool m_missed = true; // a refresh was skipped while hidden
 };
 
 } // namespace tekil::ui

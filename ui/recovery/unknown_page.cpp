@@ -20,6 +20,12 @@ void UnknownPage::focusFilter()
     m_payments->focusFilter();
 }
 
+void UnknownPage::refreshNow()
+{
+    TabbedPage::refreshNow();
+    refreshOtherTab();
+}
+
 void UnknownPage::showFiltered(const QString& filter)
 {
     tabs()->setCurrentIndex(filter == u"tab:refunds" ? kRefundsTab : kPaymentsTab);

@@ -16,6 +16,7 @@ public:
     QString word() const override { return tr("Unknown"); }
     Icon icon() const override { return Icon::Unknown; }
     void focusFilter() override;
+    void refreshNow() override;
     void showFiltered(const QString& filter) override; // a payment filter, or "tab:refunds"
     void open(const QString& operationId) override;
 

@@ -69,6 +69,20 @@ class PaymentsTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void aPausedListStaysAsItIsAfterAVisitToAnotherPage()
+    {
+        signIn();
+        settle();
+        m_window->session()->setPaused(true);
+        m_console->seed().payment("Completed", "1");
+        m_window->showPage(u"engines"_s);
+        m_window->showPage(u"payments"_s);
+        settle();
+        QCOMPARE(page()->model()->rowCount(), 0);
+        m_window->session()->setPaused(false);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
+    }
+
     void newestPaymentStandsFirstAndNewOnesAppearByThemselves()
     {
         m_console->seed().payment("Completed", "1");

@@ -134,6 +134,8 @@ void ActionBar::paintEvent(QPaintEvent*)
 void ActionBar::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
+    if (height() != heightForWidth(width())) // the layout has cached the size hint of another width
+        updateGeometry();
     arrange(width(), true);
 }
 
