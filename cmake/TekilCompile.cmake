@@ -27,6 +27,9 @@ if(TEKIL_SANITIZE)
   # ThreadSanitizer sees no fences, and Asio has some around each handler; the locks of its scheduler order the same.
   if(TEKIL_SANITIZE STREQUAL "thread")
     target_compile_options(tekil_options INTERFACE -Wno-tsan)
+  else()
+    # With both runtimes as shared libraries, UBSan ignores log_path.
+    target_link_options(tekil_options INTERFACE -static-libasan -static-libubsan)
   endif()
 endif()
 

@@ -117,5 +117,6 @@ if(TEKIL_UI)
   tekil_tests(ui overview tekil_test_ui)
   tekil_tests(ui ledger tekil_test_ui)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
+  set_tests_properties(ui.pages PROPERTIES COST 800)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()

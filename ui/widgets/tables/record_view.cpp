@@ -416,6 +416,7 @@ void RecordView::leaveEvent(QEvent* event)
 void RecordView::focusInEvent(QFocusEvent* event)
 {
     // Qt would make the first row current by itself; what is current is what the reader chose.
+    // NOLINTNEXTLINE(bugprone-parent-virtual-call)
     currentIndex().isValid() ? QTableView::focusInEvent(event) : QWidget::focusInEvent(event);
     viewport()->update();
     if (m_partner)

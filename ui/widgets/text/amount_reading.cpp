@@ -195,7 +195,7 @@ QString amountInWords(std::int64_t minor, int exponent, const QString& currency,
                            const char16_t* turkishName) {
         return inWords(number, language) + u' ' + word(turkish ? turkishName : english.at(number == 1 ? 0 : 1));
     };
-    const QString major = named(whole, found->major, found->majorTurkish);
+    QString major = named(whole, found->major, found->majorTurkish);
     if (part == 0)
         return major;
     const QString small = named(part, found->minor, found->minorTurkish);

@@ -394,6 +394,7 @@ int TekilStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWid
                           QStyleHintReturn* answer) const
 {
     switch (hint) {
+    // NOLINTNEXTLINE(bugprone-branch-clone)
     case SH_Widget_Animation_Duration: // values and popups change at once
     case SH_ComboBox_Popup:
     case SH_ScrollBar_Transient:
