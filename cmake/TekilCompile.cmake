@@ -45,6 +45,9 @@ function(tekil_precompile name)
     optional random set thread unordered_map variant)
   list(TRANSFORM arg_HEADERS REPLACE ".+" "<\\0>")
   target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
+  # GCC's output differs between clones, so ccache identifies the header by this file instead (CCACHE_PCH_EXTSUM).
+  file(TIMESTAMP "${Qt6_CONFIG}" qt_build UTC)
+  file(CONFIGURE OUTPUT "CMakeFiles/${name}.dir/cmake_pch.hxx.gch.sum" CONTENT "${arg_HEADERS} ${Qt6_VERSION} ${qt_build}")
 endfunction()
 
 # tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it and below it belongs to it.
