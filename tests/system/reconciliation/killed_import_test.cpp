@@ -57,6 +57,7 @@ void KilledImportTest::leavesNothingAndTheNextOneDoesItWhole()
         "null",
         "0", std::chrono::seconds(120)));
     QCOMPARE(lab.owner(stored), std::string("0 0 0 0"));
+    lab.owner("vacuum (analyze, truncate false) tekil.deposit"); // as autovacuum may: many pages, and no rows
 
     QCOMPARE(lab.tekild({"settlement", "import", file}).exitCode, 0);
     const std::string lines = std::to_string(kLines);

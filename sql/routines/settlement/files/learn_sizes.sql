@@ -7,7 +7,7 @@ create or replace function tekil.learn_sizes() returns void
     set lock_timeout = '6s'
 as $$
 begin
-    analyze tekil.settlement_line, tekil.settlement_consequence, tekil.settlement_match;
+    analyze tekil.settlement_line, tekil.settlement_consequence, tekil.settlement_match, tekil.deposit, tekil.deposit_word;
 exception
     when lock_not_available then
         null;

@@ -1,4 +1,4 @@
--- needs: settlement/payouts/reference_words settlement/payouts/account_name settlement/payouts/count_deposits settlement/payouts/reversed_deposits
+-- needs: settlement/files/learn_sizes settlement/payouts/reference_words settlement/payouts/account_name settlement/payouts/count_deposits settlement/payouts/reversed_deposits
 -- Notes which of these lines are money that came to a bank account, with the words of their texts. The texts are told by the
 -- records' numbers in the lines' file. Only what is booked counts: what is provisional comes again.
 -- One entry is one deposit, in whatever format and for whichever provider it is told. What is alike has one name: by its day, its money and
@@ -36,6 +36,11 @@ begin
           from told t order by t.line_id)
     insert into tekil.deposit_word (word, line_id)
     select distinct md5(w.word)::uuid, t.line_id from told t cross join lateral unnest(tekil.reference_words(t.words)) w (word);
+    -- With statistics of an almost empty table, the planner scans a whole index for each new deposit.
+    if cardinality(line_ids) >= 5000 and (select c.reltuples from pg_class c where c.oid = 'tekil.deposit'::regclass) < 1000
+       and exists (select from tekil.deposit offset 1000) then
+        perform tekil.learn_sizes();
+    end if;
     perform tekil.count_deposits(line_ids);
 
     insert into tekil.settlement_consequence (file_id, line_id, state, next_at)
