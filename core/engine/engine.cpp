@@ -89,6 +89,10 @@ struct Engine::Impl {
                                                        std::bind_front(&Impl::beat, this)));
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
             jobs::PeriodicTask::Options{.name = "notify", .period = kDoorbell}, [this] { return ring(); }));
+        // Not a chore: refusals matter most while the database is down.
+        ownTasks.add(std::make_unique<jobs::PeriodicTask>(
+            jobs::PeriodicTask::Options{.name = "refusals", .period = kHeartbeat * kBeatsToTell},
+            [this] { return tellRefusals(); }));
         ownTasks.add(std::make_unique<Upkeep>(options.dsn, niceness, std::move(sealer)));
         ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
     }
@@ -107,7 +111,7 @@ struct Engine::Impl {
     Result<void> ring();
     Result<void> makeGood(db::Connection& connection);
     Result<void> tellProviders(db::Connection& connection);
-    void tellRefusals();
+    Result<void> tellRefusals();
     void tellDraining();
     void answerAdmin(const http::Request& request, const http::Responder& responder);
     std::string scrape();
@@ -204,7 +208,7 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
 }
 
 // What was refused before a key was claimed leaves no row: it is counted, and told here when the counts have changed.
-void Engine::Impl::tellRefusals()
+Result<void> Engine::Impl::tellRefusals()
 {
     std::string text;
     for (const auto& [status, count] : api.answers())
@@ -213,12 +217,12 @@ void Engine::Impl::tellRefusals()
     if (text != toldRefusals)
         spdlog::info("refused since the start: {}", text);
     toldRefusals = text;
+    return {};
 }
 
 Result<jobs::NextRun> Engine::Impl::beat(db::Connection& connection)
 {
-    if (++beats % kBeatsToTell == 0)
-        tellRefusals();
+    ++beats;
     const bool wasRegistered = registered;
     Result<void> done = wasRegistered ? pipeline.settle(connection) : registerInstance(connection);
     if (done && wasRegistered) {

@@ -12,7 +12,7 @@ ChoreTask::ChoreTask(std::string name, std::chrono::milliseconds period, ChoreLa
 void ChoreTask::start()
 {
     PeriodicTask::start();
-    logOutcome(step());
+    stepAndLog();
 }
 
 Result<void> ChoreTask::enqueue()
@@ -26,11 +26,14 @@ Result<void> ChoreTask::enqueue()
     };
     const auto run = [this, dequeue](db::Connection& connection) {
         dequeue();
-        return isHeld() ? Result<void>() : reschedule(m_chore(connection));
+        Result<void> done = isHeld() ? Result<void>() : reschedule(m_chore(connection));
+        if (done)
+            logOutcome(done, m_lastChoreFailure);
+        return done;
     };
     const auto failed = [this, dequeue](const Error& error) {
         dequeue();
-        logOutcome(error);
+        logOutcome(error, m_lastChoreFailure);
     };
     if (m_lane.push({run, failed}))
         return {};

@@ -22,6 +22,7 @@ private:
     ChoreLane& m_lane;
     const DatabaseWork m_chore;
     std::atomic<bool> m_queued = false;
+    std::string m_lastChoreFailure; // separate from the timer's, which every successful enqueue clears
 };
 
 } // namespace tekil::jobs

@@ -47,12 +47,12 @@ Result<void> PeriodicTask::reschedule(const Result<NextRun>& next)
     return next ? Result<void>() : next.error();
 }
 
-void PeriodicTask::logOutcome(const Result<void>& outcome)
+void PeriodicTask::logOutcome(const Result<void>& outcome, std::string& lastFailure)
 {
     const std::lock_guard lock(m_mutex);
-    if (!outcome && outcome.error().detail != m_lastFailure && !m_stopping)
+    if (!outcome && outcome.error().detail != lastFailure && !m_stopping)
         spdlog::warn("{} task failed and will be retried: {}", m_options.name, outcome.error().detail);
-    m_lastFailure = outcome ? std::string() : outcome.error().detail;
+    lastFailure = outcome ? std::string() : outcome.error().detail;
 }
 
 Result<void> PeriodicTask::step()
@@ -101,7 +101,7 @@ void PeriodicTask::run()
             continue;
         m_running = true;
         lock.unlock();
-        logOutcome(step());
+        stepAndLog();
         lock.lock();
         m_running = false;
         m_changed.notify_all();

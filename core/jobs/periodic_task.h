@@ -49,7 +49,9 @@ public:
 
 protected:
     Result<void> reschedule(const Result<NextRun>& next);
-    void logOutcome(const Result<void>& outcome);
+    void stepAndLog() { logOutcome(step(), m_lastFailure); }
+    // Logs a failure unless it repeats `lastFailure`, which it updates.
+    void logOutcome(const Result<void>& outcome, std::string& lastFailure);
 
 private:
     void run();

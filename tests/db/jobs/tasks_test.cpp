@@ -2,6 +2,11 @@
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 
+#include <spdlog/sinks/ringbuffer_sink.h>
+#include <spdlog/spdlog.h>
+
+#include <QScopeGuard>
+
 #include <future>
 
 using namespace tekil;
@@ -59,6 +64,25 @@ private Q_SLOTS:
         QTRY_COMPARE(m_database.sql(sleepers), "1");
         task.hold();
         QTRY_COMPARE(m_database.sql(sleepers), "0");
+    }
+
+    void aRepeatedChoreFailureIsLoggedOnceUntilItRecovers()
+    {
+        const auto log = std::make_shared<spdlog::sinks::ringbuffer_sink_mt>(100);
+        spdlog::default_logger()->sinks().push_back(log);
+        const auto detach = qScopeGuard([] { spdlog::default_logger()->sinks().pop_back(); });
+        std::atomic<int> runs = 0;
+        ChoreLane lane({.name = "shared", .dsn = m_database.dsn()});
+        ChoreTask task("poll", 5ms, lane, [&](db::Connection&) -> Result<NextRun> {
+            if (++runs == 5)
+                return NextRun();
+            return Error{ErrorCode::NotFound, "no such row"};
+        });
+        const auto stop = qScopeGuard([&] { lane.stop(); });
+        task.start();
+        QTRY_VERIFY(runs > 10);
+        const auto isFailure = [](const std::string& line) { return line.find("no such row") != std::string::npos; };
+        QCOMPARE(std::ranges::count_if(log->last_formatted(), isFailure), 2);
     }
 
     void aBusyLaneGetsOneRunAndAHeldTaskNone()
