@@ -1,4 +1,4 @@
-# Run by packaging/check rules.
+# Run by .ci/run rules.
 rule_files: [../../packaging/prometheus/tekil.rules.yml]
 evaluation_interval: 1m
 tests:

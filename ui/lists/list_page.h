@@ -1,4 +1,4 @@
-// The base of every list: filter, saved views, table, detail view, actions, and the empty, error and stale states.
+// The base of every list page: filter, saved views, table, detail view, actions, and the empty, error and stale states.
 // A page declares a ListSpec and its texts, and calls start() at the end of its constructor.
 #pragma once
 

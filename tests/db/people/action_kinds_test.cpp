@@ -21,6 +21,19 @@ private Q_SLOTS:
                      "|| call || ' r'; end loop; end $$");
     }
 
+    // A missing limit means no limit, so a forgotten row would let one approver decide any amount.
+    void everyKindHasItsLimits()
+    {
+        const TestDatabase database;
+        QCOMPARE(database.sql("select string_agg(id, ' ') from ("
+                              "select 'valid_for.' || kind from tekil.action_kind union all "
+                              "select 'two_deciders_above.' || kind from tekil.action_kind where moves_money union all "
+                              "select concat_ws('.', 'may_decide_up_to', kind, role) from tekil.action_right "
+                              "join tekil.action_kind using (kind) where moves_money and may_decide "
+                              "except select limit_id from tekil.action_limit) missing (id)"),
+                 ""s);
+    }
+
     void anUnlistedKindFailsAndMovesNothing()
     {
         ActionDesk desk("unlisted");
