@@ -15,14 +15,16 @@
 #include <fstream>
 #include <map>
 #include <memory>
+#include <sstream>
 #include <string>
 
 namespace tekil::test {
 
 inline std::string contentOf(const std::filesystem::path& file)
 {
-    std::ifstream in(file);
-    return {std::istreambuf_iterator<char>(in), {}};
+    std::ostringstream content;
+    content << std::ifstream(file).rdbuf();
+    return content.str();
 }
 
 inline bool has(const std::string& text, const std::string& part)
