@@ -20,7 +20,9 @@ struct Waiting {
 inline constexpr int kLongestRetryAfter = 60;
 
 // Whole seconds, rounded up, within 1..60.
-constexpr int inSeconds(std::chrono::nanoseconds time)
+// Takes any unit, because a lease that ends in the year 9999 overflows nanoseconds.
+template <class Rep, class Period>
+constexpr int inSeconds(std::chrono::duration<Rep, Period> time)
 {
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(time).count();
     return static_cast<int>(std::clamp<std::int64_t>(seconds, 1, kLongestRetryAfter));

@@ -39,6 +39,8 @@ private Q_SLOTS:
         QCOMPARE(retryAfterSeconds({}), 1);
         QCOMPARE(retryAfterSeconds({.isUnknown = true, .leaseLeft = -5s}), 1);
         QCOMPARE(retryAfterSeconds({.isUnknown = true, .leaseLeft = 24h}), 60);
+        // A claim that a restore parked is leased until the year 9999.
+        QCOMPARE(retryAfterSeconds({.leaseLeft = 251'603'985'126'147ms}), 60);
         QCOMPARE(inSeconds(1ns), 1);
         QCOMPARE(inSeconds(59'001ms), 60);
     }
