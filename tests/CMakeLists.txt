@@ -2,6 +2,8 @@
 set(CMAKE_AUTOMOC ON)
 # Test code runs once, so optimizing it costs more time than it saves. The libraries under test keep their flags.
 add_compile_options(-O0)
+# Qt also defines the absolute source and build folders, for QFINDTESTDATA. No test uses it, and ccache would miss.
+set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 tekil_precompile(pch_test HEADERS QTest QJsonArray QJsonDocument QJsonObject LIBRARIES tekil_base Qt6::Test)
 add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp support/paths.cpp support/sql_pool.cpp)
 set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
