@@ -306,10 +306,20 @@ void PaymentsPanel::send(Work work, const QStringList& ids, const QString& text)
         if (state.kind != ActState::Kind::Answered)
             return;
         const Tally tally = tallyOf(state.answer);
-        const bool queued = work == Work::AskNow && !m_reading.engineAsks;
-        showResult(tally.refused.isEmpty() && !queued ? MessageBand::Kind::Quiet : MessageBand::Kind::Warning,
-                   tallySentence(work, tally, queued ? session()->serverNowUs() : 0), tallyRefusals(tally));
+        if (work != Work::AskNow)
+            return showTally(work, tally, false);
+        // The page's summary may be old or not loaded yet, so check now that an engine will run the inquiries.
+        resultBand()->hide();
+        session()->ask(Lane::Inspector, {engineAsksQuery()}, this, [this, tally](const Answer& got) {
+            showTally(Work::AskNow, tally, !got.failed() && !got.rows.front().front().boolean(0));
+        });
     });
+}
+
+void PaymentsPanel::showTally(Work work, const Tally& tally, bool isQueued)
+{
+    showResult(tally.refused.isEmpty() && !isQueued ? MessageBand::Kind::Quiet : MessageBand::Kind::Warning,
+               tallySentence(work, tally, isQueued ? session()->serverNowUs() : 0), tallyRefusals(tally));
 }
 
 QString PaymentsPanel::countText(std::int64_t count, bool isExact) const

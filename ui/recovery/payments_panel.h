@@ -51,6 +51,7 @@ private:
     void addNote();
     void handOver();
     void send(Work work, const QStringList& ids, const QString& text = {});
+    void showTally(Work work, const Tally& tally, bool isQueued);
 
     UnknownReading m_reading;
     RiskLine* m_risk;

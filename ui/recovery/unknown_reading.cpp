@@ -26,16 +26,19 @@ QString Cause::key() const
 
 QVector<Query> unknownQueries()
 {
-    return {statement(sql::console::recovery::ages), statement(sql::console::recovery::causes),
-            statement(sql::console::recovery::asking)};
+    return {statement(sql::console::recovery::ages), statement(sql::console::recovery::causes)};
+}
+
+Query engineAsksQuery()
+{
+    return statement(sql::console::recovery::asking);
 }
 
 UnknownReading unknownReadingOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 3);
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 2);
     UnknownReading reading;
     reading.isRead = true;
-    reading.engineAsks = answer.rows.at(2).front().boolean(0);
     for (const Row& row : answer.rows.at(0)) {
         const auto age = static_cast<std::size_t>(row.int64(0));
         TEKIL_CHECK(age < reading.ages.size());

@@ -32,11 +32,11 @@ struct UnknownReading {
     QVector<Cause> causes; // of more than one payment each
     Sums singles;
     QStringList singleIds;
-    bool engineAsks = true; // an engine runs that asks providers
     friend bool operator==(const UnknownReading&, const UnknownReading&) = default;
 };
 
 QVector<Query> unknownQueries();
+Query engineAsksQuery(); // one boolean: an engine with the recovery role is running
 UnknownReading unknownReadingOf(const Answer& answer);
 
 } // namespace tekil::ui::recovery

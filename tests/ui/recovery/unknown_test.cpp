@@ -42,6 +42,7 @@ class UnknownTest : public ConsoleTest {
     {
         m_window = m_console->signInAt(u"unknown"_s, login);
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->status().kind == RecordStatus::Kind::Ready, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->reading().isRead, kWait);
     }
     std::string unknown(const std::string& invoice, std::int64_t amountMinor, const std::string& ago)
     {
@@ -381,6 +382,20 @@ private Q_SLOTS:
         m_console->seed().runEngine(true);
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(shown(), u"next"_s, kWait);
+    }
+
+    void anEngineThatStoppedAfterThePageLoadedIsReported()
+    {
+        seedAnOutage();
+        m_console->seed().runEngine(true);
+        signIn();
+        page()->table()->select(page()->model()->recordId(0));
+        QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"ask"_s)->isEnabled(), kWait);
+        m_console->seed().runEngine(false);
+        press(u"ask"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->resultBand()->isVisible(), kWait);
+        QVERIFY2(page()->resultBand()->sentence().startsWith(u"1 queued since "_s),
+                 qPrintable(page()->resultBand()->sentence()));
     }
 
     // The inspector says what was tried, and what people have written down.
