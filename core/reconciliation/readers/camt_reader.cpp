@@ -28,7 +28,7 @@ public:
     std::string dialect() const override { return m_version; }
 
 private:
-    Result<void> drain();
+    Result<void> drain(bool pastRoot);
     Result<void> takeToken();
     Result<void> startElement();
     Result<void> startMessage(const std::string& name);
@@ -60,6 +60,7 @@ private:
     std::size_t m_documentDepth = 0, m_messageDepth = 0, m_entryDepth = 0, m_detailDepth = 0, m_balanceDepth = 0;
     std::int64_t m_records = 0, m_statements = 0;
     bool m_isProvisional = false, m_hasBalances = false, m_done = false;
+    bool m_isRootClosed = false;
     std::string m_container; // Stmt, Ntfctn, Rpt
 };
 
@@ -72,7 +73,7 @@ Result<void> CamtReader::read(std::string_view bytes)
         m_xml.addData(QByteArray(piece.data(), static_cast<qsizetype>(piece.size())));
         m_unread += piece.size();
         m_before += m_container.empty() ? piece.size() : 0;
-        if (auto drained = drain(); !drained)
+        if (auto drained = drain(m_unread > kMostUnread); !drained)
             return drained;
         if (m_unread > kMostUnread)
             return refusedAt(line(), "a tag or a text of more than 1 MiB");
@@ -82,9 +83,10 @@ Result<void> CamtReader::read(std::string_view bytes)
     return {};
 }
 
-Result<void> CamtReader::drain()
+// Qt ends the document wherever a block ends after the root element, so the bytes after it are parsed in one go.
+Result<void> CamtReader::drain(bool pastRoot)
 {
-    while (!m_xml.atEnd()) {
+    while (!m_xml.atEnd() && (pastRoot || !m_isRootClosed)) {
         m_xml.readNext();
         if (m_xml.tokenType() == QXmlStreamReader::Invalid)
             break;
@@ -336,6 +338,7 @@ Result<void> CamtReader::endElement()
         return refusedAt(line(), "the message has no " + m_container);
     if (!m_path.empty())
         m_path.pop_back();
+    m_isRootClosed = m_path.empty();
     m_text.clear();
     return {};
 }
@@ -376,6 +379,8 @@ void CamtReader::endStatement()
 
 Result<void> CamtReader::finish()
 {
+    if (auto drained = drain(true); !drained)
+        return drained;
     if (!m_done)
         return refusedAt(line(), "the document is cut: it has no end");
     m_proof.ended();

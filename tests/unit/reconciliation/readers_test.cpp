@@ -44,6 +44,7 @@ private Q_SLOTS:
     void reversalsOfCreditsAreDebits();
     void partsOfAnEntryKeepTheirReferences();
     void noEntityIsExpandedAndNoDtdRead();
+    void contentAfterTheXmlDocumentIsRefusedWhereverABlockEnds();
     void sumsThatDoNotFitContradict();
     void aProfileIsReadStrictly_data();
     void aProfileIsReadStrictly();
@@ -225,6 +226,27 @@ void ReadersTest::noEntityIsExpandedAndNoDtdRead()
     std::string entity = settlementFile("camt053-02.xml");
     entity.replace(entity.find(">S1<"), 4, ">&x;<");
     QVERIFY(readAs("iso20022", entity).refusal.starts_with("line 6: "));
+}
+
+void ReadersTest::contentAfterTheXmlDocumentIsRefusedWhereverABlockEnds()
+{
+    std::string document = settlementFile("camt053-02.xml");
+    document.erase(document.rfind('>') + 1);
+    const std::pair<std::string, bool> tails[] = {{"", true},
+                                                  {"\r\n\r\n", true},
+                                                  {"\n<!-- end -->\n", true},
+                                                  {":", false},
+                                                  {"\n<Documen", false},
+                                                  {"\n<!-- cut", false},
+                                                  {"<Document/>", false},
+                                                  {"\n<?xml version=\"1.0\"?><Document/>", false}};
+    for (const auto& [tail, isAccepted] : tails)
+        for (std::size_t block = document.size() - 1; block <= document.size() + tail.size(); ++block) {
+            Reading out;
+            readIn(out, document + tail, *shippedProfile("iso20022"), block);
+            QVERIFY2(out.refusal.empty() == isAccepted,
+                     (tail + " in blocks of " + std::to_string(block) + ": " + out.refusal).c_str());
+        }
 }
 
 void ReadersTest::sumsThatDoNotFitContradict()
