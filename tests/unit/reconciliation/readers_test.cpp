@@ -247,6 +247,8 @@ void ReadersTest::contentAfterTheXmlDocumentIsRefusedWhereverABlockEnds()
             QVERIFY2(out.refusal.empty() == isAccepted,
                      (tail + " in blocks of " + std::to_string(block) + ": " + out.refusal).c_str());
         }
+    const std::string refusal = readAs("iso20022", document + "<Document>" + std::string(2'000'000, ' ')).refusal;
+    QVERIFY2(refusal.find("no well-formed XML") != std::string::npos, refusal.c_str());
 }
 
 void ReadersTest::sumsThatDoNotFitContradict()
