@@ -92,7 +92,7 @@ std::unique_ptr<Process> startServer(const fs::path& data, const fs::path& socke
 {
     ProcessOptions options = asOwner();
     options.errorFile = (socketDirectory / "server.log").string();
-    // Tests open thousands of short connections. A heap of huge pages saves each backend most of its page faults.
+    // Tests open many short connections. A heap of huge pages means fewer page faults in each new backend.
     options.environment = {"GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=2097152"};
     auto server = std::make_unique<Process>(
         std::vector<std::string>{binDirectory() + "/postgres", "-D", data.string(), "-k", socketDirectory.string()},
