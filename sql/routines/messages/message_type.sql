@@ -1,0 +1,7 @@
+-- The public type of a message: PaymentCompleted is payment.completed. One expression, so that statements inline it.
+create or replace function tekil.message_type(kind text) returns text
+    language sql immutable parallel safe
+    return case when starts_with(kind, 'Payment') then 'payment.' || lower(substr(kind, 8) collate "C")
+                else 'refund.' || lower(substr(kind, 7) collate "C") end;
+revoke all on function tekil.message_type(text) from public;
+grant execute on function tekil.message_type(text) to tekil_engine;
