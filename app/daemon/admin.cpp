@@ -1,4 +1,4 @@
-#include "app/daemon/commands.h"
+#include "app/daemon/admin_support.h"
 
 #include "core/audit/store.h"
 #include "core/base/duration.h"
@@ -13,42 +13,12 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
-#include <unistd.h>
 
 namespace tekil::daemon {
 
 namespace {
 
 constexpr char kIdIsAUuid[] = "--id: must be a UUID of your own; the same one again changes nothing";
-
-// Says what was done, in JSON or in words.
-int tell(bool json, std::string jsonText, const std::string& words)
-{
-    std::printf("%s\n", json ? jsonText.c_str() : words.c_str());
-    return 0;
-}
-
-// Runs the command on a connection of the owner.
-template <class Run>
-int withOwner(const TargetOptions& options, Run run)
-{
-    auto target = Target::open(options);
-    if (!target)
-        return fail(target.error());
-    int code = 0;
-    {
-        auto connection = target->connectAsOwner();
-        code = connection ? run(*connection) : fail(connection.error());
-    }
-    if (const auto closed = target->close(); !closed)
-        return fail(closed.error());
-    return code;
-}
-
-std::string runBy()
-{
-    return "tekild admin, uid " + std::to_string(getuid());
-}
 
 // What a command did: its answer, and what the audit log tells of it.
 struct Done {

@@ -23,6 +23,8 @@ struct RunOptions {
     std::size_t maxConnectionsPerAddress = 0; // 0: no limit
     std::size_t maxInFlight = 16'000;
     std::chrono::milliseconds queueTarget{200};
+    std::string broker = "postgres";
+    std::string dispatch = "inline";
 };
 
 int run(const TargetOptions& target, const RunOptions& options);
@@ -53,6 +55,12 @@ int workspaceRestore(const TargetOptions& target, const std::string& file, bool 
 
 int serverRestored(const TargetOptions& target, bool json);
 
+struct WebhookOptions {
+    std::optional<std::string> url;
+    std::string overlap = "24h";
+    bool allowPrivate = false, keepSecret = false, rotate = false, off = false;
+};
+
 struct AdminOptions {
     std::string name, currency, owner, kind = "customer", amount, id, url, capability, provider, login, role,
                                        passwordFile;
@@ -66,6 +74,7 @@ struct AdminOptions {
     bool on = false;
     std::string secretFile;
     std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files
+    WebhookOptions webhook;
 };
 
 int openAccount(const TargetOptions& target, const AdminOptions& options, bool json);
@@ -77,6 +86,7 @@ int addProvider(const TargetOptions& target, const AdminOptions& options, bool j
 int addMerchant(const TargetOptions& target, const AdminOptions& options, bool json);
 int grantAccount(const TargetOptions& target, const AdminOptions& options, bool json);
 int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool json);
+int setWebhook(const TargetOptions& target, const AdminOptions& options, bool json);
 int setEventsSecret(const TargetOptions& target, const AdminOptions& options, bool json);
 int setSettlement(const TargetOptions& target, const AdminOptions& options, bool json);
 int addOperator(const TargetOptions& target, const AdminOptions& options, bool json);

@@ -136,6 +136,10 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
             fits = readText(node, run.tlsKey, given("--tls-key"));
         else if (name == "audit_key")
             fits = readText(node, run.auditKey, false);
+        else if (name == "broker")
+            fits = readText(node, run.broker, given("--broker"));
+        else if (name == "dispatch")
+            fits = readText(node, run.dispatch, given("--dispatch"));
         else if (name == "lease")
             fits = readLease(node, run.lease);
         else if (name == "demo")
@@ -148,6 +152,8 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
         if (name == "demo")
             run.demo = run.demo || *node.value_exact<bool>();
     }
+    if (run.dispatch != "inline" && run.dispatch != "queue")
+        return wrong(file, R"("dispatch" must be "inline" or "queue")");
     if (run.tlsCertificate.empty() != run.tlsKey.empty())
         return wrong(file, "\"tls_certificate\" and \"tls_key\" belong together");
     if (!target.workspace.empty() && !target.dsn.empty())

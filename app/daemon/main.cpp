@@ -76,6 +76,12 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
         "--tls-certificate", options.run.tlsCertificate,
         "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reads it again");
     run->add_option("--tls-key", options.run.tlsKey, "The certificate's key, a PEM file");
+    run->add_option("--broker", options.run.broker, "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL")
+        ->capture_default_str();
+    run->add_option("--dispatch", options.run.dispatch,
+                    "inline: this engine sends the payments that it accepts; queue: a worker sends them")
+        ->check(CLI::IsMember({"inline", "queue"}))
+        ->capture_default_str();
     run->add_flag("--demo", options.run.demo, "Adds a simulated bank with faults, merchants, people and live traffic");
     run->callback([run, &options, &chosen] {
         chosen = [run, &options] {
@@ -238,6 +244,21 @@ void addAccounts(CLI::App& admin, Options& options, Command& chosen)
     choose(close, daemon::closeAccount, options, chosen);
 }
 
+void addWebhook(CLI::App& merchant, Options& options, Command& chosen)
+{
+    WebhookOptions& o = options.admin.webhook;
+    CLI::App* webhook = merchant.add_subcommand("webhook", "Sets a merchant's webhook and shows its new secret, once.");
+    webhook->add_option("--name", options.admin.name, "The merchant")->required();
+    CLI::Option* url = webhook->add_option("--url", o.url, "The endpoint; it receives the events created from now on");
+    webhook->add_flag("--allow-private", o.allowPrivate, "Allows loopback and private addresses")->needs(url);
+    CLI::Option* keep = webhook->add_flag("--keep-secret", o.keepSecret, "Changes only the URL")->needs(url);
+    CLI::Option* rotate = webhook->add_flag("--rotate", o.rotate, "Replaces only the secret")->excludes(keep);
+    webhook->add_option("--overlap", o.overlap, "How long the earlier secret still signs; 0 revokes it now")
+        ->capture_default_str();
+    webhook->add_flag("--off", o.off, "Removes the webhook and discards its undelivered events")->excludes(url, rotate);
+    choose(webhook, daemon::setWebhook, options, chosen);
+}
+
 void addParties(CLI::App& admin, Options& options, Command& chosen)
 {
     AdminOptions& o = options.admin;
@@ -303,6 +324,7 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     refunds->add_option("--name", o.name, "The merchant")->required();
     refunds->add_flag("--on,!--off", o.on, "Whether it may")->required();
     choose(refunds, daemon::allowRefunds, options, chosen);
+    addWebhook(*merchant, options, chosen);
 
     CLI::App* people = admin.add_subcommand("operator", "The people at the console.")->require_subcommand(1);
     CLI::App* addO = people->add_subcommand("add",

@@ -3,6 +3,7 @@
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/engine/engine.h"
+#include "core/messages/brokers.h"
 #include "core/recovery/left_behind.h"
 #include "core/sandbox/demo.h"
 #include "core/workspace/server_keeper.h"
@@ -50,6 +51,8 @@ engine::EngineOptions engineOptions(const RunOptions& options, std::string dsn)
     made.maxInFlight = options.maxInFlight;
     made.queueTarget = options.queueTarget;
     made.lease = options.lease;
+    made.broker = options.broker;
+    made.queuesPayments = options.dispatch == "queue";
     return made;
 }
 
@@ -119,6 +122,8 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
         return usage("--demo has a merchant of its own, without TLS; leave TLS out");
     if (options.demo && !targetOptions.dsn.empty())
         return usage("--demo works in a local workspace only; leave --dsn out");
+    if (const auto broker = messages::openBroker(options.broker); !broker)
+        return usage(broker.error().detail);
     const char* const fault = std::getenv("TEKIL_FAULT");
     if (const auto armed = fault::arm(fault ? fault : ""); !armed)
         return usage(armed.error().detail);

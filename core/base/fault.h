@@ -50,6 +50,12 @@ enum class Point : std::uint8_t {
     ActionExecuteAfter,
     ActionFollowBefore,
     ActionFollowAfter,
+    RelayPublishBefore,
+    RelayPublishAfter, // the broker has confirmed; the rows are not yet deleted
+    RelayCommitAfter,
+    ConsumeBefore,
+    ConsumeAfter, // the inbox row and the lease are committed; the message is not yet acknowledged
+    WebhookRecordBefore,
 };
 using enum Point;
 
@@ -95,7 +101,13 @@ inline constexpr std::array kPoints{Named{ClaimBefore, "claim.before", true},
                                     Named{ActionExecuteBefore, "action.execute.before", true},
                                     Named{ActionExecuteAfter, "action.execute.after", true},
                                     Named{ActionFollowBefore, "action.follow.before", true},
-                                    Named{ActionFollowAfter, "action.follow.after", true}};
+                                    Named{ActionFollowAfter, "action.follow.after", true},
+                                    Named{RelayPublishBefore, "relay.publish.before", true},
+                                    Named{RelayPublishAfter, "relay.publish.after", true},
+                                    Named{RelayCommitAfter, "relay.commit.after", true},
+                                    Named{ConsumeBefore, "consume.before", true},
+                                    Named{ConsumeAfter, "consume.after", true},
+                                    Named{WebhookRecordBefore, "webhook.record.before", true}};
 
 constexpr bool isInOrder()
 {

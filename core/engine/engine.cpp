@@ -11,6 +11,7 @@
 #include "core/engine/upkeep.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
+#include "core/messages/brokers.h"
 #include "core/metrics/sampler.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
@@ -61,9 +62,10 @@ std::string hostName()
 } // namespace
 
 struct Engine::Impl {
-    Impl(EngineOptions given, audit::Sealer sealer)
-        : options(std::move(given)), loop({.name = "engine", .threads = 1, .niceness = options.niceness}),
-          providers(loop), restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
+    Impl(EngineOptions given, audit::Sealer sealer, std::unique_ptr<messages::Broker> opened)
+        : options(std::move(given)), broker(std::move(opened)),
+          loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop),
+          restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
           refunds(loop, pipeline, refundJournal, options.dsn, instance, options.niceness), api(pipeline, refunds),
           refundWorker(
               loop, pipeline, providers, refundJournal,
@@ -78,7 +80,8 @@ struct Engine::Impl {
           sampler(pipeline.recorder(), {.dsn = options.dsn,
                                         .niceness = options.niceness,
                                         .monitorsDatabase = has("metrics") || has("reconcile")}),
-          roleTasks(makeRoleTasks({options, instance, pipeline, refundWorker.task(), events.task()}))
+          roleTasks(makeRoleTasks(
+              {options, instance, pipeline, refundWorker.task(), events.task(), *broker, relayPausedUntil}))
     {
         restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
             return lostCommits.findMissing(connection, intactAt);
@@ -118,7 +121,9 @@ struct Engine::Impl {
     bool drain(std::chrono::milliseconds within);
 
     const EngineOptions options;
+    const std::unique_ptr<messages::Broker> broker;
     const Uuid instance = Uuid::next();
+    std::atomic<std::chrono::nanoseconds> relayPausedUntil{};
     std::atomic<bool> drained = false;
     std::atomic<bool> registered = false;
     std::atomic<std::int64_t> heardAt = 0; // bootTime() of the last heartbeat that was written
@@ -149,6 +154,7 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
                                    .niceness = options.niceness,
                                    .lease = options.lease,
                                    .admission = {}};
+    made.queuesPayments = options.queuesPayments;
     made.checkServer = [this](db::Connection& connection) { return restores.check(connection); };
     made.admission.maxInFlight = options.maxInFlight;
     made.admission.target = options.queueTarget;
@@ -374,6 +380,9 @@ Engine::~Engine()
 
 Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
 {
+    auto broker = messages::openBroker(options.broker);
+    if (!broker)
+        return broker.error();
     {
         auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
         if (!connection)
@@ -394,7 +403,7 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     auto sealer = audit::Sealer::open(options.audit);
     if (!sealer)
         return sealer.error();
-    auto impl = std::make_unique<Impl>(std::move(options), *std::move(sealer));
+    auto impl = std::make_unique<Impl>(std::move(options), *std::move(sealer), *std::move(broker));
     if (const auto listening = impl->listen(); !listening) {
         impl->drain(0ms);
         return listening.error();
@@ -426,6 +435,11 @@ EngineCounts Engine::counts() const
             .ended = m_impl->pipeline.ended(),
             .inFlight = m_impl->pipeline.inFlight(),
             .databaseUp = m_impl->databaseUp()};
+}
+
+void Engine::pauseRelay(std::chrono::milliseconds duration)
+{
+    m_impl->relayPausedUntil = bootTime() + duration;
 }
 
 Result<void> Engine::reloadTls()

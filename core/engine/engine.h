@@ -29,6 +29,8 @@ struct EngineOptions {
     std::size_t maxInFlight = 16'000;               // payments between their claim and their end; more are refused
     std::optional<audit::Files> audit = {}; // what signs the audit log's seals; without it they are not signed
     std::chrono::milliseconds queueTarget{200};     // work that waits longer for a while is refused before its claim
+    std::string broker = "postgres";                // or RabbitMQ's URL
+    bool queuesPayments = false;                    // a worker sends the payments that this engine accepts
 };
 
 struct EngineCounts {
@@ -49,6 +51,9 @@ public:
     std::string adminUrl() const;
     Uuid instance() const;
     EngineCounts counts() const; // from any thread
+
+    // For the demo: this engine's relay publishes nothing for so long. From any thread.
+    void pauseRelay(std::chrono::milliseconds duration);
 
     // Reads the TLS files again, for connections to come; where one is not good, the last good ones stay.
     Result<void> reloadTls();

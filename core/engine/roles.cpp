@@ -1,9 +1,15 @@
 #include "core/engine/roles.h"
 
 #include "core/actions/executor.h"
+#include "core/base/clock.h"
 #include "core/engine/reconciler.h"
 #include "core/engine/settlement_folders.h"
 #include "core/engine/settlement_jobs.h"
+#include "core/messages/brokers.h"
+#include "core/messages/postgres_broker.h"
+#include "core/messages/relay.h"
+#include "core/messages/webhook_sender.h"
+#include "core/messages/worker.h"
 #include "core/payments/retention.h"
 #include "core/recovery/recovery.h"
 
@@ -28,6 +34,48 @@ jobs::DatabaseWork unlessHalted(const RoleContext& context, jobs::DatabaseWork w
     return [context, work = std::move(work)](db::Connection& connection) {
         return context.pipeline.halted() ? jobs::NextRun() : work(connection);
     };
+}
+
+// The task owns the job.
+template <class Job>
+jobs::DatabaseWork stepsOf(std::shared_ptr<Job> job)
+{
+    return std::bind_front(&Job::step, std::move(job));
+}
+
+void addRelay(const RoleContext& context, jobs::TaskGroup& tasks)
+{
+    auto webhooks = every(500ms, "webhooks", context,
+                          stepsOf(std::make_shared<messages::WebhookSender>(context.instance)));
+    const auto relay = std::make_shared<messages::Relay>(context.broker.publisher(),
+                                                         [sender = webhooks.get()] { sender->wake(); });
+    jobs::DatabaseTask::Options options{
+        .name = "relay", .period = 200ms, .dsn = context.options.dsn, .niceness = context.options.niceness};
+    options.settings = jobs::batchSettings(options.name);
+    options.settings->idleInTransactionTimeoutMs = 20'000; // releases the batch of a frozen relay
+    tasks.add(std::make_unique<jobs::DatabaseTask>(options, [context, relay](db::Connection& connection) {
+        return bootTime() < context.relayPausedUntil.load() ? jobs::NextRun() : relay->step(connection);
+    }));
+    tasks.add(std::move(webhooks));
+}
+
+void addWorker(const RoleContext& context, jobs::TaskGroup& tasks)
+{
+    const messages::Worker::Options options{.instance = context.instance,
+                                            .lease = context.options.lease,
+                                            .room =
+                                                [context] { // the other half is for new requests and recovery
+                                                    const std::size_t limit = (context.options.maxInFlight + 1) / 2;
+                                                    return limit - std::min(context.pipeline.inFlight(), limit);
+                                                },
+                                            .start = std::bind_front(&payments::Pipeline::resume, &context.pipeline)};
+    const auto consume = [&](const messages::Broker& broker) {
+        return unlessHalted(context, stepsOf(std::make_shared<messages::Worker>(broker.consumer(), options)));
+    };
+    tasks.add(every(100ms, "worker", context, consume(context.broker)));
+    // Operators retry parked messages through the PostgreSQL queue, whichever broker delivered them.
+    if (context.options.broker != messages::kPostgresBroker)
+        tasks.add(every(1s, "worker retries", context, consume(*messages::makePostgresBroker())));
 }
 
 void addRecovery(const RoleContext& context, jobs::TaskGroup& tasks)
@@ -60,19 +108,24 @@ void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    tasks.add(every(5s, "retention", context, payments::expireKeys));
+    tasks.add(every(5s, "retention", context, [](db::Connection& connection) {
+        auto keys = payments::expireKeys(connection);
+        if (!keys)
+            return keys;
+        auto inbox = messages::purgeInbox(connection);
+        return inbox && *keys ? keys : inbox;
+    }));
 }
 
 struct Role {
     const char* name;
     void (*addTasks)(const RoleContext&, jobs::TaskGroup&) = nullptr;
-    bool isReserved = false; // accepted in configurations, without effect
 };
 
 constexpr Role kRoles[] = {
     {"api"}, // opens the merchant port
-    {.name = "relay", .isReserved = true},
-    {.name = "worker", .isReserved = true},
+    {"relay", addRelay},
+    {"worker", addWorker},
     {"recovery", addRecovery},
     {"reconcile", addReconciliation},
     {"actions", addActions},
@@ -99,7 +152,7 @@ std::vector<std::string> activeRoles(const EngineOptions& options)
 {
     std::vector<std::string> names;
     for (const Role& role : kRoles)
-        if (!role.isReserved && hasRole(options, role.name))
+        if (hasRole(options, role.name))
             names.emplace_back(role.name);
     return names;
 }

@@ -4,6 +4,12 @@
 #include "core/engine/engine.h"
 #include "core/jobs/task_group.h"
 
+#include <atomic>
+
+namespace tekil::messages {
+class Broker;
+} // namespace tekil::messages
+
 namespace tekil::payments {
 class Pipeline;
 } // namespace tekil::payments
@@ -19,11 +25,13 @@ struct RoleContext {
     payments::Pipeline& pipeline;
     jobs::PeriodicTask& refundPoll;
     jobs::PeriodicTask& eventPoll;
+    const messages::Broker& broker;
+    const std::atomic<std::chrono::nanoseconds>& relayPausedUntil; // bootTime()
 };
 
 std::vector<std::string> roleNames(); // all that --roles accepts
 bool hasRole(const EngineOptions& options, std::string_view role);
-std::vector<std::string> activeRoles(const EngineOptions& options); // the chosen ones that do something
+std::vector<std::string> activeRoles(const EngineOptions& options);
 jobs::TaskGroup makeRoleTasks(const RoleContext& context);
 
 } // namespace tekil::engine

@@ -182,6 +182,7 @@ void Pipeline::tellTheDue()
             operation->answer(refused(databaseUp() ? ErrorCode::Overloaded : ErrorCode::DatabaseUnavailable,
                                       "the request is not yet accepted; send it again"));
     }
+    pollQueued();
     m_loop.after(kDueTick, [this] { tellTheDue(); });
 }
 

@@ -28,6 +28,7 @@ struct PipelineOptions {
     std::chrono::milliseconds lease{30'000};
     AdmissionLimits admission = {};
     std::size_t maxOfOneProvider = 10'000; // of them: what is left stays free for the other providers
+    bool queuesPayments = false; // a worker sends what this engine accepts
     // Runs on every new connection before any work, because the server behind it may have been restored.
     std::function<Result<void>(db::Connection&)> checkServer = {};
 };
@@ -69,6 +70,7 @@ struct Resumed {
 enum class ResumeAt : std::uint8_t {
     Accept,
     Send,         // no attempt is recorded; a provider with inquiry is asked first
+    SendQueued,   // it has just left the queue, so it cannot have been sent
     SendAgain,    // the same bytes, the same key
     CloseAttempt, // its open attempt ends without an answer
     Ask,
@@ -196,6 +198,11 @@ private:
     // Takes a claim back, and answers only then: who is told so must not be charged by whoever finds the claim.
     void dropClaim(const OperationPtr& operation, std::string_view why, Answer answer);
 
+    Result<db::Rows> runAccept(db::Connection& connection, const Batch& batch) const;
+    void leaveToWorker(const OperationPtr& operation);
+    void pollQueued();
+    void answerQueued(const db::Rows& rows, int row);
+
     void tellTheDue();
     void answerPending(const OperationPtr& operation);
     void leave(const OperationPtr& operation);
@@ -227,6 +234,8 @@ private:
     std::map<std::int64_t, Recovered> m_recovered;
     std::vector<OperationPtr> m_unsent; // left while draining: their leases are given back at its end
     std::map<std::int64_t, std::size_t> m_ofProvider; // of those in flight
+    std::unordered_map<Uuid, OperationPtr> m_queued; // left to a worker, while their clients wait
+    std::chrono::nanoseconds m_nextQueuePoll{};
 
     metrics::Recorder m_recorder;
     CommitWatch m_watch;

@@ -265,11 +265,9 @@ void Pipeline::toAccept(const OperationPtr& operation)
 
 Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
 {
-    db::Params params;
-    params.add(idsOf(batch)).add(epochsOf(batch)).add(m_options.instance);
     if (fault::at(fault::AcceptBefore))
         return fault::away();
-    const auto rows = connection.run(sql::payments::accept, params);
+    const auto rows = runAccept(connection, batch);
     if (!rows)
         return rows.error();
     if (fault::at(fault::AcceptAfter))
@@ -282,6 +280,10 @@ Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
             m_recorder.accepted(operation->submission().merchantId, operation->providerId);
         if (outcome == "accepted") {
             m_changed = true;
+            if (m_options.queuesPayments && !operation->recovered) {
+                leaveToWorker(operation);
+                continue;
+            }
             operation->accepted = true;
             if (operation->due)
                 answerPending(operation);

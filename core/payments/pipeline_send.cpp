@@ -268,7 +268,8 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
                                                                   .onAnswer = [](const Answer&) {}});
     operation->answer({}); // its client has gone, or asks anew
     operation->started = bootTime();
-    operation->recovered = true;
+    operation->recovered = step != ResumeAt::SendQueued;
+    operation->due = step == ResumeAt::SendQueued;
     operation->afterEnd = step == ResumeAt::AskEnded;
     operation->accepted = step != ResumeAt::Accept;
     operation->asksFirst = step == ResumeAt::Accept || step == ResumeAt::Send;
@@ -280,13 +281,15 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
         const std::lock_guard lock(m_mutex);
         if (!m_inFlight.emplace(operation->id, operation).second)
             return; // still in our hands, though its lease has ended: that one finds it lost and lets go
-        ++m_recovered[operation->providerId].held;
+        if (operation->recovered)
+            ++m_recovered[operation->providerId].held;
         operation->counted = true;
         ++m_ofProvider[operation->providerId];
     }
     switch (step) {
     case ResumeAt::Accept: toAccept(operation); return;
     case ResumeAt::Send:
+    case ResumeAt::SendQueued:
     case ResumeAt::SendAgain: toSend(operation); return;
     case ResumeAt::CloseAttempt:
         operation->attempt = resumed.openAttempt;

@@ -1,0 +1,14 @@
+#include "core/messages/brokers.h"
+
+#include "core/messages/postgres_broker.h"
+
+namespace tekil::messages {
+
+Result<std::unique_ptr<Broker>> openBroker(const std::string& setting)
+{
+    if (setting == kPostgresBroker)
+        return makePostgresBroker();
+    return Error{ErrorCode::InvalidArgument, "broker: use postgres, or an amqp:// or amqps:// URL"};
+}
+
+} // namespace tekil::messages

@@ -1,0 +1,51 @@
+#include "core/messages/envelope.h"
+
+#include "core/base/json.h"
+#include "core/messages/broker.h"
+
+#include <algorithm>
+
+namespace tekil::messages {
+
+namespace {
+
+constexpr std::size_t kMaxCause = 200;
+
+Error invalid(std::string cause)
+{
+    return Error{ErrorCode::RequestInvalid, std::move(cause)};
+}
+
+} // namespace
+
+Error messageTooLarge()
+{
+    return invalid("the message is larger than " + std::to_string(kMaxMessageBytes / 1024) + " KiB");
+}
+
+Result<Envelope> readEnvelope(std::string_view body)
+{
+    if (body.size() > kMaxMessageBytes)
+        return messageTooLarge();
+    const auto json = parseJson(body);
+    if (!json)
+        return invalid("the message is not valid JSON: " + printable(json.error().detail, kMaxCause));
+    const JsonValue* const type = json->find("type");
+    if (type == nullptr || !type->isString())
+        return invalid("the message has no type");
+    const JsonValue* const data = json->find("data");
+    const JsonValue* const id = data != nullptr ? data->find("operationId") : nullptr;
+    const auto operationId = Uuid::fromText(id != nullptr ? id->text : "");
+    if (!operationId)
+        return invalid("the message's data.operationId is missing or not a UUID");
+    return Envelope{.type = type->text, .operationId = *operationId};
+}
+
+std::string printable(std::string_view bytes, std::size_t limit)
+{
+    std::string text(bytes.substr(0, limit));
+    std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
+    return text;
+}
+
+} // namespace tekil::messages

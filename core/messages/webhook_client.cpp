@@ -1,0 +1,208 @@
+#include "core/messages/webhook_client.h"
+
+#include "core/messages/address_policy.h"
+#include "core/messages/envelope.h"
+
+#include <curl/curl.h>
+#include <netdb.h>
+
+#include <array>
+#include <cstdlib>
+#include <unordered_map>
+
+namespace tekil::messages {
+
+namespace {
+
+constexpr long kConnectTimeoutMs = 5'000;
+constexpr long kKeptConnections = 256;
+constexpr std::size_t kMaxUrl = 2'000;
+constexpr std::size_t kMaxResponseBytes = std::size_t{64} * 1024; // the body is ignored; this much keeps the connection
+
+template <class T, auto Free>
+struct Freeing {
+    void operator()(T* pointer) const { Free(pointer); }
+};
+template <class T, auto Free>
+using Owned = std::unique_ptr<T, Freeing<T, Free>>;
+
+struct Transfer {
+    std::uint64_t ticket = 0;
+    WebhookRequest request;
+    std::string refusedAddress;
+    std::size_t responseBytes = 0;
+    std::array<char, CURL_ERROR_SIZE> error{};
+    Owned<curl_slist, curl_slist_free_all> headers;
+    Owned<CURL, curl_easy_cleanup> handle;
+
+    bool mayReach(const std::string& address)
+    {
+        const bool allowed = request.allowPrivate || classifyAddress(address) == AddressKind::Public;
+        refusedAddress = allowed ? "" : address;
+        return allowed;
+    }
+};
+
+// Sees the very address that is about to be connected to, so a name cannot change between the check and its use.
+curl_socket_t openSocket(void* transfer, curlsocktype, curl_sockaddr* target)
+{
+    std::array<char, NI_MAXHOST> address{};
+    if (getnameinfo(&target->addr, target->addrlen, address.data(), address.size(), nullptr, 0, NI_NUMERICHOST) != 0
+        || !static_cast<Transfer*>(transfer)->mayReach(address.data()))
+        return CURL_SOCKET_BAD;
+    return socket(target->family, target->socktype | SOCK_CLOEXEC, target->protocol);
+}
+
+// A kept connection may have been opened for an endpoint that allows private addresses.
+int beforeRequest(void* transfer, char* remoteAddress, char*, int, int)
+{
+    return static_cast<Transfer*>(transfer)->mayReach(remoteAddress) ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
+}
+
+std::size_t discard(char*, std::size_t size, std::size_t count, void* transfer)
+{
+    std::size_t& total = static_cast<Transfer*>(transfer)->responseBytes;
+    total += size * count;
+    return total <= kMaxResponseBytes ? size * count : 0;
+}
+
+void configure(Transfer& transfer, std::chrono::milliseconds timeout)
+{
+    CURL* const handle = transfer.handle.get();
+    for (const std::string& line : transfer.request.headers)
+        transfer.headers.reset(curl_slist_append(transfer.headers.release(), line.c_str()));
+    curl_easy_setopt(handle, CURLOPT_URL, transfer.request.url.c_str());
+    curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "http,https");
+    curl_easy_setopt(handle, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+    curl_easy_setopt(handle, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
+    curl_easy_setopt(handle, CURLOPT_PROXY, "");
+    curl_easy_setopt(handle, CURLOPT_HTTPHEADER, transfer.headers.get());
+    curl_easy_setopt(handle, CURLOPT_POSTFIELDSIZE, static_cast<long>(transfer.request.body.size()));
+    curl_easy_setopt(handle, CURLOPT_POSTFIELDS, transfer.request.body.c_str());
+    curl_easy_setopt(handle, CURLOPT_TIMEOUT_MS, static_cast<long>(timeout.count()));
+    curl_easy_setopt(handle, CURLOPT_CONNECTTIMEOUT_MS, kConnectTimeoutMs);
+    curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(handle, CURLOPT_QUICK_EXIT, 1L); // a timeout does not wait for the resolver thread
+    curl_easy_setopt(handle, CURLOPT_CAPATH, nullptr); // libcurl caches the CA bundle only without a directory
+    if (const char* const bundle = std::getenv("SSL_CERT_FILE"))
+        curl_easy_setopt(handle, CURLOPT_CAINFO, bundle);
+    curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, transfer.error.data());
+    curl_easy_setopt(handle, CURLOPT_OPENSOCKETFUNCTION, openSocket);
+    curl_easy_setopt(handle, CURLOPT_OPENSOCKETDATA, &transfer);
+    curl_easy_setopt(handle, CURLOPT_PREREQFUNCTION, beforeRequest);
+    curl_easy_setopt(handle, CURLOPT_PREREQDATA, &transfer);
+    curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, discard);
+    curl_easy_setopt(handle, CURLOPT_WRITEDATA, &transfer);
+}
+
+// A final status decides, even if its body never arrives.
+WebhookResult resultOf(const Transfer& transfer, CURLcode code)
+{
+    long status = 0;
+    curl_easy_getinfo(transfer.handle.get(), CURLINFO_RESPONSE_CODE, &status);
+    WebhookResult result{.ticket = transfer.ticket};
+    if (status >= 200) {
+        result.httpStatus = status;
+        if (status >= 300)
+            result.error = "HTTP " + std::to_string(status) + (status < 400 ? ": redirects are not followed" : "");
+    } else if (!transfer.refusedAddress.empty()) {
+        result.error = "the private address " + transfer.refusedAddress + " is not allowed for this webhook";
+    } else {
+        result.error = printable(transfer.error[0] != '\0' ? transfer.error.data() : curl_easy_strerror(code),
+                                 CURL_ERROR_SIZE);
+    }
+    return result;
+}
+
+std::optional<std::string> partOf(CURLU* url, CURLUPart which)
+{
+    char* text = nullptr;
+    if (curl_url_get(url, which, &text, 0) != CURLUE_OK)
+        return std::nullopt;
+    const Owned<char, curl_free> owned(text);
+    return text;
+}
+
+} // namespace
+
+Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate)
+{
+    const auto invalid = [](const std::string& why) {
+        return Error{ErrorCode::InvalidArgument, "webhook URL: " + why};
+    };
+    if (url.size() > kMaxUrl)
+        return invalid("it is longer than " + std::to_string(kMaxUrl) + " characters");
+    if (!url.starts_with("https://") && !url.starts_with("http://"))
+        return invalid("it must start with https:// or http://");
+    if (url != printable(url, kMaxUrl))
+        return invalid("only ASCII is allowed; use punycode in the host name and percent-encoding in the path");
+    const Owned<CURLU, curl_url_cleanup> parsed(curl_url());
+    if (const CURLUcode code = curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), 0); code != CURLUE_OK)
+        return invalid(curl_url_strerror(code));
+    if (partOf(parsed.get(), CURLUPART_USER))
+        return invalid("credentials (user:password@) are not allowed; receivers authenticate by the signature");
+    std::string host = partOf(parsed.get(), CURLUPART_HOST).value_or("");
+    if (host.starts_with('['))
+        host = host.substr(1, host.size() - 2);
+    if (!allowPrivate && classifyAddress(host) == AddressKind::Private)
+        return invalid(host + " is a private address; use --allow-private if that is intended");
+    return {};
+}
+
+struct WebhookClient::Impl {
+    std::chrono::milliseconds timeout{};
+    std::uint64_t tickets = 0;
+    Owned<CURLM, curl_multi_cleanup> multi;
+    std::unordered_map<CURL*, std::unique_ptr<Transfer>> transfers;
+};
+
+WebhookClient::WebhookClient(std::chrono::milliseconds timeout) : m_impl(std::make_unique<Impl>())
+{
+    static const CURLcode initialized = curl_global_init(CURL_GLOBAL_DEFAULT);
+    m_impl->timeout = timeout;
+    m_impl->multi.reset(curl_multi_init());
+    TEKIL_CHECK(initialized == CURLE_OK && m_impl->multi != nullptr);
+    curl_multi_setopt(m_impl->multi.get(), CURLMOPT_MAXCONNECTS, kKeptConnections);
+}
+
+WebhookClient::~WebhookClient()
+{
+    for (const auto& [handle, transfer] : m_impl->transfers)
+        curl_multi_remove_handle(m_impl->multi.get(), handle);
+}
+
+std::uint64_t WebhookClient::post(WebhookRequest request)
+{
+    auto transfer = std::make_unique<Transfer>();
+    transfer->ticket = ++m_impl->tickets;
+    transfer->request = std::move(request);
+    transfer->handle.reset(curl_easy_init());
+    CURL* const handle = transfer->handle.get();
+    TEKIL_CHECK(handle != nullptr);
+    configure(*transfer, m_impl->timeout);
+    TEKIL_CHECK(curl_multi_add_handle(m_impl->multi.get(), handle) == CURLM_OK);
+    m_impl->transfers.emplace(handle, std::move(transfer));
+    return m_impl->tickets;
+}
+
+std::vector<WebhookResult> WebhookClient::run(std::chrono::milliseconds duration)
+{
+    CURLM* const multi = m_impl->multi.get();
+    const auto end = std::chrono::steady_clock::now() + duration;
+    int running = 0;
+    while (curl_multi_perform(multi, &running) == CURLM_OK && running > 0) {
+        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()).count();
+        if (left <= 0 || curl_multi_poll(multi, nullptr, 0, static_cast<int>(left), nullptr) != CURLM_OK)
+            break;
+    }
+    std::vector<WebhookResult> results;
+    int queued = 0;
+    while (const CURLMsg* const message = curl_multi_info_read(multi, &queued)) {
+        const auto finished = m_impl->transfers.extract(message->easy_handle);
+        results.push_back(resultOf(*finished.mapped(), message->data.result));
+        curl_multi_remove_handle(multi, finished.key());
+    }
+    return results;
+}
+
+} // namespace tekil::messages

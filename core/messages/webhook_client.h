@@ -1,0 +1,50 @@
+// Sends webhook requests concurrently from one thread, through libcurl. Unlike the provider client, it resolves each
+// name on its own thread, so a slow name server delays only its own endpoint.
+#pragma once
+
+#include "core/base/result.h"
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tekil::messages {
+
+struct WebhookRequest {
+    std::string url;
+    bool allowPrivate = false;
+    std::vector<std::string> headers = {}; // "name: value"
+    std::string body = {};
+};
+
+struct WebhookResult {
+    std::uint64_t ticket = 0;
+    std::optional<std::int64_t> httpStatus = {};
+    std::optional<std::string> error = {}; // nothing: the endpoint responded with 2xx
+};
+
+// InvalidArgument. Host names are checked at each delivery instead, after they are resolved.
+Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate);
+
+// Follows no redirect and uses no proxy. Destroying it abandons the requests in flight.
+class WebhookClient {
+public:
+    explicit WebhookClient(std::chrono::milliseconds timeout);
+    ~WebhookClient();
+    WebhookClient(const WebhookClient&) = delete;
+    WebhookClient& operator=(const WebhookClient&) = delete;
+
+    // Returns the ticket that its result will carry.
+    std::uint64_t post(WebhookRequest request);
+    // Makes progress for `duration`, or until nothing is in flight, and returns what has finished.
+    std::vector<WebhookResult> run(std::chrono::milliseconds duration);
+
+private:
+    struct Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+} // namespace tekil::messages

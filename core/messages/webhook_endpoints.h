@@ -1,0 +1,23 @@
+// Sets and removes a merchant's webhook, as the schema's owner. Both are audited.
+#pragma once
+
+#include "core/db/connection.h"
+
+#include <chrono>
+
+namespace tekil::messages {
+
+struct WebhookChange {
+    std::string merchant;
+    std::optional<std::string> url = {}; // nothing: the URL stays
+    bool allowPrivate = false;
+    bool keepSecret = false;
+    std::chrono::milliseconds overlap = std::chrono::hours(24); // how long earlier secrets still sign
+};
+
+// Returns the new secret as "whsec_…", or an empty string if it is kept. InvalidArgument, NotFound.
+Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& change, std::string_view by);
+// Returns the number of undelivered events that were discarded. NotFound.
+Result<std::int64_t> removeWebhook(db::Connection& connection, const std::string& merchant, std::string_view by);
+
+} // namespace tekil::messages

@@ -1,0 +1,139 @@
+#include "core/messages/webhook_sender.h"
+
+#include "core/base/fault.h"
+#include "core/messages/webhook_signature.h"
+#include "core/payments/batch.h"
+#include "sql_queries.h"
+
+#include <spdlog/spdlog.h>
+
+#include <charconv>
+#include <map>
+
+namespace tekil::messages {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr int kPlacesPerEndpoint = 32;
+// With this many requests in flight, every endpoint still keeps a few places.
+constexpr std::size_t kCrowded = 256;
+constexpr int kPlacesWhenCrowded = 4;
+constexpr auto kSlice = 20ms;
+constexpr auto kPoll = 200ms;
+
+// Of messages.take_webhooks.
+enum Column : std::uint8_t { Payment, Sequence, Number, Merchant, Id, Body, Url, AllowPrivate, Secrets };
+
+// Hexadecimal, separated by spaces.
+std::vector<std::string> readSecrets(std::string_view text)
+{
+    std::vector<std::string> secrets(1);
+    for (std::size_t at = 0; at + 1 < text.size(); at += 2) {
+        if (text[at] == ' ') {
+            secrets.emplace_back();
+            ++at;
+        }
+        std::uint8_t byte = 0;
+        std::from_chars(&text[at], &text[at] + 2, byte, 16);
+        secrets.back() += static_cast<char>(byte);
+    }
+    return secrets;
+}
+
+WebhookRequest requestOf(const db::Rows& rows, int row)
+{
+    const std::string id(rows.text(row, Id));
+    const std::string_view body = rows.text(row, Body);
+    const std::int64_t now = std::chrono::system_clock::now().time_since_epoch() / 1s;
+    return {.url = std::string(rows.text(row, Url)),
+            .allowPrivate = rows.boolean(row, AllowPrivate),
+            .headers = {"Content-Type: application/json", "User-Agent: Tekil", "webhook-id: " + id,
+                        "webhook-timestamp: " + std::to_string(now),
+                        "webhook-signature: " + signWebhook(id, now, body, readSecrets(rows.text(row, Secrets)))},
+            .body = std::string(body)};
+}
+
+} // namespace
+
+WebhookSender::WebhookSender(Uuid instance, std::chrono::milliseconds timeout)
+    : m_instance(instance), m_lease(2 * timeout), m_client(timeout)
+{
+}
+
+Result<jobs::NextRun> WebhookSender::step(db::Connection& connection)
+{
+    Result<void> started;
+    if (m_attempts.empty() || std::chrono::steady_clock::now() >= m_nextPoll) {
+        started = startDue(connection);
+        m_nextPoll = std::chrono::steady_clock::now() + kPoll;
+    }
+    for (WebhookResult& result : m_client.run(kSlice))
+        m_finished.push_back(std::move(result));
+    const bool isBusy = !m_attempts.empty();
+    if (const auto recorded = record(connection); !recorded)
+        return recorded.error();
+    if (!started)
+        return started.error();
+    return isBusy ? jobs::NextRun(0ms) : std::nullopt;
+}
+
+Result<void> WebhookSender::startDue(db::Connection& connection)
+{
+    std::map<std::int64_t, std::int32_t> inFlight;
+    for (const auto& [ticket, attempt] : m_attempts)
+        ++inFlight[attempt.merchantId];
+    std::vector<std::int64_t> merchants;
+    std::vector<std::int32_t> counts;
+    for (const auto& [merchant, count] : inFlight) {
+        merchants.push_back(merchant);
+        counts.push_back(count);
+    }
+    db::Params params;
+    params.add(merchants).add(counts).add(m_attempts.size() < kCrowded ? kPlacesPerEndpoint : kPlacesWhenCrowded);
+    const auto rows = connection.run(sql::messages::takeWebhooks, params.add(payments::milliseconds(m_lease)));
+    if (!rows)
+        return rows.error();
+    for (int row = 0; row < rows->count(); ++row)
+        m_attempts[m_client.post(requestOf(*rows, row))] = {
+            .payment = rows->uuid(row, Payment),
+            .sequence = static_cast<std::int32_t>(rows->int64(row, Sequence)),
+            .number = static_cast<std::int32_t>(rows->int64(row, Number)),
+            .merchantId = rows->int64(row, Merchant)};
+    return {};
+}
+
+Result<void> WebhookSender::record(db::Connection& connection)
+{
+    if (m_finished.empty())
+        return {};
+    std::vector<Uuid> paymentIds;
+    std::vector<std::int32_t> sequences, numbers;
+    std::vector<std::optional<std::int64_t>> statuses;
+    std::vector<std::optional<std::string>> errors;
+    for (const WebhookResult& result : m_finished) {
+        const Attempt& attempt = m_attempts.at(result.ticket);
+        paymentIds.push_back(attempt.payment);
+        sequences.push_back(attempt.sequence);
+        numbers.push_back(attempt.number);
+        statuses.push_back(result.httpStatus);
+        errors.push_back(result.error);
+    }
+    if (fault::at(fault::WebhookRecordBefore))
+        return fault::away();
+    db::Params params;
+    params.add(paymentIds).add(sequences).add(numbers).add(statuses).add(errors).add(m_instance);
+    const auto parked = connection.run(sql::messages::recordWebhooks, params);
+    if (!parked)
+        return parked.error();
+    for (int row = 0; row < parked->count(); ++row)
+        spdlog::error("webhook {} is parked: {}", parked->text(row, 0), parked->text(row, 1));
+    for (const WebhookResult& result : m_finished)
+        m_attempts.erase(result.ticket);
+    m_finished.clear();
+    m_nextPoll = {}; // places are free
+    return {};
+}
+
+} // namespace tekil::messages

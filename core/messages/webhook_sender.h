@@ -1,0 +1,41 @@
+// Delivers queued webhooks. Each endpoint has its own places in flight, so a slow one delays no other.
+#pragma once
+
+#include "core/db/connection.h"
+#include "core/jobs/periodic_task.h"
+#include "core/messages/webhook_client.h"
+
+#include <unordered_map>
+
+namespace tekil::messages {
+
+class WebhookSender {
+public:
+    static constexpr std::chrono::milliseconds kTimeout{15'000};
+
+    explicit WebhookSender(Uuid instance, std::chrono::milliseconds timeout = kTimeout);
+
+    // Starts the due deliveries, works on those in flight for a moment, and records the finished ones.
+    // No transaction is open during a request: a lease brings a delivery back after a crash.
+    Result<jobs::NextRun> step(db::Connection& connection);
+
+private:
+    struct Attempt {
+        Uuid payment;
+        std::int32_t sequence = 0;
+        std::int32_t number = 0;
+        std::int64_t merchantId = 0;
+    };
+
+    Result<void> startDue(db::Connection& connection);
+    Result<void> record(db::Connection& connection);
+
+    const Uuid m_instance;
+    const std::chrono::milliseconds m_lease;
+    WebhookClient m_client;
+    std::unordered_map<std::uint64_t, Attempt> m_attempts; // by ticket, until they are recorded
+    std::vector<WebhookResult> m_finished;
+    std::chrono::steady_clock::time_point m_nextPoll;
+};
+
+} // namespace tekil::messages

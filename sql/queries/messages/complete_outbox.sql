@@ -1,0 +1,13 @@
+-- Deletes the messages that the broker has confirmed, and queues the webhooks among them. Affects one row for each webhook.
+with sent as (
+    delete from tekil.outbox_message m using unnest($1::uuid[], $2::int[]) as i (operation_id, sequence)
+     where m.operation_id = i.operation_id and m.sequence = i.sequence
+    returning m.operation_id, m.sequence, m.kind, m.body, m.created_at)
+insert into tekil.webhook_delivery (operation_id, sequence, merchant_id, kind, body, next_at, created_at)
+select s.operation_id, s.sequence, e.merchant_id, s.kind, tekil.message_json(s.kind, s.created_at, s.sequence, s.body), now(),
+       s.created_at
+  from sent s
+ cross join lateral (select w.merchant_id from tekil.payment p join tekil.webhook_endpoint w on w.merchant_id = p.merchant_id
+                      where p.operation_id = s.operation_id and w.created_at <= s.created_at offset 0) e
+ where exists (select from tekil.webhook_endpoint) and s.kind not in ('PaymentRequested', 'RefundRequested')
+on conflict do nothing

@@ -1,0 +1,9 @@
+-- Retries messages that cannot be published after 0.5, 1, 2 and 4 s, then parks them. Returns the parked ones.
+with failed as (
+    update tekil.outbox_message m
+       set tries = m.tries + 1, last_error = i.error, state = case when m.tries < 4 then 'pending' else 'parked' end,
+           next_at = clock_timestamp() + case when m.tries < 4 then interval '0.5 seconds' * 2 ^ m.tries else '0' end
+      from unnest($1::uuid[], $2::int[], $3::text[]) as i (operation_id, sequence, error)
+     where m.operation_id = i.operation_id and m.sequence = i.sequence
+    returning m.operation_id, m.sequence, m.kind, m.state, m.last_error)
+select tekil.message_id(f.operation_id, f.sequence, f.kind), f.last_error from failed f where f.state = 'parked'

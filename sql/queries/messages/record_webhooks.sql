@@ -1,0 +1,29 @@
+-- Records webhook attempts in their payments' timelines. One without an error is delivered. A failed one is retried after 2,
+-- 4, 8 s and so on, up to four hours and less up to a fifth at random, or parked; unless another attempt has begun since.
+-- Returns the parked ones.
+with input as (
+    select * from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[])
+        as i (operation_id, sequence, attempt, http_status, error)),
+delivered as (
+    delete from tekil.webhook_delivery d using input i
+     where i.error is null and d.operation_id = i.operation_id and d.sequence = i.sequence
+    returning i.*, d.kind, 'delivered'::text as outcome, null::timestamptz as next_at),
+failed as (
+    update tekil.webhook_delivery d
+       set last_error = i.error, state = case when d.retry_until <= now() then 'parked' else 'pending' end,
+           next_at = greatest(now(), least(d.retry_until,
+               now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5))))
+      from input i
+     where i.error is not null and d.operation_id = i.operation_id and d.sequence = i.sequence and d.tries = i.attempt
+    returning i.*, d.kind, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
+              case when d.state = 'pending' then d.next_at end as next_at),
+events as (
+    insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)
+    select p.merchant_id, p.idempotency_key, a.operation_id, 'webhook', $6::uuid,
+           jsonb_strip_nulls(jsonb_build_object('eventId', tekil.message_id(a.operation_id, a.sequence, a.kind),
+               'type', tekil.message_type(a.kind), 'attempt', a.attempt, 'outcome', a.outcome, 'httpStatus', a.http_status,
+               'error', a.error, 'nextAt', tekil.utc_text(a.next_at)))
+      from (select * from delivered union all select * from failed) a
+     cross join lateral (select x.merchant_id, x.idempotency_key from tekil.payment x
+                          where x.operation_id = a.operation_id offset 0) p)
+select tekil.message_id(f.operation_id, f.sequence, f.kind), f.error from failed f where f.outcome = 'parked'
