@@ -137,8 +137,12 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
     const auto rows = connection.run(sql::events::subject, db::Params().add(provider).add(*id), db::Mode::Reads);
     if (!rows)
         return rows.error();
-    if (rows->count() == 0)
-        return applyUnmatched(connection, event);
+    if (rows->count() == 0) {
+        const auto postponed = connection.run(sql::events::postpone, db::Params().add(event));
+        if (!postponed)
+            return postponed.error();
+        return postponed->affected() > 0 ? Result<void>() : applyUnmatched(connection, event);
+    }
     const auto currency = Currency::fromCode(rows->text(0, 2));
     TEKIL_CHECK(currency.ok());
     const Subject subject{.call = rows->text(0, 0) == "refund" ? providers::Call::Refund : providers::Call::Charge,

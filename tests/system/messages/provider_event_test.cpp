@@ -1,0 +1,176 @@
+// Provider events that come late, early or together with the provider's response cause one outbox message.
+#include "core/base/digest.h"
+#include "core/base/json.h"
+#include "core/base/uuid.h"
+#include "core/db/connection.h"
+#include "tests/support/engine_lab.h"
+#include "tests/support/test_main.h"
+
+#include <fstream>
+#include <random>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr auto kSecret = "a secret of the provider";
+
+std::string captured(const std::string& id, const std::string& reference)
+{
+    return JsonWriter()
+        .member("providerReference", reference)
+        .member("operationId", id)
+        .member("status", "captured")
+        .member("amount", "10.00")
+        .member("currency", "TRY")
+        .take();
+}
+
+struct EventLab : EngineLab {
+    explicit EventLab(const LabOptions& options = {}) : EngineLab(options)
+    {
+        const std::string file = (directory() / "secret").string();
+        std::ofstream(file) << kSecret << "\n";
+        admin({"provider", "events", "--name", "bank", "--secret-file", file}, "providerId");
+    }
+    int push(const std::string& body) const
+    {
+        const std::string now = std::to_string(std::time(nullptr));
+        return send("POST", "/providers/bank/events",
+                    {"Content-Type: application/json",
+                     "Tekil-Signature: t=" + now + ",v1=" + hex(hmacSha256(kSecret, now + "." + body))},
+                    body)
+            .status;
+    }
+    bool hasApplied(int events)
+    {
+        return becomes("select count(*) from tekil.provider_event where state <> 'waiting'", std::to_string(events),
+                       90s);
+    }
+    std::string messages(const std::string& kind) const
+    {
+        return sql("select count(*) from journal.outbox_message where kind like '" + kind + "'");
+    }
+};
+
+} // namespace
+
+class ProviderEventTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    // B95
+    void aLateCapturedEventDoesNotReviveARefundedPayment()
+    {
+        EventLab lab;
+        lab.admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
+        const Reply paid = lab.post(payment("10.00"), freshKey());
+        const std::string id = paid.member("operationId");
+        QCOMPARE(
+            lab.send("POST", "/payments/" + id + "/refunds",
+                     {"Authorization: Bearer " + lab.apiKey(), "Content-Type: application/json", "Idempotency-Key: r"},
+                     R"({"amount":"10.00"})")
+                .status,
+            201);
+        const std::int64_t entries = lab.count("ledger_entry");
+        QCOMPARE(lab.push(captured(id, paid.member("providerReference"))), 200);
+        QVERIFY(lab.hasApplied(1));
+        QCOMPARE(lab.sql("select state from tekil.provider_event"), "applied");
+        QCOMPARE(lab.sql("select refunded_minor from tekil.payment"), "1000");
+        QCOMPARE(lab.count("ledger_entry"), entries);
+        QCOMPARE(lab.messages("%"), "4");
+        QCOMPARE(lab.judge(), "");
+    }
+
+    // B96. The provider posts its event at a random moment up to 6 ms before or after its response. The first two
+    // payments force one order each.
+    void anEventThatRacesTheResponseCompletesThePaymentOnce()
+    {
+        constexpr int kClients = 8, kEach = 125;
+        std::unique_ptr<EventLab> lab;
+        std::vector<BankCharge> charges;
+        std::vector<std::jthread> calls;
+        std::mt19937 random(static_cast<unsigned>(kEach));
+        {
+            const RawServer provider([&](RawClient& peer) {
+                const auto request = parseJson(bodyOf(peer.message()));
+                if (!request)
+                    return;
+                const std::string id = request->find("operationId")->text, body = captured(id, "ref-" + id);
+                charges.push_back({id, "10.00", "TRY"});
+                const auto pause = [&](bool untilCompleted) {
+                    return [&lab, id, untilCompleted, delay = random() % 6'000 * 1us] {
+                        std::this_thread::sleep_for(delay);
+                        if (untilCompleted)
+                            lab->becomes("select status from tekil.payment where operation_id = '" + id + "'",
+                                         "Completed");
+                    };
+                };
+                calls.emplace_back([&lab, body, wait = pause(charges.size() == 1)] {
+                    wait();
+                    lab->push(body);
+                });
+                calls.emplace_back([client = std::move(peer), body, wait = pause(charges.size() == 2)]() mutable {
+                    wait();
+                    client.send("HTTP/1.1 201 Created\r\nConnection: close\r\nContent-Length: "
+                                + std::to_string(body.size()) + "\r\n\r\n" + body);
+                });
+                if (calls.size() > 64)
+                    calls.erase(calls.begin(), calls.begin() + 2);
+            });
+            lab = std::make_unique<EventLab>(LabOptions{
+                .capability = "none", .providerArguments = {"--timeout", "60s"}, .providerPort = provider.port()});
+            std::vector<std::jthread> clients;
+            clients.reserve(kClients);
+            for (int client = 0; client < kClients; ++client)
+                clients.emplace_back([&] {
+                    for (int i = 0; i < kEach; ++i)
+                        lab->post(payment("10.00"), freshKey(), {"Prefer: wait=30"});
+                });
+        }
+        calls.clear();
+        QVERIFY(lab->hasApplied(kClients * kEach));
+        QCOMPARE(lab->messages("PaymentCompleted"), std::to_string(kClients * kEach));
+        QCOMPARE(lab->count("ledger_transaction where operation_id is not null"), kClients * kEach);
+        QCOMPARE(lab->count("reconciliation_case"), 0);
+        QCOMPARE(lab->sql("select string_agg(distinct outcome, ', ') from tekil.provider_event"),
+                 "captured done, captured lost");
+        QCOMPARE(lab->judge(charges), "");
+    }
+
+    // B97
+    void anEventBeforeItsPaymentIsVisibleIsAppliedOnceItAppears()
+    {
+        EventLab lab;
+        const std::string id = Uuid::next().text();
+        auto connection = db::Connection::open(lab.engine().dsn());
+        auto open = db::Transaction::begin(*connection);
+        QVERIFY(open->exec("insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, "
+                           "hash_version, request_hash, status, account_id, provider_id, payment_type, invoice_id, "
+                           "invoice_is_number, amount_minor, currency, lease_holder, locked_until, lease_epoch, "
+                           "created_at, expires_at) select merchant_id, 'k', '"
+                           + id + "', 1, sha256(''), 'Processing', default_account_id, default_provider_id, 'sale', "
+                           + "'1', true, 1000, 'TRY', '" + id + "', now() + interval '1 hour', 1, now(), now() + "
+                           + "interval '1 day' from tekil.merchant; select tekil.accept_payments('{" + id
+                           + "}', '{1}', '" + id + "'); select tekil.open_attempts('{" + id + "}', '{1}', '{x}', '" + id
+                           + "', '1 hour', '1 s')")
+                    .ok());
+        QCOMPARE(lab.push(captured(id, "early")), 200);
+        // Keeps the event young, however slow this machine is, until it has been looked at.
+        lab.owner("update tekil.provider_event set received_at = received_at + interval '1 hour'");
+        const std::string due = lab.sql("select next_at from tekil.provider_event");
+        QVERIFY(lab.becomes("select tries = 0 and next_at <> '" + due + "' from tekil.provider_event", "t"));
+        QVERIFY(open->commit().ok());
+        QVERIFY(lab.becomes("select status from tekil.payment", "Completed"));
+        QCOMPARE(lab.count("reconciliation_case"), 0);
+
+        QCOMPARE(lab.push(captured(Uuid::next().text(), "unmatched")), 200);
+        QVERIFY(lab.hasApplied(2));
+        QCOMPARE(lab.sql("select kind from tekil.reconciliation_case"), "unexpected_charge");
+    }
+};
+
+TEKIL_TEST(ProviderEventTest)
+
+#include "provider_event_test.moc"
