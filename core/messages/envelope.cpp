@@ -29,7 +29,7 @@ Result<Envelope> readEnvelope(std::string_view body)
         return messageTooLarge();
     const auto json = parseJson(body);
     if (!json)
-        return invalid("the message is not valid JSON: " + printable(json.error().detail, kMaxCause));
+        return invalid("cannot parse the message: " + printable(json.error().detail, kMaxCause));
     const JsonValue* const type = json->find("type");
     if (type == nullptr || !type->isString())
         return invalid("the message has no type");

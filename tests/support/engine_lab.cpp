@@ -167,6 +167,7 @@ EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_director
         m_bankPort = portOfUrl(memberOf(m_bank->readLine().value_or(""), "http"));
     }
     restart();
+    owner(kJournalOutbox);
     m_account = admin({"account", "open", "--currency", "TRY"}, "accountId");
     credit(m_account, "100000000.00");
     Texts provider{"provider", "add", "--name", "bank", "--url", bankUrl(), "--capability", options.capability};

@@ -362,8 +362,10 @@ void Bookkeeper::judgeRecords()
 void Bookkeeper::judgeMessages()
 {
     std::map<std::string, std::pair<std::int64_t, std::string>> last;
+    const std::string table = m_reader.read("select coalesce(to_regclass('journal.outbox_message')::text, "
+                                            "'tekil.outbox_message')")[0][0];
     for (const Row& row : m_reader.read(
-             "select operation_id, sequence, kind from tekil.outbox_message order by operation_id, sequence")) {
+             ("select operation_id, sequence, kind from " + table + " order by operation_id, sequence").c_str())) {
         auto& [sequence, kind] = last[row[0]];
         expect(number(row[1]) == sequence + 1, "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);

@@ -27,6 +27,21 @@ struct BankRefund {
 std::vector<BankCharge> readBankLedger(std::string_view json);
 std::vector<BankRefund> readBankRefunds(std::string_view json);
 
+// The relay deletes sent messages. Run as the owner, this keeps a copy of every later one in journal.outbox_message,
+// which the bookkeeper then reads instead of the outbox.
+inline constexpr const char* kJournalOutbox = R"(
+    create schema journal;
+    create table journal.outbox_message (operation_id uuid, sequence int, kind text);
+    grant usage on schema journal to public;
+    grant select, insert, delete on journal.outbox_message to public;
+    create function journal.keep() returns trigger language plpgsql as $$
+    begin
+        insert into journal.outbox_message select operation_id, sequence, kind from added;
+        return null;
+    end $$;
+    create trigger journal after insert on tekil.outbox_message referencing new table as added
+        for each statement execute function journal.keep())";
+
 // Judges a database by its rows alone. Each line is one complaint; empty: the books hold.
 std::vector<std::string> judgeBooks(const std::string& dsn);
 // The same, and every payment against the bank's books: Completed means charged once and exactly, Failed means not

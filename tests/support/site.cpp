@@ -122,6 +122,7 @@ Site::Site(const Banks& banks, const SiteOptions& options)
         die("cannot create " + pattern);
     m_directory = pattern;
     std::ofstream(m_directory / "lease.toml") << "lease = \"" << kLease << "\"\n";
+    sql(kJournalOutbox);
     sql("select tekil.open_account('TRY', 'A payer', 'customer')");
     sql("select tekil.fund_account(gen_random_uuid(), (select max(account_id) from tekil.account), 100000000000, "
         "'site')");

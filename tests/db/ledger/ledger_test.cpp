@@ -140,7 +140,7 @@ void LedgerTest::theEngineMayDoNothingButItsWork_data()
           "delete from tekil.balance_reservation",
           "delete from tekil.account",
           "delete from tekil.provider_attempt",
-          "delete from tekil.outbox_message",
+          "truncate tekil.outbox_message",
           "truncate tekil.payment cascade",
           "truncate tekil.idempotency_record",
           "truncate tekil.account cascade",

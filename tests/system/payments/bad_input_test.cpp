@@ -34,7 +34,7 @@ private:
                    "select (select count(*) from tekil.idempotency_record) || ' ' || (select count(*) from "
                    "tekil.payment) || ' ' || "
                    "(select count(*) from tekil.business_identity) || ' ' || (select count(*) from "
-                   "tekil.outbox_message) || ' ' || "
+                   "journal.outbox_message) || ' ' || "
                    "(select count(*) from tekil.key_event) || ' ' || (select sum(available_minor) from tekil.account)")
                + " " + std::to_string(m_lab->bankCount("requests"));
     }

@@ -109,7 +109,7 @@ private:
     static void lose(const EngineLab& lab, const std::string& id)
     {
         const std::string of = " where operation_id = '" + id + "';";
-        std::string text = "begin;";
+        std::string text = "begin; delete from journal.outbox_message" + of;
         for (const char* table : {"ledger_entry", "ledger_transaction", "key_event", "payment_state_change"})
             text += "alter table tekil." + std::string(table) + " disable trigger append_only;";
         text += "update tekil.account a set available_minor = a.available_minor - e.amount_minor from "
@@ -137,14 +137,17 @@ private:
 void FailoverTest::aPaymentWhoseRowsWereLostIsWrittenAgainAndNotChargedAgain_data()
 {
     QTest::addColumn<QString>("capability");
+    QTest::addColumn<QString>("config");
     for (const char* capability : {"none", "idempotent", "inquiry"})
-        QTest::newRow(capability) << capability;
+        QTest::newRow(capability) << capability << "";
+    QTest::newRow("sent by a worker") << "idempotent" << R"(dispatch = "queue")";
 }
 
 void FailoverTest::aPaymentWhoseRowsWereLostIsWrittenAgainAndNotChargedAgain()
 {
     QFETCH(QString, capability);
-    EngineLab lab({.capability = capability.toStdString()});
+    QFETCH(QString, config);
+    EngineLab lab({.capability = capability.toStdString(), .config = config.toStdString()});
     QCOMPARE(lab.post(payment("3.00"), freshKey()).status, 201);
     const std::string body = payment("10.00");
     const std::string key = freshKey();

@@ -152,7 +152,7 @@ void FailureFirstTest::messageTenTimes()
     const std::string state = "select (select p::text from tekil.payment p where operation_id = '" + id
                               + "') || (select r::text from tekil.idempotency_record r where operation_id = '" + id
                               + "') || (select count(*) from tekil.ledger_entry) || (select count(*) from "
-                                "tekil.outbox_message) || (select count(*) from tekil.reconciliation_case)";
+                                "journal.outbox_message) || (select count(*) from tekil.reconciliation_case)";
     const std::string before = m_lab->sql(state);
     for (int i = 0; i < 10; ++i)
         for (const char* asked : {"true", "false"})

@@ -50,7 +50,7 @@ void InquiryTest::whatAnInquiryTellsMovesEverythingInOneCommit()
                      "union all select xmin from tekil.idempotency_record "
                      "union all select xmin from tekil.ledger_transaction where operation_id is not null "
                      "union all (select xmin from tekil.payment_state_change order by version desc limit 1) "
-                     "union all (select xmin from tekil.outbox_message order by sequence desc limit 1)) x"),
+                     "union all (select xmin from journal.outbox_message order by sequence desc limit 1)) x"),
              std::string("1"));
     // The bank gave no id of its own before: it was asked for ours, the one that had been committed before the call.
     QCOMPARE(lab.chargesOf(id), charged);

@@ -2,6 +2,7 @@
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
+#include "tests/support/webhook_receiver.h"
 
 using namespace tekil::test;
 
@@ -10,7 +11,7 @@ class UpgradeTest : public QObject {
 private Q_SLOTS:
     void aSchema27BackupIsMigratedAndReplays()
     {
-        EngineLab lab;
+        EngineLab lab({.config = R"(roles = ["api", "recovery", "metrics"])"});
         QCOMPARE(lab.engine().terminate().value_or(-1), 0);
         std::filesystem::remove_all(lab.workspace());
         std::string errors;
@@ -31,6 +32,17 @@ private Q_SLOTS:
         QCOMPARE(replay.header("Idempotent-Replayed"), "true");
         QVERIFY(
             lab.becomes("select max(outbox_backlog) || ' ' || max(unknown_payments) from tekil.metric_sample", "5 1"));
+
+        // The old backlog drains without a charge, and without reaching a new webhook.
+        const WebhookReceiver receiver;
+        lab.admin({"merchant", "webhook", "--name", lab.sql("select name from tekil.merchant"), "--url", receiver.url(),
+                   "--allow-private"},
+                  "secret");
+        const std::int64_t attempts = lab.count("provider_attempt");
+        const auto relay = lab.startAnother({"--roles", "relay,worker"});
+        QVERIFY(lab.becomes("select count(*) from tekil.outbox_message", "0"));
+        QCOMPARE(lab.count("webhook_delivery") + lab.count("queue_message") + receiver.connections(), 0);
+        QCOMPARE(lab.count("provider_attempt"), attempts);
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
     }
 };
