@@ -55,7 +55,7 @@ void RecordHead::say()
         m_amount->setText(formatter().money(m_face.amount->minor, m_face.amount->exponent, m_face.amount->currency));
     m_title->setText(m_face.title);
     m_subtitle->setText(m_face.subtitle);
-    m_subtitle->setToolTip(m_face.subtitle);
+    m_subtitle->setToolTip(plainToolTip(m_face.subtitle));
     m_close->setIcon(Icon::Close, tr("Close"));
     setAccessibleName(m_face.standing.word + QStringLiteral(": ") + m_face.title);
     update();

@@ -7,6 +7,7 @@
 #include <QFontMetrics>
 #include <QKeySequence>
 #include <QPainter>
+#include <QTextDocument>
 
 namespace tekil::ui {
 
@@ -84,6 +85,11 @@ void IconButton::enterEvent(QEnterEvent*)
 void IconButton::leaveEvent(QEvent*)
 {
     update();
+}
+
+QString plainToolTip(const QString& text)
+{
+    return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
 Label::Label(const QString& text, Face face, QFont::Weight weight, Ink ink, QWidget* parent)

@@ -69,6 +69,9 @@ private:
     bool m_elided = false;
 };
 
+// Escapes a tooltip that Qt would otherwise render as HTML.
+QString plainToolTip(const QString& text);
+
 // A round choice among a few ("All", "Attempts"): checkable, the chosen one is filled with ink.
 class Chip : public QAbstractButton {
     Q_OBJECT

@@ -29,7 +29,7 @@ void FactsList::setFacts(const QVector<Fact>& facts)
                                 fact.strong ? QFont::DemiBold : QFont::Normal);
         value->setElided(true);
         value->setSelectable();
-        value->setToolTip(fact.value);
+        value->setToolTip(plainToolTip(fact.value));
         value->setAccessibleName(tr("%1: %2").arg(fact.label, fact.value));
         label->setBuddy(value);
         for (Label* cell : {label, value})
