@@ -1,0 +1,19 @@
+-- needs: console/version desk/undelivered_message
+-- Undelivered messages, without their payloads. Select one stage and one state to read them in the order of next_at from an index.
+-- A message is blocked while an earlier one of its payment is still in the same stage.
+create view console.message as
+select u.stage || ':' || u.message_id as id, u.stage, u.message_id, u.operation_id, u.type, u.state, u.tries, u.next_at,
+       (extract(epoch from u.next_at) * 1000000)::bigint as next_us,
+       (extract(epoch from u.created_at) * 1000000)::bigint as created_us,
+       (extract(epoch from u.retry_until) * 1000000)::bigint as retry_until_us,
+       left(u.last_error, 1000) as last_error, m.name as merchant, p.invoice_id,
+       case u.stage
+           when 'outbox' then exists (select from tekil.outbox_message e
+                                       where e.operation_id = u.operation_id and e.sequence < u.sequence and e.state <> 'sent')
+           when 'webhook' then exists (select from tekil.webhook_delivery e
+                                        where e.operation_id = u.operation_id and e.sequence < u.sequence)
+           else false end as is_blocked
+  from tekil.undelivered_message u
+  left join tekil.payment p on p.operation_id = u.operation_id
+  left join tekil.merchant m on m.merchant_id = p.merchant_id;
+grant select on console.message to tekil_support, tekil_auditor, tekil_admin;
