@@ -1563,6 +1563,40 @@
         <source>Sending resumes automatically. If this repeats, request a higher limit.</source>
         <translation>Gönderim kendiliğinden devam eder. Tekrarlanırsa limit artışı isteyin.</translation>
     </message>
+    <message>
+        <source>Parked webhooks: %1</source>
+        <translation>Askıdaki webhook&apos;lar: %1</translation>
+    </message>
+    <message>
+        <source>Parked worker messages: %1</source>
+        <translation>İş kuyruğunda askıdaki mesajlar: %1</translation>
+    </message>
+    <message>
+        <source>Parked outbox messages: %1</source>
+        <translation>Giden kutusunda askıdaki mesajlar: %1</translation>
+    </message>
+    <message>
+        <source>Outbox overdue by %1</source>
+        <comment>a duration</comment>
+        <translation>Giden kutusu %1 gecikti</translation>
+    </message>
+    <message>
+        <source>Transaction open for %1</source>
+        <comment>a duration</comment>
+        <translation>Veritabanı işlemi %1 süredir açık</translation>
+    </message>
+    <message>
+        <source>Fix the cause, then retry or discard them on the Messages page.</source>
+        <translation>Sorunu giderin, ardından Mesajlar sayfasında yeniden deneyin veya silin.</translation>
+    </message>
+    <message>
+        <source>Check that an engine with the relay role runs and can reach the broker.</source>
+        <translation>relay rolünde bir motorun çalıştığını ve mesaj kuyruğuna erişebildiğini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>It blocks vacuum. Find it on the Engines page and have it ended.</source>
+        <translation>VACUUM&apos;u engelliyor. İşlemi Motorlar sayfasında bulup sonlandırılmasını sağlayın.</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
@@ -3071,6 +3105,107 @@
     </message>
 </context>
 <context>
+    <name>MessageActions</name>
+    <message>
+        <source>retry messages (%1)</source>
+        <translation>mesajları yeniden deneme (%1)</translation>
+    </message>
+    <message>
+        <source>discard messages (%1)</source>
+        <translation>mesajları silme (%1)</translation>
+    </message>
+    <message>
+        <source>Messages queued for retry: %1.</source>
+        <translation>%1 mesaj yeniden denenmek üzere sıraya alındı.</translation>
+    </message>
+    <message>
+        <source>Messages discarded: %1.</source>
+        <translation>%1 mesaj silindi.</translation>
+    </message>
+    <message>
+        <source>Skipped: %1 (already due, being sent or gone).</source>
+        <translation>%1 mesaj atlandı (zaten sırada, gönderiliyor veya artık yok).</translation>
+    </message>
+    <message>
+        <source>Skipped: %1 (no longer parked).</source>
+        <translation>%1 mesaj atlandı (artık askıda değil).</translation>
+    </message>
+</context>
+<context>
+    <name>MessageFilter</name>
+    <message>
+        <source>“%1” is not a field. Use one of: %2.</source>
+        <translation>“%1” geçerli bir alan değil. Şunlardan birini kullanın: %2.</translation>
+    </message>
+    <message>
+        <source>“%1:” needs a value.</source>
+        <translation>“%1:” için bir değer girin.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a stage. Use one of: %2.</source>
+        <translation>“%1” geçerli bir aşama değil. Şunlardan birini kullanın: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a message type, such as payment.completed.</source>
+        <translation>“%1” geçerli bir mesaj türü değil. Örnek: payment.completed.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a complete payment id.</source>
+        <translation>“%1” tam bir ödeme kimliği değil.</translation>
+    </message>
+    <message>
+        <source>A quotation mark is not closed.</source>
+        <translation>Bir tırnak işareti kapanmamış.</translation>
+    </message>
+    <message>
+        <source>“%1:” can be used only once.</source>
+        <translation>“%1:” yalnızca bir kez kullanılabilir.</translation>
+    </message>
+</context>
+<context>
+    <name>Messages</name>
+    <message>
+        <source>Outbox</source>
+        <translation>Giden kutusu</translation>
+    </message>
+    <message>
+        <source>Worker queue</source>
+        <translation>İş kuyruğu</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>Parked</source>
+        <comment>a message</comment>
+        <translation>Askıda</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <comment>a message</comment>
+        <translation>Engellendi</translation>
+    </message>
+    <message>
+        <source>Retrying</source>
+        <comment>a message</comment>
+        <translation>Deneniyor</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <comment>a message</comment>
+        <translation>Bekliyor</translation>
+    </message>
+    <message>
+        <source>After an earlier message</source>
+        <translation>Önceki mesajdan sonra</translation>
+    </message>
+    <message>
+        <source>Due since %1</source>
+        <translation>Sırada (%1)</translation>
+    </message>
+</context>
+<context>
     <name>MetricText</name>
     <message>
         <source>Peak TPS</source>
@@ -3177,10 +3312,6 @@
         <translation>Mesaj kuyruğuna henüz iletilmemiş mesajlar.</translation>
     </message>
     <message>
-        <source>Check the outbox table&apos;s growth on the Engines page.</source>
-        <translation>Motorlar sayfasında outbox tablosunun büyümesine bakın.</translation>
-    </message>
-    <message>
         <source>Index size</source>
         <translation>İndeks boyutu</translation>
     </message>
@@ -3251,6 +3382,10 @@
     <message>
         <source>Off</source>
         <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Open the Messages page, and check the relay and the broker.</source>
+        <translation>Mesajlar sayfasını açın; aktarıcıyı ve mesaj kuyruğunu kontrol edin.</translation>
     </message>
 </context>
 <context>
@@ -4138,6 +4273,54 @@
     <message>
         <source>possibly charged before a restore</source>
         <translation>geri yüklemeden önce tahsil edilmiş olabilir</translation>
+    </message>
+    <message>
+        <source>Webhook %1 delivered, attempt %2</source>
+        <translation>Webhook %1, %2. denemede iletildi</translation>
+    </message>
+    <message>
+        <source>Webhook %1 delivered</source>
+        <translation>Webhook %1 iletildi</translation>
+    </message>
+    <message>
+        <source>Webhook %1 parked after attempt %2</source>
+        <translation>Webhook %1, %2. denemeden sonra askıya alındı</translation>
+    </message>
+    <message>
+        <source>Webhook %1 failed, attempt %2</source>
+        <translation>Webhook %1 iletilemedi, %2. deneme</translation>
+    </message>
+    <message>
+        <source>next attempt at %1</source>
+        <translation>sonraki deneme: %1</translation>
+    </message>
+    <message>
+        <source>%1 retried webhook %2</source>
+        <translation>%1, %2 webhook&apos;unu yeniden denedi</translation>
+    </message>
+    <message>
+        <source>%1 retried message %2</source>
+        <translation>%1, %2 mesajını yeniden denedi</translation>
+    </message>
+    <message>
+        <source>%1 discarded webhook %2</source>
+        <translation>%1, %2 webhook&apos;unu sildi</translation>
+    </message>
+    <message>
+        <source>%1 discarded message %2</source>
+        <translation>%1, %2 mesajını sildi</translation>
+    </message>
+    <message>
+        <source>Queued for a worker</source>
+        <translation>İş kuyruğuna alındı</translation>
+    </message>
+    <message>
+        <source>Taken from the queue by %1</source>
+        <translation>%1 kuyruktan aldı</translation>
+    </message>
+    <message>
+        <source>Webhooks</source>
+        <translation>Webhook&apos;lar</translation>
     </message>
 </context>
 <context>
@@ -5125,12 +5308,16 @@
         <translation>Maaş günü yoğunluğu</translation>
     </message>
     <message>
-        <source>Each scenario lasts %1 seconds</source>
-        <translation>Her senaryo %1 saniye sürer</translation>
-    </message>
-    <message>
         <source>This console is not running the demo&apos;s engine</source>
         <translation>Demo motoru bu konsolda çalışmıyor</translation>
+    </message>
+    <message>
+        <source>Relay stopped</source>
+        <translation>Aktarıcı durdu</translation>
+    </message>
+    <message>
+        <source>Scenarios last %1 seconds; the relay stops for %2</source>
+        <translation>Senaryolar %1 saniye sürer; aktarıcı %2 saniye durur</translation>
     </message>
 </context>
 <context>
@@ -6870,6 +7057,349 @@
         <translation>
             <numerusform>%n hesap</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::DiscardDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Discard parked messages</source>
+        <translation>Askıdaki mesajları sil</translation>
+    </message>
+    <message>
+        <source>Selected: %1</source>
+        <translation>Seçili: %1</translation>
+    </message>
+    <message>
+        <source>A discarded message is never delivered and cannot be restored. Later messages of its payment are then sent. No money moves.</source>
+        <translation>Silinen mesaj hiçbir zaman iletilmez ve geri getirilemez. Ardından aynı ödemenin sonraki mesajları gönderilir. Para hareketi olmaz.</translation>
+    </message>
+    <message>
+        <source>Discard %1</source>
+        <comment>a number of messages</comment>
+        <translation>%1 mesajı sil</translation>
+    </message>
+    <message>
+        <source>Enter a reason of at most %1 characters.</source>
+        <translation>En çok %1 karakterlik bir gerekçe girin.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessageDetail</name>
+    <message>
+        <source>The endpoint did not accept this webhook. Later webhooks of this payment wait until you retry or discard it.</source>
+        <translation>İşyerinin sunucusu bu webhook&apos;u kabul etmedi. Siz yeniden deneyene veya silene kadar bu ödemenin sonraki webhook&apos;ları bekler.</translation>
+    </message>
+    <message>
+        <source>The worker rejected this message. It stays here until you retry or discard it.</source>
+        <translation>İşleyici bu mesajı reddetti. Siz yeniden deneyene veya silene kadar burada kalır.</translation>
+    </message>
+    <message>
+        <source>The relay could not send this message. Later messages of this payment wait until you retry or discard it.</source>
+        <translation>Aktarıcı bu mesajı gönderemedi. Siz yeniden deneyene veya silene kadar bu ödemenin sonraki mesajları bekler.</translation>
+    </message>
+    <message>
+        <source>An earlier message of this payment must be delivered or discarded first.</source>
+        <translation>Önce bu ödemenin daha eski bir mesajı iletilmeli veya silinmeli.</translation>
+    </message>
+    <message>
+        <source>This webhook is waiting for the merchant&apos;s endpoint to accept it.</source>
+        <translation>Bu webhook, işyerinin sunucusu tarafından kabul edilmeyi bekliyor.</translation>
+    </message>
+    <message>
+        <source>This message is waiting for a worker.</source>
+        <translation>Bu mesaj bir işleyici bekliyor.</translation>
+    </message>
+    <message>
+        <source>This message is waiting for the relay to hand it to the broker.</source>
+        <translation>Bu mesaj, aktarıcının onu mesaj kuyruğuna iletmesini bekliyor.</translation>
+    </message>
+    <message>
+        <source>No longer listed</source>
+        <translation>Artık listede değil</translation>
+    </message>
+    <message>
+        <source>Unrecognized message</source>
+        <translation>Tanınmayan mesaj</translation>
+    </message>
+    <message>
+        <source>This message has been delivered or discarded.</source>
+        <translation>Bu mesaj iletildi veya silindi.</translation>
+    </message>
+    <message>
+        <source>This message belongs to no known payment.</source>
+        <translation>Bu mesaj bilinen bir ödemeye ait değil.</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>Adres</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Deneme</translation>
+    </message>
+    <message>
+        <source>Parked at</source>
+        <translation>Askıya alınma</translation>
+    </message>
+    <message>
+        <source>Next attempt</source>
+        <translation>Sonraki deneme</translation>
+    </message>
+    <message>
+        <source>Retried until</source>
+        <translation>Denemelerin bitişi</translation>
+    </message>
+    <message>
+        <source>Your role may not see payloads, because they can contain customer data.</source>
+        <translation>Mesaj içerikleri müşteri verisi barındırabildiği için rolünüze gösterilmez.</translation>
+    </message>
+    <message>
+        <source>Showing the first %1 of %2 bytes.</source>
+        <translation>%2 baytın ilk %1 baytı gösteriliyor.</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>Son hata</translation>
+    </message>
+    <message>
+        <source>Payload</source>
+        <translation>İçerik</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>Select a message in the list.</source>
+        <translation>Listeden bir mesaj seçin.</translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Seçili mesaj yok.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessageSource</name>
+    <message>
+        <source>State</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Aşama</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Yaş</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Deneme</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>Son hata</translation>
+    </message>
+    <message>
+        <source>Parked at</source>
+        <translation>Askıya alınma</translation>
+    </message>
+    <message>
+        <source>Next attempt</source>
+        <translation>Sonraki deneme</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessageSummary</name>
+    <message>
+        <source>Outbox backlog</source>
+        <translation>Giden kutusu</translation>
+    </message>
+    <message>
+        <source>Oldest unsent</source>
+        <translation>En eski mesaj</translation>
+    </message>
+    <message>
+        <source>Worker queue</source>
+        <translation>İş kuyruğu</translation>
+    </message>
+    <message>
+        <source>Waiting webhooks</source>
+        <translation>Bekleyen webhook</translation>
+    </message>
+    <message>
+        <source>Parked</source>
+        <translation>Askıda</translation>
+    </message>
+    <message>
+        <source>No running engine has the relay role.</source>
+        <translation>relay rolünde çalışan motor yok.</translation>
+    </message>
+    <message>
+        <source>Messages stay in the outbox until you start one.</source>
+        <translation>Bu rolde bir motor başlatılana kadar mesajlar giden kutusunda kalır.</translation>
+    </message>
+    <message>
+        <source>No running engine has the worker role.</source>
+        <translation>worker rolünde çalışan motor yok.</translation>
+    </message>
+    <message>
+        <source>Messages stay in the worker queue until you start one.</source>
+        <translation>Bu rolde bir motor başlatılana kadar mesajlar iş kuyruğunda kalır.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessagesPage</name>
+    <message>
+        <source>Messages</source>
+        <translation>Mesajlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::MessagesPanel</name>
+    <message>
+        <source>Selected: %1</source>
+        <translation>Seçili: %1</translation>
+    </message>
+    <message>
+        <source>No message matches %1.</source>
+        <translation>%1 filtresine uyan mesaj yok.</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>No message is parked.</source>
+        <translation>Askıda mesaj yok.</translation>
+    </message>
+    <message>
+        <source>A message is parked when its automatic retries run out.</source>
+        <translation>Otomatik denemeleri tükenen mesajlar askıya alınır.</translation>
+    </message>
+    <message>
+        <source>No message is waiting.</source>
+        <translation>Bekleyen mesaj yok.</translation>
+    </message>
+    <message>
+        <source>Delivered webhooks appear in each payment&apos;s timeline.</source>
+        <translation>İletilen webhook&apos;lar ödemenin zaman çizelgesinde görünür.</translation>
+    </message>
+    <message>
+        <source>Messages: %1</source>
+        <translation>%1 mesaj</translation>
+    </message>
+    <message>
+        <source>Messages: %1 or more</source>
+        <translation>En az %1 mesaj</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Şimdi dene</translation>
+    </message>
+    <message>
+        <source>Retry all matching…</source>
+        <translation>Filtreye uyanları dene…</translation>
+    </message>
+    <message>
+        <source>Discard…</source>
+        <translation>Sil…</translation>
+    </message>
+    <message>
+        <source>Select at most %1 messages.</source>
+        <translation>En çok %1 mesaj seçin.</translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Seçili mesaj yok.</translation>
+    </message>
+    <message>
+        <source>Parked</source>
+        <translation>Askıda</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Bekliyor</translation>
+    </message>
+    <message>
+        <source>Filter, for example %1</source>
+        <translation>Filtre, örneğin %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::messages::RetryAllDialog</name>
+    <message>
+        <source>Counting messages…</source>
+        <translation>Mesajlar sayılıyor…</translation>
+    </message>
+    <message>
+        <source>Retry parked messages</source>
+        <translation>Askıdaki mesajları yeniden dene</translation>
+    </message>
+    <message>
+        <source>Retry waiting messages</source>
+        <translation>Bekleyen mesajları yeniden dene</translation>
+    </message>
+    <message>
+        <source>No filter</source>
+        <translation>Filtre yok</translation>
+    </message>
+    <message>
+        <source>Each message becomes due now and gets a new retry budget.</source>
+        <translation>Her mesaj hemen sıraya alınır ve deneme sayısı sıfırlanır.</translation>
+    </message>
+    <message>
+        <source>Each message becomes due now. Messages that are already due are not counted.</source>
+        <translation>Her mesaj hemen sıraya alınır. Zaten sırada olanlar sayılmaz.</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Yeniden dene</translation>
+    </message>
+    <message>
+        <source>More than %1 messages match. This retries the first %1; repeat it for the rest.</source>
+        <translation>Filtreye uyan mesaj sayısı %1 sınırını aşıyor. İlk %1 mesaj yeniden denenecek; kalanlar için işlemi tekrarlayın.</translation>
+    </message>
+    <message>
+        <source>Matching messages: %1</source>
+        <translation>Filtreye uyan mesajlar: %1</translation>
+    </message>
+    <message>
+        <source>Retry %1</source>
+        <comment>a number of messages</comment>
+        <translation>%1 mesajı yeniden dene</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include "ui/actions/approvals_page.h"
 #include "ui/engine/engines_page.h"
 #include "ui/ledger/accounts_page.h"
+#include "ui/messages/messages_page.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
@@ -17,7 +18,8 @@ QVector<MakePage> allPages()
     return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
             pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
             pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
-            pageMaker<engine::EnginesPage>(),    pageMaker<metrics::MetricsPage>()};
+            pageMaker<messages::MessagesPage>(), pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>()};
 }
 
 } // namespace tekil::ui

@@ -4,8 +4,10 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QJsonValue>
 
 #include <algorithm>
@@ -175,6 +177,32 @@ QString resolvedSentence(const PaymentRecord& record, const KeyEvent& event)
         .arg(formatter().money(minor, record.exponent, record.currency));
 }
 
+QString webhookSentence(const QJsonObject& facts)
+{
+    const QString type = facts.value(u"type"_s).toString(), outcome = facts.value(u"outcome"_s).toString();
+    const int attempt = facts.value(u"attempt"_s).toInt();
+    if (outcome == u"delivered"_s)
+        return attempt > 1 ? Words::tr("Webhook %1 delivered, attempt %2").arg(type, QString::number(attempt))
+                           : Words::tr("Webhook %1 delivered").arg(type);
+    return (outcome == u"parked"_s ? Words::tr("Webhook %1 parked after attempt %2")
+                                   : Words::tr("Webhook %1 failed, attempt %2"))
+        .arg(type, QString::number(attempt));
+}
+
+// Why an attempt failed, and when the next one is due.
+QString webhookDetails(const KeyEvent& event)
+{
+    if (event.facts.value(u"outcome"_s) == u"delivered"_s)
+        return {};
+    const int status = event.facts.value(u"httpStatus"_s).toInt();
+    QStringList parts{status > 0 ? u"HTTP %1"_s.arg(status) : event.facts.value(u"error"_s).toString()};
+    const QDateTime next = QDateTime::fromString(event.facts.value(u"nextAt"_s).toString(), Qt::ISODateWithMs);
+    if (next.isValid())
+        parts << Words::tr("next attempt at %1").arg(momentText(next.toMSecsSinceEpoch() * 1'000, event.atUs));
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
 QString actSentence(const KeyEvent& event)
 {
     const QString act = event.facts.value(u"act"_s).toString(), by = event.facts.value(u"by"_s).toString();
@@ -197,6 +225,12 @@ QString actSentence(const KeyEvent& event)
         return Words::tr("%1 took it", "a person").arg(by);
     if (act == u"ask_now"_s)
         return Words::tr("%1 had the provider asked", "a person").arg(by);
+    const QString type = event.facts.value(u"type"_s).toString(u"–"_s);
+    const bool isWebhook = event.facts.value(u"stage"_s) == u"webhook"_s;
+    if (act == u"retry_message"_s)
+        return (isWebhook ? Words::tr("%1 retried webhook %2") : Words::tr("%1 retried message %2")).arg(by, type);
+    if (act == u"discard_message"_s)
+        return (isWebhook ? Words::tr("%1 discarded webhook %2") : Words::tr("%1 discarded message %2")).arg(by, type);
     return Words::tr("%1 did something with it", "a person").arg(by);
 }
 
@@ -218,6 +252,19 @@ void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineE
     } else if (event.kind == u"operator_act"_s) {
         out.text = actSentence(event);
         out.group = u"acts"_s;
+        if (event.facts.value(u"act"_s) == u"discard_message"_s)
+            out.details = event.facts.value(u"reason"_s).toString();
+    } else if (event.kind == u"queued"_s) {
+        out.text = Words::tr("Queued for a worker");
+        out.icon = Icon::Messages;
+    } else if (event.kind == u"dequeued"_s) {
+        out.text = Words::tr("Taken from the queue by %1").arg(engineOr(event, Words::tr("an engine")));
+        out.icon = Icon::Messages;
+    } else if (event.kind == u"webhook"_s) {
+        out.text = webhookSentence(event.facts);
+        out.details = webhookDetails(event);
+        out.icon = Icon::Messages;
+        out.group = u"webhooks"_s;
     } else {
         out.text = event.kind;
     }
@@ -547,11 +594,9 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
 
 QVector<TimelineGroup> timelineGroups()
 {
-    return {{u"attempts"_s, Words::tr("Attempts")},
-            {u"inquiries"_s, Words::tr("Inquiries")},
-            {u"repeats"_s, Words::tr("Repeats")},
-            {u"refunds"_s, Words::tr("Refunds")},
-            {u"acts"_s, Words::tr("People")}};
+    return {{u"attempts"_s, Words::tr("Attempts")}, {u"inquiries"_s, Words::tr("Inquiries")},
+            {u"repeats"_s, Words::tr("Repeats")},   {u"refunds"_s, Words::tr("Refunds")},
+            {u"webhooks"_s, Words::tr("Webhooks")}, {u"acts"_s, Words::tr("People")}};
 }
 
 QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind)
@@ -567,7 +612,8 @@ QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind
                                 : rawFacts(event);
             words.idle = false;
         }
-        const Attempt* attempt = attemptIn(record, event.facts);
+        // A webhook numbers its own attempts, which are not the provider's.
+        const Attempt* attempt = event.kind == u"webhook"_s ? nullptr : attemptIn(record, event.facts);
         if (kind == TimelineKind::Summary && attempt && event.kind != u"attempt"_s && attempt->endedUs > 0)
             words.note = u'+' + formatter().duration(attempt->endedUs - attempt->startedUs);
         events << words;
