@@ -51,7 +51,25 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Too many messages are unsent.
-          next_step: Check the outbox table's growth on the Engines page.
+          next_step: Open the Messages page, and check the relay and the broker.
+      - alert: TekilOutboxOverdue
+        expr: job:alarm_firing:max{alarm="outbox_overdue"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An outbox message has been due for more than a minute.
+          next_step: Check that an engine with the relay role runs and can reach the broker.
+      - alert: TekilParkedMessages
+        expr: job:alarm_firing:max{alarm="parked_messages"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Messages are parked and will not be retried automatically.
+          next_step: Fix the cause, then retry or discard them on the Messages page.
+      - alert: TekilLongTransaction
+        expr: job:alarm_firing:max{alarm="long_transaction"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed.
+          next_step: Find the transaction on the Engines page and have it ended.
       - alert: TekilCriticalCase
         expr: job:alarm_firing:max{alarm="critical_case"} == 1
         labels: {severity: warning}

@@ -32,3 +32,33 @@ tests:
             exp_annotations:
               summary: No engine is sampling metrics, so alarms are not evaluated.
               next_step: Check that an engine with the metrics role runs, and read its log.
+  - name: each message alarm raises its own alert
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="parked_messages"}', values: 1 0 0}
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="outbox_overdue"}', values: 0 1 0}
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="long_transaction"}', values: 0 0 1}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60 120}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilParkedMessages
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: parked_messages, severity: warning}
+            exp_annotations:
+              summary: Messages are parked and will not be retried automatically.
+              next_step: Fix the cause, then retry or discard them on the Messages page.
+      - {eval_time: 1m, alertname: TekilParkedMessages}
+      - eval_time: 1m
+        alertname: TekilOutboxOverdue
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: outbox_overdue, severity: warning}
+            exp_annotations:
+              summary: An outbox message has been due for more than a minute.
+              next_step: Check that an engine with the relay role runs and can reach the broker.
+      - eval_time: 2m
+        alertname: TekilLongTransaction
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: long_transaction, severity: info}
+            exp_annotations:
+              summary: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed.
+              next_step: Find the transaction on the Engines page and have it ended.

@@ -43,6 +43,16 @@ QString metricAlarmTitle(const Alarm& alarm)
     return title + u" · "_s + (alarm.cause.startsWith(u"account:"_s) ? Words::tr("account %1").arg(name) : name);
 }
 
+QString parkedAlarmTitle(const QString& stage, int items)
+{
+    constexpr int kMostCounted = 10'000; // by tekil.alarm_conditions
+    const QString count = formatter().count(items) + (items < kMostCounted ? QString() : u"+"_s);
+    if (stage == u"webhook"_s)
+        return Words::tr("Parked webhooks: %1").arg(count);
+    return stage == u"queue"_s ? Words::tr("Parked worker messages: %1").arg(count)
+                               : Words::tr("Parked outbox messages: %1").arg(count);
+}
+
 } // namespace
 
 Query alarmsQuery()
@@ -121,6 +131,12 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("%1 does not answer", "a provider").arg(alarm.subject);
     if (alarm.kind == u"engine"_s)
         return Words::tr("The engine on %1 is silent", "a computer").arg(alarm.subject);
+    if (alarm.kind == u"parked_messages"_s)
+        return parkedAlarmTitle(alarm.subject, items);
+    if (alarm.kind == u"outbox_overdue"_s)
+        return Words::tr("Outbox overdue by %1", "a duration").arg(age);
+    if (alarm.kind == u"long_transaction"_s)
+        return Words::tr("Transaction open for %1", "a duration").arg(age);
     return alarm.kind + u": "_s + alarm.subject;
 }
 
@@ -159,6 +175,12 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Check the network and contact the provider.");
     if (alarm.kind == u"engine"_s)
         return Words::tr("Check the engine's log and restart it.");
+    if (alarm.kind == u"parked_messages"_s)
+        return Words::tr("Fix the cause, then retry or discard them on the Messages page.");
+    if (alarm.kind == u"outbox_overdue"_s)
+        return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
+    if (alarm.kind == u"long_transaction"_s)
+        return Words::tr("It blocks vacuum. Find it on the Engines page and have it ended.");
     if (isAboutEvaluation(alarm))
         return Words::tr("Start an engine with the metrics role.");
     return metricNextStep(alarm.kind == u"unknown"_s ? u"unknown_age"_s : alarm.subject);
@@ -187,7 +209,12 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
-    if (alarm.kind == u"engine"_s || alarm.subject == u"db_lock_wait"_s || isAboutEvaluation(alarm))
+    if (alarm.kind == u"parked_messages"_s)
+        return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};
+    if (alarm.kind == u"outbox_overdue"_s || alarm.subject == u"outbox_backlog"_s)
+        return {u"messages"_s, u"tab:waiting stage:outbox"_s};
+    if (alarm.kind == u"engine"_s || alarm.kind == u"long_transaction"_s || alarm.subject == u"db_lock_wait"_s
+        || isAboutEvaluation(alarm))
         return {u"engines"_s, {}};
     if (alarm.subject == u"unknown_count"_s)
         return {u"unknown"_s, {}};

@@ -54,5 +54,28 @@ as $$
                         where o.host = e.host and o.program = e.program and o.started_at > e.heartbeat_at)
        and exists (select from live o where o.draining_at is null)
      group by e.host
+    union all
+    -- Only the newest 10,000 of a stage are counted.
+    select 'parked_messages', p.stage, 2, count(*), min(p.next_at), max(p.next_at), null
+      from ((select 'outbox' as stage, o.next_at from tekil.outbox_message o where o.state = 'parked' order by o.next_at desc limit 10000)
+            union all
+            (select 'queue', q.next_at from tekil.queue_message q where q.state = 'parked' order by q.next_at desc limit 10000)
+            union all
+            (select 'webhook', w.next_at from tekil.webhook_delivery w where w.state = 'parked' order by w.next_at desc limit 10000)) p
+     group by p.stage
+    union all
+    -- The relay can send only a payment's first unsent message, so the later ones are not overdue.
+    select 'outbox_overdue', 'oldest', 2, 1, d.next_at, d.next_at + interval '1 minute', null
+      from (select o.next_at from tekil.outbox_message o
+             where o.state = 'pending' and o.next_at < moment - interval '1 minute'
+               and not exists (select from tekil.outbox_message e
+                                where e.operation_id = o.operation_id and e.sequence < o.sequence and e.state <> 'sent' offset 0)
+             order by o.next_at limit 1) d
+    union all
+    -- An old snapshot stops vacuum on the queue tables. A sample that no engine refreshes proves nothing.
+    select 'long_transaction', 'oldest', 3, count(*), min(t.first_seen_at), max(t.first_seen_at) + interval '5 minutes', null
+      from tekil.open_transaction t
+     where t.first_seen_at < t.seen_at - interval '5 minutes' and t.seen_at > moment - interval '1 minute'
+    having count(*) > 0
 $$;
 revoke all on function tekil.alarm_conditions(timestamptz) from public;

@@ -59,6 +59,7 @@ private Q_SLOTS:
     {
         TwoEngines fleet;
         fleet.books.sql("update tekil.alarm_rule set raise_after = '0'");
+        setThreshold(fleet, "outbox_backlog", "null");
         holdBacklog(fleet, 1'000'000, 2);
         QCOMPARE(active(fleet), "");
         setThreshold(fleet, "outbox_backlog", "100");
@@ -67,6 +68,68 @@ private Q_SLOTS:
         setThreshold(fleet, "outbox_backlog", "null");
         fleet.tick();
         QCOMPARE(active(fleet), "");
+    }
+
+    void theBacklogAlarmIsOnByDefault()
+    {
+        TwoEngines fleet;
+        fleet.books.sql("update tekil.alarm_rule set raise_after = '0'");
+        holdBacklog(fleet, 1'000, 2);
+        QCOMPARE(active(fleet), "");
+        holdBacklog(fleet, 1'001, 2);
+        QCOMPARE(active(fleet), "outbox_backlog");
+    }
+
+    void parkedMessagesRaiseAnAlarmForTheirStage()
+    {
+        TwoEngines fleet;
+        fleet.books.sql(
+            "update tekil.outbox_message set state = 'parked';"
+            "insert into tekil.queue_message values ('x', null, '', 'parked', 1, now(), 'bad', now());"
+            "insert into tekil.webhook_endpoint select merchant_id, 'https://shop.example', false"
+            " from tekil.payment;"
+            "insert into tekil.webhook_delivery select operation_id, 2, merchant_id, 'PaymentCompleted', '',"
+            " 'parked', 9, now(), null, null, now() from tekil.payment");
+        fleet.tick(6);
+        QCOMPARE(fleet.books.sql("select string_agg(subject || ' ' || value, ', ' order by subject) from tekil.alarm"),
+                 "outbox 2, queue 1, webhook 1");
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"parked_messages\"}"), "1");
+        fleet.books.sql("update tekil.outbox_message set state = 'pending'; delete from tekil.queue_message;"
+                        "update tekil.webhook_delivery set state = 'pending'");
+        fleet.tick(6);
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"parked_messages\"}"), "0");
+    }
+
+    void oneOverdueMessageRaisesAnAlarmUnlessItIsBehindAParkedOne()
+    {
+        TwoEngines fleet;
+        const std::string kinds = "select string_agg(kind, ' ') from console.active_alarms()";
+        fleet.books.sql("update tekil.outbox_message set next_at = now() - interval '30 s'");
+        QCOMPARE(fleet.books.sql(kinds), "");
+        fleet.books.sql("update tekil.outbox_message set next_at = now() - interval '2 min'");
+        fleet.tick(6);
+        QCOMPARE(fleet.books.sql(kinds), "outbox_overdue");
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"outbox_overdue\"}"), "1");
+        fleet.books.sql("update tekil.outbox_message set state = 'parked' where sequence = 1");
+        QCOMPARE(fleet.books.sql(kinds), "parked_messages");
+    }
+
+    void aTransactionOpenForFiveMinutesRaisesAnAlarm()
+    {
+        TwoEngines fleet;
+        const std::string firing = "tekil_alarm_firing{alarm=\"long_transaction\"}";
+        db::Connection report = connectTo(fleet.books.database, "tekil_engine");
+        must(report.exec("begin isolation level repeatable read"));
+        must(report.exec("select count(*) from tekil.outbox_message"));
+        fleet.tick();
+        fleet.books.sql("update tekil.open_transaction set first_seen_at = first_seen_at - interval '290 s'");
+        fleet.tick(9);
+        QCOMPARE(fleet.exported(firing), "0");
+        fleet.tick(8);
+        QCOMPARE(fleet.exported(firing), "1");
+        must(report.exec("commit"));
+        fleet.tick(7);
+        QCOMPARE(fleet.exported(firing), "0");
     }
 
     void aRatioNeedsEnoughRequestsAndNamesItsMerchant()

@@ -204,6 +204,7 @@ private Q_SLOTS:
         for (int i = 0; i < 40; ++i)
             books.finish(
                 {.id = books.sent(std::to_string(i), 100).id, .proof = "captured", .reference = std::to_string(i)});
+        books.sql("update tekil.outbox_message set next_at = now() + '1 h'"); // an alarm reads the first overdue one
         const auto rowsRead = [&books] {
             books.sql("select pg_terminate_backend(pid, 20000) from pg_stat_activity where usename like "
                       "'tekil%'"); // flushes statistics

@@ -51,7 +51,7 @@ constexpr std::array kEntries{
         QT_TRANSLATE_NOOP("MetricText", "Import or approve the provider's settlement file.")},
     Entry{u"outbox_backlog", Unit::Count, QT_TRANSLATE_NOOP("MetricText", "Outbox backlog"),
           QT_TRANSLATE_NOOP("MetricText", "Messages not yet handed to the broker."),
-          QT_TRANSLATE_NOOP("MetricText", "Check the outbox table's growth on the Engines page.")},
+          QT_TRANSLATE_NOOP("MetricText", "Open the Messages page, and check the relay and the broker.")},
     Entry{u"index_size", Unit::Bytes, QT_TRANSLATE_NOOP("MetricText", "Index size"),
           QT_TRANSLATE_NOOP("MetricText", "Size of all indexes. The Engines page lists each table."), ""},
     Entry{u"unknown_age", Unit::Hours, QT_TRANSLATE_NOOP("MetricText", "Oldest Unknown payment"),

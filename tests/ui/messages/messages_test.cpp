@@ -1,0 +1,300 @@
+// The Messages page, its alarms, and messages in a payment's timeline.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
+#include "tests/support/ui_screens.h"
+#include "ui/messages/message_dialogs.h"
+#include "ui/messages/message_filter.h"
+#include "ui/messages/messages_page.h"
+#include "ui/records/payments/payment_words.h"
+#include "ui/shell/alarms.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
+
+#include <QPlainTextEdit>
+#include <QTextDocument>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace tekil::ui::messages;
+using namespace Qt::Literals::StringLiterals;
+
+class MessagesPageTest : public ConsoleTest {
+    Q_OBJECT
+
+    MessagesPage* m_page = nullptr;
+    QString m_payment;
+
+    void open(const QString& login, const QString& filter = u"tab:parked"_s)
+    {
+        m_page = static_cast<MessagesPage*>(m_console->signInAt(u"messages"_s, login)->page());
+        m_page->showFiltered(filter);
+        settle();
+    }
+    MessagesPanel* panel() const { return static_cast<MessagesPanel*>(m_page->current()); }
+    QStringList column(const QString& id) const
+    {
+        QStringList cells;
+        const KeysetModel& model = *panel()->model();
+        for (int row = 0; row < model.rowCount(); ++row)
+            cells << model.index(row, model.columnOf(id)).data().toString();
+        return cells;
+    }
+    QString tile(MessageSummary::Tile which) const { return m_page->summary()->tile(which)->face().value; }
+    void click(const QString& action) const
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(panel()->acts()->button(action)->isEnabled(), kWait);
+        QTest::mouseClick(panel()->acts()->button(action), Qt::LeftButton);
+    }
+    void inspect(int row) const
+    {
+        panel()->open(panel()->model()->recordId(row));
+        settle();
+    }
+    void addQueued(int count, const std::string& state) const
+    {
+        m_console->sql("insert into tekil.queue_message select 'id ' || n || ' \"a\", b', null, '', '" + state
+                       + "', 1, date_trunc('day', now()) - interval '1 day' - n / 7 * interval '1 s', null, now()"
+                         " from generate_series(1, "
+                       + std::to_string(count) + ") n");
+    }
+
+private Q_SLOTS:
+    // Parked, newest first: a webhook, a message of no payment, and an outbox message that blocks the next one.
+    void init()
+    {
+        ConsoleTest::init();
+        m_payment = QString::fromStdString(m_console->seed().payment("Completed", "45982"));
+        m_console->sql(
+            "update tekil.outbox_message set state = 'parked', tries = 5, last_error = 'the body is too large',"
+            " body = repeat('x', 10000000) where sequence = 1;"
+            "insert into tekil.queue_message values ('<b>id</b> 1', null, '<h1>no JSON', 'parked', 1, "
+            "clock_timestamp(),"
+            " '<i>not JSON</i>', now());"
+            "insert into tekil.webhook_endpoint select merchant_id, 'https://shop.example/hook?token=secret', false"
+            " from tekil.payment;"
+            "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind, body, 'parked', 14,"
+            " clock_timestamp(), now(), 'HTTP 500', now() from tekil.outbox_message join tekil.payment using"
+            " (operation_id) where sequence = 2");
+    }
+
+    void theSummaryCountsEachStageAndReportsAMissingRelay()
+    {
+        addQueued(10'001, "pending");
+        m_console->sql("update tekil.outbox_message set created_at = now() - interval '2 h 5 min'");
+        open(u"support1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(tile(MessageSummary::Tile::Backlog), u"2"_s, kWait);
+        QVERIFY(tile(MessageSummary::Tile::Oldest).startsWith(u"2 h"_s));
+        QCOMPARE(tile(MessageSummary::Tile::Queue), u"10,000+"_s);
+        QCOMPARE(tile(MessageSummary::Tile::Webhooks), u"0"_s);
+        QCOMPARE(tile(MessageSummary::Tile::Parked), u"3"_s);
+        const MessageBand* warning = m_page->summary()->warning();
+        QVERIFY(warning->isVisible() && warning->sentence().contains(u"relay role"_s));
+        m_console->seed().runEngine(true);
+        m_console->sql("update tekil.engine_instance set roles = '{relay}'");
+        QTRY_VERIFY_WITH_TIMEOUT(warning->sentence().contains(u"worker role"_s), kWait);
+        m_console->sql("update tekil.engine_instance set roles = '{relay,worker}'");
+        QTRY_VERIFY_WITH_TIMEOUT(!warning->isVisible(), kWait);
+        QTest::mouseClick(m_page->summary()->tile(MessageSummary::Tile::Backlog), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(column(u"state"_s), QStringList{u"Blocked"_s}, kWait);
+    }
+
+    void aWaitingWebhookShowsItsAttemptsAndItsNextAttempt()
+    {
+        const std::int64_t nextUs = std::stoll(
+            m_console->sql("update tekil.webhook_delivery set state = 'pending', next_at = now() + interval '1 h'"
+                           " returning (extract(epoch from next_at) * 1000000)::bigint"));
+        open(u"operations1"_s, u"tab:waiting stage:webhook"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(column(u"state"_s), QStringList{u"Retrying"_s}, kWait);
+        QVERIFY(column(u"next"_s).front().endsWith(formatter().shortTime(nextUs)));
+        QCOMPARE(column(u"error"_s), QStringList{u"HTTP 500"_s});
+        inspect(0);
+        shootScreens(*m_console->window(), u"messages-waiting"_s);
+        click(u"retry"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(column(u"next"_s).value(0).startsWith(u"Due since"_s), kWait);
+        QCOMPARE(column(u"attempts"_s), QStringList{u"14"_s});
+        m_console->sql("delete from tekil.webhook_delivery");
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"delivered or discarded"_s), kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 0, kWait);
+    }
+
+    void theFilterNarrowsTheList()
+    {
+        open(u"support1"_s);
+        const QStringList ofPayment{u"Webhook"_s, u"Outbox"_s};
+        const QString merchant = column(u"merchant"_s).value(0);
+        for (const auto& [filter, stages] :
+             QVector<std::pair<QString, QStringList>>{{u"stage:queue"_s, {u"Worker queue"_s}},
+                                                      {u"merchant:"_s + merchant, ofPayment},
+                                                      {u"merchant:nobody"_s, {}},
+                                                      {m_payment, ofPayment},
+                                                      {u"invoice:\"45 982\""_s, {}},
+                                                      {u"45982 type:payment.completed"_s, {u"Webhook"_s}}}) {
+            typeInto(panel()->filterField(), filter);
+            QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), stages, kWait);
+        }
+        for (const QString& wrong : {u"state:x"_s, u"stage:"_s, u"stage:x"_s, u"type:x"_s, u"payment:1"_s, u"\"a"_s,
+                                     u"stage:queue stage:outbox"_s})
+            QVERIFY2(!parseMessageFilter(wrong).error.isEmpty(), qPrintable(wrong));
+    }
+
+    void theDetailShowsThePayloadAsTextAndLeadsToThePayment()
+    {
+        open(u"operations1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
+        const MessageDetail* detail = panel()->detail();
+        inspect(1);
+        QTRY_COMPARE_WITH_TIMEOUT(detail->payload()->toPlainText(), u"<h1>no JSON"_s, kWait);
+        QVERIFY(!detail->acts()->button(u"payment"_s)->isEnabled());
+        for (const QLabel* label : detail->findChildren<QLabel*>())
+            QVERIFY2(label->textFormat() == Qt::PlainText && !label->toolTip().contains(u"<b>"_s),
+                     qPrintable(label->text()));
+        inspect(2);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"first 16,000 of 10,000,000 bytes"_s), kWait);
+        inspect(0);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"https://shop.example/hook\n"_s), kWait);
+        shootScreens(*m_console->window(), u"messages-parked"_s);
+        QTest::mouseClick(detail->acts()->button(u"payment"_s), Qt::LeftButton);
+        QCOMPARE(m_console->window()->page()->id(), u"payments"_s);
+        QCOMPARE(m_console->window()->page()->place().record, m_payment);
+    }
+
+    void supportSeesNoPayloadAndCannotAct()
+    {
+        open(u"support1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
+        inspect(0);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"may not see payloads"_s), kWait);
+        QVERIFY(panel()->detail()->payload()->toPlainText().isEmpty());
+        for (const QString& action : {u"retry"_s, u"retryAll"_s, u"discard"_s})
+            QVERIFY2(!panel()->acts()->button(action)->isEnabled(), qPrintable(action));
+    }
+
+    void theSelectedParkedMessagesAreRequeued()
+    {
+        open(u"operations1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
+        panel()->table()->mainView()->selectAll();
+        click(u"retry"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->resultBand()->sentence(), u"Messages queued for retry: 3."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 0, kWait);
+        QCOMPARE(m_console->sql("select count(*) from console.message where state = 'pending' and tries = 0"), "4");
+    }
+
+    void retryAllTakesOnlyTheMessagesThatItCounted()
+    {
+        addQueued(kMostMessages + 10, "parked");
+        open(u"finance1"_s, u"tab:parked stage:queue"_s);
+        const std::string parked = "select count(*) from console.message where state = 'parked'";
+        click(u"retryAll"_s);
+        auto* dialog = openDialog<RetryAllDialog>();
+        QVERIFY(dialog);
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Retry 5,000"_s, kWait);
+        QVERIFY(textsUnder(dialog).contains(u"More than 5,000"_s));
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(parked), "13", kWait);
+        click(u"retryAll"_s);
+        dialog = openDialog<RetryAllDialog>();
+        QVERIFY(dialog);
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Retry 11"_s, kWait);
+        m_console->sql("insert into tekil.queue_message values ('late', null, '', 'parked', 1, now(), null, now())");
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql(parked), "3", kWait);
+    }
+
+    void aDiscardNeedsAReasonWhichTheTimelineShows()
+    {
+        open(u"operations1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 3, kWait);
+        inspect(0);
+        click(u"discard"_s);
+        auto* dialog = openDialog<DiscardDialog>();
+        QVERIFY(dialog);
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QVERIFY(dialog->isVisible());
+        QTest::keyClicks(dialog->reasonField(), u"shop has closed"_s);
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 2, kWait);
+        QTest::mouseClick(panel()->detail()->acts()->button(u"payment"_s), Qt::LeftButton);
+        const auto* inspector = qobject_cast<payments::PaymentInspector*>(m_console->window()->page()->inspector());
+        QTRY_VERIFY_WITH_TIMEOUT(inspector && inspector->record(), kWait);
+        const TimelineEvent last = payments::timelineOf(*inspector->record(), payments::TimelineKind::Summary).back();
+        QCOMPARE(last.text, u"operations1 discarded webhook payment.completed"_s);
+        QCOMPARE(last.details, u"shop has closed"_s);
+    }
+
+    void pagingKeepsEveryMessageWhenTimesAreEqual()
+    {
+        open(u"support1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->statusParts(), QStringList{u"Messages: 3"_s}, kWait);
+        addQueued(450, "parked");
+        QTRY_VERIFY_WITH_TIMEOUT(panel()->statusParts().front().endsWith(u"or more"_s), kWait);
+        KeysetModel* model = panel()->model();
+        QTRY_VERIFY_WITH_TIMEOUT((model->fetchMore({}), model->rowCount() == 453), kWait);
+        QVERIFY(!model->canFetchMore({}));
+    }
+
+    void aLongListIsReadFromTheIndexes()
+    {
+        m_console->sql(
+            "insert into tekil.outbox_message select operation_id, n, 'PaymentUnknown', '',"
+            " (array['pending', 'parked'])[n % 2 + 1], 0, now() + n * interval '1 s', now()"
+            " from tekil.payment, generate_series(3, 40000) n;"
+            "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind, body, state,"
+            " 0, next_at, null, null, now() from tekil.outbox_message join tekil.payment using (operation_id)"
+            " where sequence > 2;"
+            "insert into tekil.queue_message select sequence, null, '', state, 0, next_at, null, now()"
+            " from tekil.outbox_message; analyze");
+        m_console->sql("create function public.plan_of(q text) returns setof text language plpgsql"
+                       " as $$begin return query execute 'explain (analyze, costs off, timing off) ' || q; end$$");
+        for (const MessageList list : {MessageList::Parked, MessageList::Waiting}) {
+            QString query = retryableQuery(list, {}, 201).text;
+            const std::string mostRows = m_console->sql(
+                "select max(substring(p from 'rows=(\\d+)')::int) from public.plan_of($q$"
+                + query.replace(u":limit"_s, u"201"_s).toStdString() + "$q$) p");
+            QVERIFY2(std::stoi(mostRows) < 1'000, mostRows.c_str());
+        }
+    }
+
+    void aWebhookAttemptShowsItsOutcomeAndItsNextAttempt()
+    {
+        constexpr std::int64_t kAtUs = 1'772'719'629'000'000; // 2026-03-05T14:07:09Z
+        const auto attempt = [](int number, const QString& outcome, QJsonObject facts) {
+            facts.insert(u"type"_s, u"payment.completed"_s);
+            facts.insert(u"attempt"_s, number);
+            facts.insert(u"outcome"_s, outcome);
+            return payments::KeyEvent{u"webhook"_s, facts, kAtUs + number, {}, {}};
+        };
+        payments::PaymentRecord record;
+        record.events = {
+            attempt(1, u"failed"_s, {{u"httpStatus"_s, 500}, {u"nextAt"_s, u"2026-03-05T14:07:14.000Z"_s}}),
+            attempt(2, u"parked"_s, {{u"error"_s, u"connection refused"_s}}),
+            attempt(3, u"delivered"_s, {{u"httpStatus"_s, 204}})};
+        QStringList lines;
+        for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::Summary))
+            lines << event.text + u'|' + event.details;
+        QCOMPARE(lines, (QStringList{u"Webhook payment.completed failed, attempt 1|HTTP 500 · next attempt at "_s
+                                         + momentText(kAtUs + 5'000'000, kAtUs),
+                                     u"Webhook payment.completed parked after attempt 2|connection refused"_s,
+                                     u"Webhook payment.completed delivered, attempt 3|"_s}));
+    }
+
+    void aParkedAlarmOpensItsStage()
+    {
+        Alarm alarm;
+        alarm.kind = u"parked_messages"_s;
+        alarm.subject = u"webhook"_s;
+        alarm.thousandths = 2'000;
+        QCOMPARE(alarmTitle(alarm, 0), u"Parked webhooks: 2"_s);
+        const auto [pageId, filter] = placeOf(alarm);
+        open(u"support1"_s, u"tab:waiting"_s);
+        m_console->window()->page(pageId)->showFiltered(filter);
+        QTRY_COMPARE_WITH_TIMEOUT(column(u"stage"_s), QStringList{u"Webhook"_s}, kWait);
+    }
+};
+
+TEKIL_TEST(MessagesPageTest)
+
+#include "messages_test.moc"
