@@ -71,11 +71,14 @@ void ConsoleEngine::start()
     runOnThread(&ConsoleEngine::bringUp);
 }
 
-// Between Running and drain() no other thread changes m_demonstration.
+// Between Running and drain() no other thread changes m_engine or m_demonstration.
 void ConsoleEngine::playDemo(DemoScenario scenario)
 {
-    if (!m_draining && status().phase == ui::EngineStatus::Phase::Running && m_demonstration)
-        m_demonstration->play(scenario);
+    if (m_draining || status().phase != ui::EngineStatus::Phase::Running || !m_demonstration)
+        return;
+    if (scenario == DemoScenario::RelayStopped)
+        m_engine->pauseRelay(kDemoRelayPause);
+    m_demonstration->play(scenario);
 }
 
 void ConsoleEngine::retry()

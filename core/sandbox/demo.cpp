@@ -4,6 +4,7 @@
 #include "core/jobs/periodic_task.h"
 #include "core/sandbox/settlement_feed.h"
 #include "core/sandbox/traffic.h"
+#include "core/sandbox/webhook_receiver.h"
 #include "sql_queries.h"
 
 #include <array>
@@ -78,10 +79,11 @@ struct Demo::Impl {
     http::Loop loop{{.name = "demo", .threads = 1}};
     std::unique_ptr<Bank> bank;
     std::unique_ptr<Bank> oldBank;
+    std::unique_ptr<http::Server> webhooks;
     std::unique_ptr<Traffic> traffic;
     std::vector<SettlementFeed> feeds;
     std::optional<std::string> requesterDsn; // until a reversal waits for approval
-    std::array<std::atomic<std::chrono::nanoseconds>, 3> ends{};
+    std::array<std::atomic<std::chrono::nanoseconds>, 4> ends{};
     bool inOutage = false;
     jobs::PeriodicTask scenarios, reversal, settlement;
 };
@@ -120,6 +122,10 @@ Result<void> Demo::Impl::playScenarios()
         traffic->surge("bilet", 6, 20);
     if (plays(DemoScenario::PaydayBurst))
         traffic->surge("market", 150, 0);
+    // Spread over three merchants, so that no account becomes hot.
+    if (plays(DemoScenario::RelayStopped))
+        for (const std::string_view merchant : {"shop", "market", "bilet"})
+            traffic->surge(merchant, 8, 0);
     return {};
 }
 
@@ -180,6 +186,10 @@ Result<std::unique_ptr<Demo>> Demo::start(DemoOptions options)
         return world.error();
     if (const auto prepared = impl->prepareWork(*owner, options, *world); !prepared)
         return prepared.error();
+    auto webhooks = startWebhookReceiver(impl->loop, *owner, "shop");
+    if (!webhooks)
+        return webhooks.error();
+    impl->webhooks = *std::move(webhooks);
     auto traffic = Traffic::start(impl->loop, options.engineUrl, *std::move(world), options.gap);
     if (!traffic)
         return traffic.error();
@@ -213,8 +223,10 @@ void Demo::stop()
     stopTraffic();
     m_impl->bank->drain(1s);
     m_impl->oldBank->drain(1s);
+    m_impl->webhooks->drain(1s);
     m_impl->loop.stop();
     m_impl->traffic.reset();
+    m_impl->webhooks.reset();
     m_impl->bank.reset();
     m_impl->oldBank.reset();
 }

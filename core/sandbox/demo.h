@@ -29,6 +29,7 @@ public:
 
     std::string bankUrl() const;
     // Plays an incident for kDemoScenarioDuration, through real requests and bank faults. From any thread.
+    // For RelayStopped it adds only the traffic; the caller pauses its engine's relay.
     void play(DemoScenario scenario);
     // Ends the traffic first, then the bank; to be called before the engine drains.
     void stopTraffic();

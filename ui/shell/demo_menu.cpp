@@ -20,18 +20,22 @@ void DemoMenu::fill()
     setText(tr("Demo"));
     menu()->clear();
     const bool running = m_engine->status().phase == EngineStatus::Phase::Running;
-    const auto add = [this, running](const QString& text, DemoScenario scenario, const QString& filter) {
-        QAction* action = menu()->addAction(text, this, [this, scenario, filter] {
+    const auto add = [this, running](const QString& text, DemoScenario scenario, const QString& pageId,
+                                     const QString& filter) {
+        QAction* action = menu()->addAction(text, this, [this, scenario, pageId, filter] {
             m_engine->playDemo(scenario);
-            Q_EMIT chartWanted(filter);
+            Q_EMIT pageWanted(pageId, filter);
         });
         action->setEnabled(running);
     };
-    add(tr("Retry storm"), DemoScenario::RetryStorm, u"duplicate_ratio merchant"_s);
-    add(tr("Provider outage"), DemoScenario::ProviderOutage, u"unknown_count provider"_s);
-    add(tr("Payday burst"), DemoScenario::PaydayBurst, u"peak_tps merchant"_s);
+    add(tr("Retry storm"), DemoScenario::RetryStorm, u"metrics"_s, u"duplicate_ratio merchant"_s);
+    add(tr("Provider outage"), DemoScenario::ProviderOutage, u"metrics"_s, u"unknown_count provider"_s);
+    add(tr("Payday burst"), DemoScenario::PaydayBurst, u"metrics"_s, u"peak_tps merchant"_s);
+    add(tr("Relay stopped"), DemoScenario::RelayStopped, u"messages"_s, u"tab:waiting"_s);
     menu()->addSeparator();
-    const QString note = running ? tr("Each scenario lasts %1 seconds").arg(kDemoScenarioDuration.count())
+    const QString note = running ? tr("Scenarios last %1 seconds; the relay stops for %2")
+                                       .arg(kDemoScenarioDuration.count())
+                                       .arg(kDemoRelayPause.count())
                                  : tr("This console is not running the demo's engine");
     menu()->addAction(note)->setEnabled(false);
 }

@@ -1,4 +1,4 @@
-// The top bar's Demo button: plays an incident and opens the chart that shows its cause.
+// The top bar's Demo button: plays an incident and opens the page that shows it.
 #pragma once
 
 #include "ui/shell/embedded_engine.h"
@@ -12,7 +12,7 @@ public:
     explicit DemoMenu(EmbeddedEngine* engine, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void chartWanted(const QString& filter); // for the Metrics page
+    void pageWanted(const QString& pageId, const QString& filter);
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -232,8 +232,8 @@ QWidget* MainWindow::buildFrame()
     if (m_engine && m_engine->isDemo() && m_signIn->place().environment == Environment::Demo) {
         auto* demo = new DemoMenu(m_engine);
         m_top->addTool(demo);
-        connect(demo, &DemoMenu::chartWanted, this, [this](const QString& filter) {
-            lead(u"metrics"_s, [filter](DeskPage* page) { page->showFiltered(filter); });
+        connect(demo, &DemoMenu::pageWanted, this, [this](const QString& pageId, const QString& filter) {
+            lead(pageId, [filter](DeskPage* page) { page->showFiltered(filter); });
         });
     }
     auto* middle = new QHBoxLayout;

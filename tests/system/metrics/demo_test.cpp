@@ -38,6 +38,26 @@ private Q_SLOTS:
                             "duplicate_charge", 60s));
     }
 
+    void aFailedWebhookIsDeliveredByARetry()
+    {
+        EngineLab lab;
+        const auto demo = startDemo(lab);
+        QVERIFY(lab.becomes("select count(*) > 0 from tekil.key_event where kind = 'webhook'"
+                            " and facts ->> 'outcome' = 'delivered' and (facts ->> 'attempt')::int > 1",
+                            "t", 60s));
+    }
+
+    void relayStoppedCrossesTheThresholdInTimeForTheAlarm()
+    {
+        EngineLab lab({.config = R"(roles = ["api", "recovery", "metrics"])"});
+        const auto demo = startDemo(lab);
+        demo->play(DemoScenario::RelayStopped);
+        const std::chrono::seconds delay(std::stoi(lab.sql(
+            "select extract(epoch from raise_after)::int from tekil.alarm_rule where metric = 'outbox_backlog'")));
+        QVERIFY(lab.becomes("select count(*) from tekil.alarm where subject = 'outbox_backlog'", "1",
+                            kDemoRelayPause - delay));
+    }
+
     void eachScenarioRaisesAnAlarmThatNamesItsCause_data()
     {
         QTest::addColumn<DemoScenario>("scenario");

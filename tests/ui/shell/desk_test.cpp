@@ -337,6 +337,9 @@ private Q_SLOTS:
         window.findChild<DemoMenu*>()->menu()->actions().at(1)->trigger();
         QCOMPARE(engine.played, QVector{DemoScenario::ProviderOutage});
         QCOMPARE(window.page()->id(), u"metrics"_s);
+        window.findChild<DemoMenu*>()->menu()->actions().at(3)->trigger();
+        QCOMPARE(engine.played.back(), DemoScenario::RelayStopped);
+        QCOMPARE(window.page()->id(), u"messages"_s);
     }
 };
 
