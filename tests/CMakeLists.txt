@@ -21,6 +21,7 @@ endforeach()
 
 # The engine from outside, and the bookkeeper that judges it. Apart, so that ui tests link nothing of core/.
 add_library(tekil_test_lab STATIC EXCLUDE_FROM_ALL support/engine_lab.cpp support/ledger_oracle.cpp support/site.cpp)
+target_sources(tekil_test_lab PRIVATE support/lab_traffic.cpp)
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
 
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
@@ -72,6 +73,7 @@ tekil_tests(unit base tekil_base)
 add_test(NAME unit.unmatched_filter COMMAND test_unit_base)
 set_tests_properties(unit.unmatched_filter PROPERTIES LABELS unit ENVIRONMENT TEKIL_TEST_CLASS=NoSuchTest WILL_FAIL ON)
 tekil_tests(unit http tekil_http tekil_sandbox)
+tekil_tests(unit cache tekil_cache)
 tekil_tests(unit jobs tekil_jobs)
 tekil_tests(unit payments tekil_api)
 tekil_tests(unit messages tekil_messages)
@@ -98,6 +100,7 @@ tekil_tests(system people tekil_test_lab tekil_db)
 tekil_tests(system workspace tekil_test_lab)
 tekil_tests(system audit tekil_test_lab)
 tekil_tests(system bench tekil_test_lab)
+tekil_tests(system cache tekil_test_lab tekil_cache)
 tekil_tests(system crash tekil_test_lab)
 tekil_tests(system weather tekil_test_lab)
 tekil_tests(system reconciliation tekil_test_lab tekil_db)

@@ -25,6 +25,7 @@ struct RunOptions {
     std::chrono::milliseconds queueTarget{200};
     std::string broker = "postgres";
     std::string dispatch = "inline";
+    std::string cache; // a Redis URL; empty: no cache
 };
 
 int run(const TargetOptions& target, const RunOptions& options);

@@ -138,6 +138,8 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
             fits = readText(node, run.auditKey, false);
         else if (name == "broker")
             fits = readText(node, run.broker, given("--broker"));
+        else if (name == "cache")
+            fits = readText(node, run.cache, given("--cache"));
         else if (name == "dispatch")
             fits = readText(node, run.dispatch, given("--dispatch"));
         else if (name == "lease")

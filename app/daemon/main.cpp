@@ -78,6 +78,8 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
     run->add_option("--tls-key", options.run.tlsKey, "The certificate's key, a PEM file");
     run->add_option("--broker", options.run.broker, "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL")
         ->capture_default_str();
+    run->add_option("--cache", options.run.cache,
+                    "Caches final responses in Redis: redis://[user:password@]host:port[/db]");
     run->add_option("--dispatch", options.run.dispatch,
                     "inline: this engine sends the payments that it accepts; queue: a worker sends them")
         ->check(CLI::IsMember({"inline", "queue"}))

@@ -124,6 +124,9 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
         return usage("--demo works in a local workspace only; leave --dsn out");
     if (const auto broker = messages::openBroker(options.broker); !broker)
         return usage(broker.error().detail);
+    const auto redis = cache::RedisAddress::fromUrl(options.cache);
+    if (!redis && !options.cache.empty())
+        return usage(redis.error().detail);
     const char* const fault = std::getenv("TEKIL_FAULT");
     if (const auto armed = fault::arm(fault ? fault : ""); !armed)
         return usage(armed.error().detail);
@@ -139,6 +142,8 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
         tellLeftBehind(*target);
     }
     auto starting = engineOptions(options, target->dsn("tekil_engine"));
+    if (redis)
+        starting.cache = *redis;
     if (const auto found = findAudit(*target, options, starting); !found)
         return fail(found.error());
     auto engine = engine::Engine::start(std::move(starting));

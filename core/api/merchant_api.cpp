@@ -1,5 +1,6 @@
 #include "core/api/merchant_api.h"
 
+#include "core/api/cached_payments.h"
 #include "core/api/idempotency_key.h"
 #include "core/api/prefer.h"
 #include "core/base/fault.h"
@@ -251,14 +252,18 @@ void MerchantApi::post(const http::Request& request, const Exchange& exchange, c
         refuse(exchange, payment.error());
         return;
     }
-    m_pipeline.submit({.merchantId = merchant.id,
-                       .key = *std::move(key),
-                       .request = *std::move(payment),
-                       .wait = readWait(request.headers.values("Prefer")),
-                       .onAnswer = [this, exchange](const Answer& answer) {
-                           fault::at(fault::ReplyBefore);
-                           reply(exchange, responseOf(answer));
-                       }});
+    Submission submission{.merchantId = merchant.id,
+                          .key = *std::move(key),
+                          .request = *std::move(payment),
+                          .wait = readWait(request.headers.values("Prefer")),
+                          .onAnswer = [this, exchange](const Answer& answer) {
+                              fault::at(fault::ReplyBefore);
+                              reply(exchange, responseOf(answer));
+                          }};
+    if (m_cache != nullptr)
+        submitThroughCache(*m_cache, m_pipeline, std::move(submission), std::string(*readApiKey(request.headers)));
+    else
+        m_pipeline.submit(std::move(submission));
 }
 
 void MerchantApi::postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,

@@ -9,6 +9,10 @@
 #include <atomic>
 #include <map>
 
+namespace tekil::cache {
+class ResponseCache;
+}
+
 namespace tekil::api {
 
 class MerchantApi {
@@ -17,6 +21,9 @@ public:
         : m_pipeline(pipeline), m_refunds(refunds), m_directory(pipeline)
     {
     }
+
+    // Replays payments from this cache. Call it before the first request.
+    void useCache(cache::ResponseCache& cache) { m_cache = &cache; }
 
     // Runs on a loop thread and does not block; answers now or later.
     void handle(http::Request request, http::Responder responder);
@@ -46,6 +53,7 @@ private:
     payments::Pipeline& m_pipeline;
     refunds::RefundDoor& m_refunds;
     MerchantDirectory m_directory;
+    cache::ResponseCache* m_cache = nullptr;
     std::atomic<bool> m_draining = false;
     std::atomic<std::uint64_t> m_requests = 0;
     std::array<std::atomic<std::uint64_t>, 600> m_answers{};

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/base/json.h"
+#include "core/cache/response_cache.h"
 #include "core/db/migrator.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
@@ -137,6 +138,7 @@ struct Engine::Impl {
     payments::Pipeline pipeline;
     refunds::RefundDoor refunds;
     api::MerchantApi api;
+    std::optional<cache::ResponseCache> responseCache;
     refunds::RefundWorker refundWorker;
     recovery::ProviderEvents events;
     recovery::LostCommits lostCommits; // of the chores' thread
@@ -180,6 +182,8 @@ Result<void> Engine::Impl::listen()
 
 Result<void> Engine::Impl::listenToMerchants()
 {
+    if (options.cache)
+        api.useCache(responseCache.emplace(*options.cache, options.dsn, options.niceness));
     http::ServerOptions serving;
     serving.listen = options.listen;
     serving.handler = [this](http::Request request, http::Responder responder) {
@@ -288,6 +292,8 @@ std::string Engine::Impl::scrape()
 {
     metrics::Registry& registry = pipeline.recorder().registry();
     updateProcessSeries(registry, pipeline, api, merchants ? merchants->counts() : http::ServerCounts{}, databaseUp());
+    if (responseCache)
+        responseCache->updateSeries(registry);
     return registry.text();
 }
 
@@ -330,6 +336,8 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
         return true;
     const auto end = std::chrono::steady_clock::now() + within;
     api.drain();
+    if (responseCache)
+        responseCache->hold();
     if (merchants)
         merchants->beginDrain();
     roleTasks.hold();
@@ -368,6 +376,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     refundWorker.stop();
     events.stop();
     pipeline.stop(); // after this nothing refers to `told`
+    responseCache.reset();
     return ended && refundsEnded;
 }
 

@@ -4,6 +4,7 @@
 #include "core/audit/files.h"
 #include "core/base/result.h"
 #include "core/base/uuid.h"
+#include "core/cache/redis_address.h"
 #include "core/http/tls.h"
 
 #include <chrono>
@@ -31,6 +32,7 @@ struct EngineOptions {
     std::chrono::milliseconds queueTarget{200};     // work that waits longer for a while is refused before its claim
     std::string broker = "postgres";                // or RabbitMQ's URL
     bool queuesPayments = false;                    // a worker sends the payments that this engine accepts
+    std::optional<cache::RedisAddress> cache = {};  // of final responses; only the api role uses it
 };
 
 struct EngineCounts {

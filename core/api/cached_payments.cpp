@@ -1,0 +1,52 @@
+#include "core/api/cached_payments.h"
+
+namespace tekil::api {
+
+using namespace payments;
+
+namespace {
+
+void replay(Pipeline& pipeline, const Submission& submission, cache::Entry entry)
+{
+    pipeline.recorder().claimed(submission.merchantId, true);
+    pipeline.note(submission.merchantId, submission.key, entry.operationId, "replay");
+    submission.onAnswer({.kind = Answer::Kind::Ended,
+                         .status = entry.status,
+                         .body = std::move(entry.body),
+                         .replayed = true,
+                         .operationId = entry.operationId});
+}
+
+void submitAndRemember(cache::ResponseCache& cache, Pipeline& pipeline, Submission submission, cache::EntryKey key)
+{
+    submission.onAnswer = [&cache, key = std::move(key), onAnswer = std::move(submission.onAnswer)](Answer answer) {
+        if (answer.kind == Answer::Kind::Ended)
+            cache.remember(key, answer.operationId);
+        onAnswer(std::move(answer));
+    };
+    pipeline.submit(std::move(submission));
+}
+
+} // namespace
+
+void submitThroughCache(cache::ResponseCache& cache, Pipeline& pipeline, Submission submission, std::string apiKey)
+{
+    if (pipeline.halted()) { // the database has lost commits, so an entry may have no record
+        cache.countBypass();
+        pipeline.submit(std::move(submission));
+        return;
+    }
+    cache::Lookup lookup{.key = {submission.merchantId, std::move(apiKey), submission.key},
+                         .hash = {kHashVersion, canonicalHash(submission.request)},
+                         .onResult = {}};
+    lookup.onResult = [&cache, &pipeline, key = lookup.key,
+                       submission = std::move(submission)](std::optional<cache::Entry> entry) mutable {
+        if (entry && !pipeline.halted())
+            replay(pipeline, submission, *std::move(entry));
+        else
+            submitAndRemember(cache, pipeline, std::move(submission), std::move(key));
+    };
+    cache.find(std::move(lookup));
+}
+
+} // namespace tekil::api
