@@ -30,6 +30,8 @@ constexpr std::array kMeasurements{
     Measurement{"settlement", "a settlement file of --payments lines, imported while payments go on at --rate",
                 measureSettlement, false},
     Measurement{"sampling", "the metric sampler's share of all CPU time under full load", measureSampling, false},
+    Measurement{"cache", "throughput and latency with and without Redis, at 1, 20 and 80% duplicates", measureCache,
+                false},
     Measurement{"seed", "fills --workspace with --payments payments, for measurements of the console", seedWorkspace,
                 false}};
 

@@ -276,17 +276,17 @@ Result<void> Site::addParties()
     return {};
 }
 
-Result<void> Site::startEngine()
+Result<void> Site::startEngine(const std::vector<std::string>& moreArguments)
 {
     if (!isOwn() || m_engine)
         return {};
     const auto program = siblingProgram("tekild");
     if (!program)
         return program.error();
-    m_engine = std::make_unique<Child>(std::vector<std::string>{*program, "run", "--workspace",
-                                                                m_workspaceDirectory.string(), "--listen",
-                                                                "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
-                                       std::vector<std::string>(), m_directory / "engine.log");
+    std::vector<std::string> command{*program, "run", "--workspace", m_workspaceDirectory.string()};
+    command.insert(command.end(), {"--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"});
+    command.insert(command.end(), moreArguments.begin(), moreArguments.end());
+    m_engine = std::make_unique<Child>(command, std::vector<std::string>(), m_directory / "engine.log");
     const auto ready = m_engine->readLine(kReadyTime);
     if (!ready)
         return ready.error();

@@ -54,7 +54,7 @@ public:
 
     bool isOwn() const { return m_options.dsn.empty(); }
     // Of an own site: the engine and the bank start when they are asked for.
-    Result<void> startEngine();
+    Result<void> startEngine(const std::vector<std::string>& moreArguments = {}); // of tekild run
     void stopEngine() { m_engine.reset(); }
     Result<void> scriptBank(const std::string& script);
 
