@@ -1,5 +1,6 @@
 #include "core/messages/brokers.h"
 
+#include "core/messages/amqp_broker.h"
 #include "core/messages/postgres_broker.h"
 
 namespace tekil::messages {
@@ -8,6 +9,8 @@ Result<std::unique_ptr<Broker>> openBroker(const std::string& setting)
 {
     if (setting == kPostgresBroker)
         return makePostgresBroker();
+    if (setting.starts_with("amqp://") || setting.starts_with("amqps://"))
+        return makeAmqpBroker(setting);
     return Error{ErrorCode::InvalidArgument, "broker: use postgres, or an amqp:// or amqps:// URL"};
 }
 

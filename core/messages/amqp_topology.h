@@ -1,0 +1,15 @@
+// The exchanges and queues of docs/rabbitmq.md. Publishers declare them too, in case no worker has ever run.
+#pragma once
+
+#include "core/messages/amqp_connection.h"
+
+namespace tekil::messages {
+
+inline constexpr std::string_view kEventExchange = "tekil.events";
+inline constexpr std::string_view kWorkerQueue = "tekil.worker";
+
+// Idempotent.
+Result<void> declareTopology(AmqpConnection& connection);
+Result<void> declareDeadLetters(AmqpConnection& connection);
+
+} // namespace tekil::messages
