@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-struct redisContext;
+struct redisContext; // NOLINT(readability-identifier-naming): hiredis names it
 
 namespace tekil::cache {
 

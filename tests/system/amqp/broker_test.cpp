@@ -67,8 +67,8 @@ class AmqpBrokerTest : public QObject {
     {
         std::vector<Delivery> deliveries;
         const bool arrived = eventually([&] {
-            auto received = consumer.receive(m_database, std::numeric_limits<std::size_t>::max());
-            deliveries = received ? *std::move(received) : std::vector<Delivery>();
+            const auto received = consumer.receive(m_database, std::numeric_limits<std::size_t>::max());
+            deliveries = received ? *received : std::vector<Delivery>();
             return received && deliveries.size() == count;
         });
         return arrived ? deliveries : std::vector<Delivery>();
