@@ -42,6 +42,8 @@ Result<void> measureRows(const Options& options, Report& report);
 Result<void> measureHot(const Options& options, Report& report);
 Result<void> measureSettlement(const Options& options, Report& report);
 Result<void> measureSampling(const Options& options, Report& report);
+Result<void> measureRelay(const Options& options, Report& report);
+Result<void> measureBacklog(const Options& options, Report& report);
 Result<void> measureCache(const Options& options, Report& report);
 Result<void> seedWorkspace(const Options& options, Report& report);
 

@@ -86,6 +86,20 @@ std::chrono::milliseconds cpuOf(pid_t pid, bool family)
     return std::chrono::milliseconds(ticks * 1000 / sysconf(_SC_CLK_TCK));
 }
 
+std::chrono::nanoseconds cpuOfThreads(std::int64_t pid, const std::string& name)
+{
+    std::chrono::nanoseconds total{};
+    std::error_code gone;
+    for (const auto& thread : std::filesystem::directory_iterator("/proc/" + std::to_string(pid) + "/task", gone)) {
+        std::string command;
+        std::int64_t ns = 0;
+        if (std::ifstream(thread.path() / "comm") >> command && command == name
+            && std::ifstream(thread.path() / "schedstat") >> ns)
+            total += std::chrono::nanoseconds(ns);
+    }
+    return total;
+}
+
 pid_t parentOf(pid_t pid)
 {
     const auto stat = statOf(pid);

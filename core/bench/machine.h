@@ -14,6 +14,8 @@ namespace tekil::bench {
 
 // User and system time of a process so far; of PostgreSQL, with `family`, also of its children, gone ones included.
 std::chrono::milliseconds cpuOf(pid_t pid, bool family = false);
+// The CPU time of a process's threads with this name.
+std::chrono::nanoseconds cpuOfThreads(std::int64_t pid, const std::string& name);
 pid_t parentOf(pid_t pid);
 std::string commandOf(pid_t pid);
 std::int64_t residentKiB(pid_t pid);     // now; 0: not known

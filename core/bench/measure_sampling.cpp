@@ -1,9 +1,8 @@
 // The sampler's share of all CPU time under full load. Where the CPUs are the limit, that is its cost in throughput.
 #include "core/bench/bench.h"
+#include "core/bench/machine.h"
 #include "core/bench/payment_writer.h"
 #include "sql_bench.h"
-
-#include <fstream>
 
 namespace tekil::bench {
 
@@ -11,21 +10,6 @@ namespace {
 
 constexpr std::int64_t kSeconds = 60;
 constexpr std::size_t kConnections = 512;
-
-// The CPU time of a process's threads with this name.
-std::chrono::nanoseconds cpuOfThreads(std::int64_t pid, const std::string& name)
-{
-    std::chrono::nanoseconds total{};
-    std::error_code gone;
-    for (const auto& thread : std::filesystem::directory_iterator("/proc/" + std::to_string(pid) + "/task", gone)) {
-        std::string command;
-        std::int64_t ns = 0;
-        if (std::ifstream(thread.path() / "comm") >> command && command == name
-            && std::ifstream(thread.path() / "schedstat") >> ns)
-            total += std::chrono::nanoseconds(ns);
-    }
-    return total;
-}
 
 } // namespace
 

@@ -12,6 +12,7 @@ struct Seeding {
     // sent.
     std::string_view mode = "ended";
     std::int64_t provider = 0;
+    bool withUnsentMessages = false; // as if no relay had ever run
 };
 
 // Then the tables are vacuumed, analysed and written out, so that what follows does not pay for it.

@@ -7,8 +7,9 @@ select d.merchant_id, d.idempotency_key, d.operation_id, 1, sha256(uuid_send(d.o
        case d.status when 'Processing' then clock_timestamp() - interval '1 minute'
                      when 'Unknown' then clock_timestamp() + interval '1 year' end,
        case d.status when 'Processing' then 1 else 2 end,
-       case d.status when 'Completed' then 201 when 'Failed' then 402 end, m.body, d.created_at,
+       case d.status when 'Completed' then 201 when 'Failed' then 402 end,
+       case when d.status in ('Completed', 'Failed') then tekil.payment_json(d.operation_id, d.status, d.invoice_id, true,
+           d.amount_minor, 'TRY', 2, case d.status when 'Completed' then 'BNK-' || d.invoice_id end,
+           case d.status when 'Failed' then 'do_not_honor' end, null, d.created_at, d.ended_at) end, d.created_at,
        case when d.status in ('Completed', 'Failed') then d.ended_at end, d.created_at + interval '24 hours'
   from bench_draft d
-  left join tekil.outbox_message m on m.operation_id = d.operation_id and m.sequence = 2
-       and d.status in ('Completed', 'Failed')
