@@ -125,7 +125,7 @@ Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
         else if (!done)
             return done.error(); // it waits, and is taken again
     }
-    return jobs::NextRun();
+    return rows->count() == kAtATime ? jobs::NextRun(0ms) : std::nullopt;
 }
 
 Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t event, std::int64_t provider,
