@@ -105,7 +105,7 @@ private Q_SLOTS:
     void fourRelaysKeepEachPaymentInOrderWhileOneIsSlow()
     {
         Outbox outbox;
-        const Uuid slow = outbox.complete(true);
+        const Uuid slow = outbox.sent("slow", 100).id;
         std::promise<void> entered, release;
         Received received{.beforeConfirm = [&](std::span<const Message> batch) -> Result<void> {
             if (batch.front().operationId == slow && batch.front().sequence == 1) {
@@ -121,6 +121,8 @@ private Q_SLOTS:
                 TestRelay(outbox, received).runUntil([&] { return stop.stop_requested(); });
             });
         entered.get_future().wait();
+        outbox.finish({.id = slow, .proof = "unknown", .httpStatus = std::nullopt});
+        outbox.finish({.id = slow, .proof = "captured", .reference = "slow"});
         std::vector<Uuid> payments(20);
         std::ranges::generate(payments, [&] { return outbox.complete(true); });
         const bool othersPassed = stepUntil([] {}, [&] { return outbox.count("outbox_message") == "3"; });

@@ -28,6 +28,13 @@ std::string captured(const std::string& id, const std::string& reference)
         .take();
 }
 
+// Providers and merchants both send again after a 503, which a busy machine can cause.
+void untilServed(const std::function<int()>& send)
+{
+    for (int tries = 0; tries < 100 && send() == 503; ++tries)
+        std::this_thread::sleep_for(100ms);
+}
+
 struct EventLab : EngineLab {
     explicit EventLab(const LabOptions& options = {}) : EngineLab(options)
     {
@@ -109,7 +116,7 @@ private Q_SLOTS:
                 };
                 calls.emplace_back([&lab, body, wait = pause(charges.size() == 1)] {
                     wait();
-                    lab->push(body);
+                    untilServed([&] { return lab->push(body); });
                 });
                 calls.emplace_back([client = std::move(peer), body, wait = pause(charges.size() == 2)]() mutable {
                     wait();
@@ -126,7 +133,9 @@ private Q_SLOTS:
             for (int client = 0; client < kClients; ++client)
                 clients.emplace_back([&] {
                     for (int i = 0; i < kEach; ++i)
-                        lab->post(payment("10.00"), freshKey(), {"Prefer: wait=30"});
+                        untilServed([&, body = payment("10.00"), key = freshKey()] {
+                            return lab->post(body, key, {"Prefer: wait=30"}).status;
+                        });
                 });
         }
         calls.clear();
