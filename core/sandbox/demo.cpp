@@ -186,7 +186,7 @@ Result<std::unique_ptr<Demo>> Demo::start(DemoOptions options)
         return world.error();
     if (const auto prepared = impl->prepareWork(*owner, options, *world); !prepared)
         return prepared.error();
-    auto webhooks = startWebhookReceiver(impl->loop, *owner, "shop");
+    auto webhooks = startWebhookReceiver(impl->loop, *owner, "bilet");
     if (!webhooks)
         return webhooks.error();
     impl->webhooks = *std::move(webhooks);
