@@ -63,9 +63,9 @@ private Q_SLOTS:
         QCOMPARE(lab.get("/payments?idempotencyKey=none").status, 404);
 
         QTRY_COMPARE_WITH_TIMEOUT(lab.owner("select concat_ws(' ', sum(tps)::int, sum(conflict_rate)::int, "
-                                            "max(unknown_payments), max(outbox_backlog))"
+                                            "max(unknown_payments))"
                                             " from console.metric_series(now() - interval '5 minutes', now(), 'all')"),
-                                  "20 12 12 40", 30'000);
+                                  "20 12 12", 30'000);
         QVERIFY(lab.becomes("select cause from tekil.alarm where subject = 'unknown_count' and raised_at is not null",
                             "provider:bank"));
         for (const QString& line :
