@@ -231,6 +231,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(panel()->statusParts(), QStringList{u"Messages: 3"_s}, kWait);
         addQueued(450, "parked");
         QTRY_VERIFY_WITH_TIMEOUT(panel()->statusParts().front().endsWith(u"or more"_s), kWait);
+        m_console->window()->session()->setPaused(true); // a refresh would fill in rows that paging had skipped
+        settle();
         KeysetModel* model = panel()->model();
         QTRY_VERIFY_WITH_TIMEOUT((model->fetchMore({}), model->rowCount() == 453), kWait);
         QVERIFY(!model->canFetchMore({}));
