@@ -234,8 +234,8 @@ private:
     std::map<std::int64_t, Recovered> m_recovered;
     std::vector<OperationPtr> m_unsent; // left while draining: their leases are given back at its end
     std::map<std::int64_t, std::size_t> m_ofProvider; // of those in flight
-    std::unordered_map<Uuid, OperationPtr> m_queued; // left to a worker, while their clients wait
-    std::chrono::nanoseconds m_nextQueuePoll{};
+    std::unordered_map<Uuid, OperationPtr> m_queued; // left to a worker, until their outcome is known
+    std::chrono::nanoseconds m_nextQueuePoll{}, m_nextFullQueuePoll{};
 
     metrics::Recorder m_recorder;
     CommitWatch m_watch;

@@ -10,6 +10,10 @@ namespace tekil::payments {
 namespace {
 
 constexpr std::chrono::milliseconds kPollInterval{20}; // from the end of one poll to the first tick after this
+// For payments whose clients no longer wait.
+constexpr std::chrono::seconds kFullPollInterval{1};
+constexpr std::chrono::minutes kFollowFor{1}; // longer than any client waits
+constexpr std::size_t kMaxFollowed = 10'000;
 
 } // namespace
 
@@ -27,18 +31,19 @@ Result<db::Rows> Pipeline::runAccept(db::Connection& connection, const Batch& ba
     return connection.run(sql::payments::acceptQueued, params.add(queued).add(milliseconds(m_options.lease)));
 }
 
+// This engine cannot see the worker's attempt, so after lost commits the payment counts as possibly sent. It is
+// followed to its outcome even when no client waits, so that the outcome can be written again too.
 void Pipeline::leaveToWorker(const OperationPtr& operation)
 {
-    // This engine cannot see the worker's attempt. If commits are lost, the payment must count as possibly sent.
     operation->wasSent = true;
     operation->accepted = true;
     leave(operation);
-    if (operation->due) {
+    const bool isDue = operation->due;
+    if (isDue)
         answerPending(operation);
-        return;
-    }
     const std::lock_guard lock(m_mutex);
-    m_queued.emplace(operation->id, operation);
+    if (!isDue || m_queued.size() < kMaxFollowed)
+        m_queued.emplace(operation->id, operation);
 }
 
 void Pipeline::pollQueued()
@@ -48,15 +53,19 @@ void Pipeline::pollQueued()
     {
         const auto now = bootTime();
         const std::lock_guard lock(m_mutex);
+        const bool polls = now >= m_nextQueuePoll;
+        const bool pollsAll = polls && now >= m_nextFullQueuePoll;
         std::erase_if(m_queued, [&](const auto& entry) {
             const OperationPtr& operation = entry.second;
-            const bool isDue = m_draining || now - operation->started >= operation->submission().wait;
-            if (isDue)
+            const auto age = now - operation->started;
+            if ((m_draining || age >= operation->submission().wait) && !operation->due.exchange(true))
                 due.push_back(operation);
-            else if (now >= m_nextQueuePoll)
+            if (operation->due ? pollsAll : polls)
                 waiting.push_back(operation->id);
-            return isDue;
+            return age > kFollowFor;
         });
+        if (pollsAll)
+            m_nextFullQueuePoll = now + kFullPollInterval;
         if (!waiting.empty())
             m_nextQueuePoll = std::chrono::nanoseconds::max();
     }
@@ -85,9 +94,15 @@ void Pipeline::answerQueued(const db::Rows& rows, int row)
 {
     std::unique_lock lock(m_mutex);
     const auto waiter = m_queued.extract(rows.uuid(row, 0));
-    lock.unlock();
     if (waiter.empty())
         return;
+    if (!rows.isNull(row, 3) && !halted()) {
+        Operation& operation = *waiter.mapped();
+        operation.proof = rows.text(row, 3);
+        operation.outcome.reference = rows.optionalText(row, 4);
+        operation.outcome.code = rows.optionalText(row, 5);
+    }
+    lock.unlock();
     if (rows.isNull(row, 2))
         answerPending(waiter.mapped());
     else

@@ -140,7 +140,7 @@ void FailoverTest::aPaymentWhoseRowsWereLostIsWrittenAgainAndNotChargedAgain_dat
     QTest::addColumn<QString>("config");
     for (const char* capability : {"none", "idempotent", "inquiry"})
         QTest::newRow(capability) << capability << "";
-    QTest::newRow("sent by a worker") << "idempotent" << R"(dispatch = "queue")";
+    QTest::newRow("sent by a worker") << "none" << R"(dispatch = "queue")";
 }
 
 void FailoverTest::aPaymentWhoseRowsWereLostIsWrittenAgainAndNotChargedAgain()
