@@ -252,6 +252,10 @@ void Pipeline::answered(const OperationPtr& operation, providers::InquiryOutcome
 
 void Pipeline::resume(Resumed resumed, ResumeAt step)
 {
+    // A slow provider must not fill the worker. Recovery, which is fair over providers, takes these when the lease
+    // ends.
+    if (step == ResumeAt::SendQueued && isCrowded(resumed.providerId))
+        return;
     PaymentRequest request{.invoiceId = std::move(resumed.invoiceId),
                            .invoiceIsNumber = resumed.invoiceIsNumber,
                            .amount = resumed.amount,

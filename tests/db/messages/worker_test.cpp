@@ -1,6 +1,7 @@
 // The worker and its inbox: copies of a message, payments that it must leave alone, and rejected messages.
 #include "core/messages/worker.h"
 #include "tests/db/messages/outbox.h"
+#include "tests/support/raw_http.h"
 #include "tests/support/test_main.h"
 
 #include <mutex>
@@ -150,6 +151,33 @@ private Q_SLOTS:
                              "tekil.queue_message where state = 'parked'"),
                  "cannot parse the message; the worker does not handle the type payment.teleported; this database "
                  "has no such payment");
+    }
+
+    void oneProviderCannotFillAWorker()
+    {
+        const Outbox outbox;
+        const RawServer silent([](RawClient& peer) { peer.untilClosed(); });
+        outbox.sql("update tekil.provider set base_url = 'http://127.0.0.1:" + std::to_string(silent.port()) + "'");
+        http::Loop loop;
+        providers::ProviderRegistry providers(loop);
+        payments::Pipeline pipeline(loop, providers,
+                                    {.dsn = outbox.database.dsn(), .instance = Uuid::next(), .maxOfOneProvider = 4});
+        db::Connection blocker = connectTo(outbox.database, "tekil_owner");
+        must(blocker.exec("begin; lock table tekil.provider"));
+        for (int i = 0; i < 10; ++i)
+            pipeline.resume({.operationId = Uuid::next(),
+                             .key = "k",
+                             .providerId = outbox.provider,
+                             .invoiceId = "1",
+                             .amount = Money(1, must(Currency::fromCode("TRY"))),
+                             .chargeBody = {}},
+                            ResumeAt::SendQueued);
+        const std::size_t held = pipeline.inFlight();
+        must(blocker.exec("rollback"));
+        loop.stop();
+        pipeline.stop();
+        QVERIFY(held > 0);
+        QCOMPARE_LE(held, std::size_t{3});
     }
 
     void aCopyAfterTheInboxIsPurgedHasNoEffect()
