@@ -7,7 +7,7 @@ with input as (
       from (select distinct x from unnest($1::uuid[]) x) i (operation_id)),
 fresh as (
     insert into tekil.processed_message (consumer, message_id, processed_at)
-    select 'worker', tekil.message_id(i.operation_id, 1, 'PaymentRequested'), clock_timestamp()
+    select 'worker', tekil.message_id(i.operation_id, 1, 'PaymentRequested', null), clock_timestamp()
       from input i where i.is_known order by i.operation_id
     on conflict do nothing
     returning left(message_id, 36)::uuid as operation_id),

@@ -5,5 +5,5 @@ with failed as (
            next_at = clock_timestamp() + case when m.tries < 4 then interval '0.5 seconds' * 2 ^ m.tries else '0' end
       from unnest($1::uuid[], $2::int[], $3::text[]) as i (operation_id, sequence, error)
      where m.operation_id = i.operation_id and m.sequence = i.sequence
-    returning m.operation_id, m.sequence, m.kind, m.state, m.last_error)
-select tekil.message_id(f.operation_id, f.sequence, f.kind), f.last_error from failed f where f.state = 'parked'
+    returning tekil.message_id(m.operation_id, m.sequence, m.kind, m.body) as id, m.state, m.last_error)
+select f.id, f.last_error from failed f where f.state = 'parked'

@@ -7,7 +7,7 @@ with input as (
 delivered as (
     delete from tekil.webhook_delivery d using input i
      where i.error is null and d.operation_id = i.operation_id and d.sequence = i.sequence
-    returning i.*, d.kind, 'delivered'::text as outcome, null::timestamptz as next_at),
+    returning i.*, d.kind, d.body, 'delivered'::text as outcome, null::timestamptz as next_at),
 failed as (
     update tekil.webhook_delivery d
        set last_error = i.error, state = case when d.retry_until <= now() then 'parked' else 'pending' end,
@@ -15,15 +15,15 @@ failed as (
                now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5))))
       from input i
      where i.error is not null and d.operation_id = i.operation_id and d.sequence = i.sequence and d.tries = i.attempt
-    returning i.*, d.kind, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
+    returning i.*, d.kind, d.body, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
               case when d.state = 'pending' then d.next_at end as next_at),
 events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)
     select p.merchant_id, p.idempotency_key, a.operation_id, 'webhook', $6::uuid,
-           jsonb_strip_nulls(jsonb_build_object('eventId', tekil.message_id(a.operation_id, a.sequence, a.kind),
+           jsonb_strip_nulls(jsonb_build_object('eventId', tekil.message_id(a.operation_id, a.sequence, a.kind, a.body),
                'type', tekil.message_type(a.kind), 'attempt', a.attempt, 'outcome', a.outcome, 'httpStatus', a.http_status,
                'error', a.error, 'nextAt', tekil.utc_text(a.next_at)))
       from (select * from delivered union all select * from failed) a
      cross join lateral (select x.merchant_id, x.idempotency_key from tekil.payment x
                           where x.operation_id = a.operation_id offset 0) p)
-select tekil.message_id(f.operation_id, f.sequence, f.kind), f.error from failed f where f.outcome = 'parked'
+select tekil.message_id(f.operation_id, f.sequence, f.kind, f.body), f.error from failed f where f.outcome = 'parked'

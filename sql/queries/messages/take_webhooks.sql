@@ -17,7 +17,7 @@ update tekil.webhook_delivery w
        retry_until = coalesce(w.retry_until, clock_timestamp() + interval '72 hours')
   from due d
  where w.operation_id = d.operation_id and w.sequence = d.sequence
-returning w.operation_id, w.sequence, w.tries, w.merchant_id, tekil.message_id(w.operation_id, w.sequence, w.kind), w.body,
-          d.url, d.allow_private,
+returning w.operation_id, w.sequence, w.tries, w.merchant_id, tekil.message_id(w.operation_id, w.sequence, w.kind, w.body),
+          w.body, d.url, d.allow_private,
           (select string_agg(encode(s.secret, 'hex'), ' ' order by s.created_at desc) from tekil.webhook_secret s
             where s.merchant_id = w.merchant_id and (s.expires_at is null or s.expires_at > now()))

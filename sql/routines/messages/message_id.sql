@@ -1,7 +1,8 @@
--- The id that receivers deduplicate by. It includes the kind, because a restored database can use a sequence number again
--- for another event. Standard Webhooks forbids a dot in it.
-create or replace function tekil.message_id(operation_id uuid, sequence int, kind text) returns text
+-- The id that receivers deduplicate by. A restored database can use a sequence number again for another event, so the id
+-- includes the kind, and a refund's id from the body. Standard Webhooks forbids a dot in it.
+create or replace function tekil.message_id(operation_id uuid, sequence int, kind text, body text) returns text
     language sql immutable parallel safe
-    return operation_id::text || '_' || sequence::text || '_' || kind;
-revoke all on function tekil.message_id(uuid, int, text) from public;
-grant execute on function tekil.message_id(uuid, int, text) to tekil_engine;
+    return operation_id::text || '_' || sequence::text || '_' || kind || case when starts_with(kind, 'Refund')
+        then coalesce('_' || substring(substr(body, 1, 200) from '"refundId":"([0-9a-f-]{36})"'), '') else '' end;
+revoke all on function tekil.message_id(uuid, int, text, text) from public;
+grant execute on function tekil.message_id(uuid, int, text, text) to tekil_engine;

@@ -128,10 +128,12 @@ private Q_SLOTS:
     void idsAndTypesAreThoseThatReceiversSee()
     {
         MessageDesk desk("names", "parked");
-        desk.sql("update tekil.outbox_message set kind = 'RefundUnknown' where sequence = 1;"
-                 "update tekil.queue_message set message_id = tekil.message_id(gen_random_uuid(), 3, 'RefundFailed')");
+        desk.sql(
+            "update tekil.outbox_message set kind = 'RefundUnknown', body = "
+            "json_strip_nulls(json_build_object('refundId', gen_random_uuid())) where sequence = 1;"
+            "update tekil.queue_message set message_id = tekil.message_id(gen_random_uuid(), 3, 'RefundFailed', '')");
         QCOMPARE(desk.sql("select count(*) from console.message m join tekil.outbox_message o"
-                          " on m.message_id = tekil.message_id(o.operation_id, o.sequence, o.kind)"
+                          " on m.message_id = tekil.message_id(o.operation_id, o.sequence, o.kind, o.body)"
                           " and m.type = tekil.message_type(o.kind)"),
                  "3");
         QCOMPARE(desk.sql("select type from console.message where stage = 'queue'"), "refund.failed");
