@@ -208,6 +208,7 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
     params.add(instance).add(options.program).add(TEKIL_VERSION).add(hostName()).add(getpid());
     params.add(activeRoles(options));
     params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
+    params.add(options.broker == messages::kPostgresBroker ? messages::kPostgresBroker : "amqp");
     const auto done = connection.run(sql::engine::registerInstance, params);
     registered = done.ok();
     if (!done)

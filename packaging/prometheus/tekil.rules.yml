@@ -64,6 +64,18 @@ groups:
         annotations:
           summary: Messages are parked and will not be retried automatically.
           next_step: Fix the cause, then retry or discard them on the Messages page.
+      - alert: TekilWebhookFailing
+        expr: job:alarm_firing:max{alarm="webhook_failing"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A merchant's webhook has been failing for more than 15 minutes.
+          next_step: Read the last error on the Messages page, and contact the merchant.
+      - alert: TekilMixedBrokers
+        expr: job:alarm_firing:max{alarm="mixed_brokers"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Engines use different brokers, so RabbitMQ's subscribers miss messages.
+          next_step: Start every relay and worker with the same broker.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

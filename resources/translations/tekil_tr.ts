@@ -1597,6 +1597,22 @@
         <source>It blocks vacuum. Find it on the Engines page and have it ended.</source>
         <translation>VACUUM&apos;u engelliyor. İşlemi Motorlar sayfasında bulup sonlandırılmasını sağlayın.</translation>
     </message>
+    <message>
+        <source>Webhooks to %1 are failing</source>
+        <translation>%1 için webhook gönderimleri başarısız oluyor</translation>
+    </message>
+    <message>
+        <source>Engines use different brokers</source>
+        <translation>Motorlar farklı mesaj kuyrukları kullanıyor</translation>
+    </message>
+    <message>
+        <source>Read the last error on the Messages page, and contact the merchant.</source>
+        <translation>Mesajlar sayfasında son hatayı inceleyin ve işyeriyle iletişime geçin.</translation>
+    </message>
+    <message>
+        <source>RabbitMQ&apos;s subscribers miss messages. Start every relay and worker with the same broker.</source>
+        <translation>RabbitMQ aboneleri bazı mesajları alamıyor. Tüm relay ve worker motorlarını aynı mesaj kuyruğuyla başlatın.</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
@@ -3123,12 +3139,12 @@
         <translation>%1 mesaj silindi.</translation>
     </message>
     <message>
-        <source>Skipped: %1 (already due, being sent or gone).</source>
-        <translation>%1 mesaj atlandı (zaten sırada, gönderiliyor veya artık yok).</translation>
-    </message>
-    <message>
         <source>Skipped: %1 (no longer parked).</source>
         <translation>%1 mesaj atlandı (artık askıda değil).</translation>
+    </message>
+    <message>
+        <source>Skipped: %1 (already due, busy or gone).</source>
+        <translation>%1 mesaj atlandı (zaten sırada, kullanımda veya artık yok).</translation>
     </message>
 </context>
 <context>

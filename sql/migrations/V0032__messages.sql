@@ -69,6 +69,8 @@ create index webhook_delivery_due on tekil.webhook_delivery (state, next_at);
 comment on column tekil.webhook_delivery.next_at is 'When the next attempt is due, the lease''s end during one, or when it was parked.';
 comment on column tekil.webhook_delivery.retry_until is 'Three days after the first attempt. A failure after it parks the delivery.';
 
+alter table tekil.engine_instance add column broker text check (broker in ('postgres', 'amqp'));
+
 insert into tekil.key_event_kind values
     ('queued', 'the payment was left to a worker'),
     ('dequeued', 'a worker took the payment'),

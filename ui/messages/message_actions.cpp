@@ -44,7 +44,7 @@ ActMessage resultOf(MessageAction action, const ActState& state)
     result.sentence = (retries ? Text::tr("Messages queued for retry: %1.") : Text::tr("Messages discarded: %1."))
                           .arg(formatter().count(done));
     if (skipped > 0)
-        result.whatToDo = (retries ? Text::tr("Skipped: %1 (already due, being sent or gone).")
+        result.whatToDo = (retries ? Text::tr("Skipped: %1 (already due, busy or gone).")
                                    : Text::tr("Skipped: %1 (no longer parked)."))
                               .arg(formatter().count(skipped));
     return result;

@@ -135,6 +135,10 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return parkedAlarmTitle(alarm.subject, items);
     if (alarm.kind == u"outbox_overdue"_s)
         return Words::tr("Outbox overdue by %1", "a duration").arg(age);
+    if (alarm.kind == u"webhook_failing"_s)
+        return Words::tr("Webhooks to %1 are failing").arg(alarm.subject);
+    if (alarm.kind == u"mixed_brokers"_s)
+        return Words::tr("Engines use different brokers");
     if (alarm.kind == u"long_transaction"_s)
         return Words::tr("Transaction open for %1", "a duration").arg(age);
     return alarm.kind + u": "_s + alarm.subject;
@@ -179,6 +183,10 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Fix the cause, then retry or discard them on the Messages page.");
     if (alarm.kind == u"outbox_overdue"_s)
         return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
+    if (alarm.kind == u"webhook_failing"_s)
+        return Words::tr("Read the last error on the Messages page, and contact the merchant.");
+    if (alarm.kind == u"mixed_brokers"_s)
+        return Words::tr("RabbitMQ's subscribers miss messages. Start every relay and worker with the same broker.");
     if (alarm.kind == u"long_transaction"_s)
         return Words::tr("It blocks vacuum. Find it on the Engines page and have it ended.");
     if (isAboutEvaluation(alarm))
@@ -213,8 +221,10 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};
     if (alarm.kind == u"outbox_overdue"_s || alarm.subject == u"outbox_backlog"_s)
         return {u"messages"_s, u"tab:waiting stage:outbox"_s};
-    if (alarm.kind == u"engine"_s || alarm.kind == u"long_transaction"_s || alarm.subject == u"db_lock_wait"_s
-        || isAboutEvaluation(alarm))
+    if (alarm.kind == u"webhook_failing"_s)
+        return {u"messages"_s, u"tab:waiting stage:webhook merchant:"_s + alarm.subject};
+    if (alarm.kind == u"engine"_s || alarm.kind == u"mixed_brokers"_s || alarm.kind == u"long_transaction"_s
+        || alarm.subject == u"db_lock_wait"_s || isAboutEvaluation(alarm))
         return {u"engines"_s, {}};
     if (alarm.subject == u"unknown_count"_s)
         return {u"unknown"_s, {}};

@@ -72,6 +72,18 @@ as $$
                                 where e.operation_id = o.operation_id and e.sequence < o.sequence and e.state <> 'sent' offset 0)
              order by o.next_at limit 1) d
     union all
+    -- An endpoint's backoff is longest for its oldest failures, so the deliveries that are due last show them.
+    select 'webhook_failing', m.name, 2, 1, min(d.retry_until) - interval '72 hours', min(d.retry_until) - interval '71:45', null
+      from tekil.webhook_endpoint e join tekil.merchant m on m.merchant_id = e.merchant_id
+     cross join lateral (select w.retry_until, w.last_error from tekil.webhook_delivery w
+                          where w.merchant_id = e.merchant_id and w.state = 'pending' order by w.next_at desc limit 100) d
+     where d.last_error is not null and d.retry_until < moment + interval '71:45'
+     group by m.name
+    union all
+    select 'mixed_brokers', 'brokers', 2, count(*), max(i.started_at), max(i.started_at), null
+      from live l join tekil.engine_instance i using (instance_id)
+     where l.draining_at is null and i.roles && '{relay,worker}' having min(i.broker) <> max(i.broker)
+    union all
     -- An old snapshot stops vacuum on the queue tables. A sample that no engine refreshes proves nothing.
     select 'long_transaction', 'oldest', 3, count(*), min(t.first_seen_at), max(t.first_seen_at) + interval '5 minutes', null
       from tekil.open_transaction t

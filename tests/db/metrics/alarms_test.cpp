@@ -114,6 +114,31 @@ private Q_SLOTS:
         QCOMPARE(fleet.books.sql(kinds), "parked_messages");
     }
 
+    void aWebhookThatFailsForAQuarterOfAnHourRaisesAnAlarm()
+    {
+        TwoEngines fleet;
+        const std::string alarms = "select string_agg(kind || ' ' || subject, ', ') from console.active_alarms()";
+        fleet.books.sql(
+            "insert into tekil.webhook_endpoint select merchant_id, 'https://shop.example', false from tekil.payment;"
+            "insert into tekil.webhook_delivery select operation_id, 2, merchant_id, 'PaymentCompleted', '',"
+            " 'pending', 9, now(), now() + interval '71:46', 'HTTP 500', now() from tekil.payment");
+        QCOMPARE(fleet.books.sql(alarms), "");
+        fleet.books.sql("update tekil.webhook_delivery set retry_until = now() + interval '71:44'");
+        QCOMPARE(fleet.books.sql(alarms), "webhook_failing shop");
+    }
+
+    void relaysWithDifferentBrokersRaiseAnAlarm()
+    {
+        const TwoEngines fleet;
+        const std::string alarms = "select count(*) from console.active_alarms() where kind = 'mixed_brokers'";
+        fleet.books.sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, broker, "
+                        "heartbeat_at) select gen_random_uuid(), 'tekild', '', '', 1, r::text[], b, now() + '1 h' from "
+                        "(values ('{relay}', 'amqp'), ('{api}', 'postgres')) v (r, b)");
+        QCOMPARE(fleet.books.sql(alarms), "0");
+        fleet.books.sql("update tekil.engine_instance set roles = '{api,relay}'");
+        QCOMPARE(fleet.books.sql(alarms), "1");
+    }
+
     void aTransactionOpenForFiveMinutesRaisesAnAlarm()
     {
         TwoEngines fleet;
