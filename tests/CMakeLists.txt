@@ -115,7 +115,7 @@ set_tests_properties(system.payments system.workspace PROPERTIES COST 1000)
 set_tests_properties(system.crash system.refunds system.weather system.bench model.payment
   PROPERTIES COST 900 RESOURCE_LOCK processors)
 set_tests_properties(system.messages system.reconciliation system.people db.reconciliation PROPERTIES COST 800)
-set_tests_properties(system.metrics system.restore system.audit db.payments db.db db.ledger PROPERTIES COST 500)
+set_tests_properties(system.amqp system.cache system.metrics system.restore system.audit db.payments db.db db.ledger PROPERTIES COST 500)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
   tekil_tests(ui db tekil_test_ui)

@@ -256,7 +256,8 @@ void addWebhook(CLI::App& merchant, Options& options, Command& chosen)
     CLI::Option* keep = webhook->add_flag("--keep-secret", o.keepSecret, "Changes only the URL")->needs(url);
     CLI::Option* rotate = webhook->add_flag("--rotate", o.rotate, "Replaces only the secret")->excludes(keep);
     webhook->add_option("--overlap", o.overlap, "How long the earlier secret still signs; 0 revokes it now")
-        ->capture_default_str();
+        ->capture_default_str()
+        ->excludes(keep);
     webhook->add_flag("--off", o.off, "Removes the webhook and discards its undelivered events")->excludes(url, rotate);
     choose(webhook, daemon::setWebhook, options, chosen);
 }

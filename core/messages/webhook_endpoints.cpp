@@ -35,7 +35,8 @@ Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& 
     if (rows->text(0, 0) == "no_merchant")
         return noMerchant(change.merchant);
     if (rows->text(0, 0) == "no_webhook")
-        return Error{ErrorCode::NotFound, "merchant " + change.merchant + " has no webhook yet; set one with --url"};
+        return Error{ErrorCode::NotFound,
+                     "merchant " + change.merchant + " has no webhook yet; set one with --url, without --keep-secret"};
     return change.keepSecret ? std::string() : secretText(secret);
 }
 

@@ -26,6 +26,8 @@ private Q_SLOTS:
         QCOMPARE(received[0].type + " " + received[1].type, "payment.completed refund.completed");
         QVERIFY(received[0].body.ends_with("\"data\":" + paid.body + "}"));
         QVERIFY(received[1].body.ends_with("\"data\":" + refund.body + "}"));
+        // After a restore, another refund can get the same sequence.
+        QCOMPARE(received[1].id, paid.member("operationId") + "_4_RefundCompleted_" + refund.member("refundId"));
         QCOMPARE(std::ranges::count(received[0].signature, ' '), 1);
         QCOMPARE(lab.admin({"merchant", "webhook", "--name", "shop", "--off"}, "discarded").empty(), false);
         QCOMPARE(lab.count("webhook_endpoint"), 0);
@@ -46,6 +48,7 @@ private Q_SLOTS:
             {webhook("shop", {"--url", "shop.example"}), 2, "https://"},
             {webhook("shop", {"--url", "https://shop.example", "--off"}), 2, "excludes"},
             {webhook("shop", {"--rotate", "--overlap", "soon"}), 2, "--overlap"},
+            {webhook("shop", {"--url", "https://shop.example", "--keep-secret", "--overlap", "0"}), 2, "excludes"},
             {webhook("shop", {"--rotate"}), 1, "has no webhook yet"},
             {webhook("nobody", {"--off"}), 1, "no merchant named nobody"},
             {{"run", "--broker", "kafka://user:hunter2@localhost"}, 2, "use postgres"},

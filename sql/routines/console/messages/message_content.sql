@@ -5,7 +5,7 @@ create view console.message_content as
 select u.stage, u.message_id, u.operation_id,
        case when console.reads_customers() then substr(u.body, 1, 16000) end as payload,
        octet_length(u.body) as payload_bytes,
-       (select regexp_replace(substring(e.url from '^[^?#]*'), '//.*@', '//')
+       (select regexp_replace(substring(e.url from '^[^?#]*'), '^(https?://)[^/]*@', '\1')
           from tekil.payment p join tekil.webhook_endpoint e on e.merchant_id = p.merchant_id
          where u.stage = 'webhook' and p.operation_id = u.operation_id) as endpoint
   from tekil.undelivered_message u;
