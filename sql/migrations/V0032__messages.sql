@@ -64,7 +64,8 @@ create table tekil.webhook_delivery (
     created_at   timestamptz not null,
     primary key (operation_id, sequence)
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 50000, vacuum_truncate = false);
-create index webhook_delivery_merchant on tekil.webhook_delivery (merchant_id, state, next_at);
+-- An expression, so that the sender's search for one endpoint cannot be planned on the index of all endpoints.
+create index webhook_delivery_merchant on tekil.webhook_delivery (merchant_id, (case state when 'pending' then next_at end));
 create index webhook_delivery_due on tekil.webhook_delivery (state, next_at);
 comment on column tekil.webhook_delivery.next_at is 'When the next attempt is due, the lease''s end during one, or when it was parked.';
 comment on column tekil.webhook_delivery.retry_until is 'Three days after the first attempt. A failure after it parks the delivery.';

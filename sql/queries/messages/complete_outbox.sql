@@ -1,7 +1,9 @@
 -- Deletes the messages that the broker has confirmed, and queues the webhooks among them. Affects one row for each webhook.
 with sent as (
     delete from tekil.outbox_message m using unnest($1::uuid[], $2::int[]) as i (operation_id, sequence)
-     where m.operation_id = i.operation_id and m.sequence = i.sequence
+     cross join lateral (select x.ctid from tekil.outbox_message x
+                          where x.operation_id = i.operation_id and x.sequence = i.sequence offset 0) r
+     where m.ctid = r.ctid
     returning m.operation_id, m.sequence, m.kind, m.body, m.created_at)
 insert into tekil.webhook_delivery (operation_id, sequence, merchant_id, kind, body, next_at, created_at)
 select s.operation_id, s.sequence, e.merchant_id, s.kind, tekil.message_json(s.kind, s.created_at, s.sequence, s.body), now(),

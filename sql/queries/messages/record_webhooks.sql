@@ -2,11 +2,13 @@
 -- 4, 8 s and so on, up to four hours and less up to a fifth at random, or parked; unless another attempt has begun since.
 -- Returns the parked ones.
 with input as (
-    select * from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[])
-        as i (operation_id, sequence, attempt, http_status, error)),
+    select i.*, r.ctid from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[])
+        as i (operation_id, sequence, attempt, http_status, error)
+     cross join lateral (select x.ctid from tekil.webhook_delivery x
+                          where x.operation_id = i.operation_id and x.sequence = i.sequence offset 0) r),
 delivered as (
     delete from tekil.webhook_delivery d using input i
-     where i.error is null and d.operation_id = i.operation_id and d.sequence = i.sequence
+     where i.error is null and d.ctid = i.ctid
     returning i.*, d.kind, d.body, 'delivered'::text as outcome, null::timestamptz as next_at),
 failed as (
     update tekil.webhook_delivery d
@@ -14,7 +16,7 @@ failed as (
            next_at = greatest(now(), least(d.retry_until,
                now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5))))
       from input i
-     where i.error is not null and d.operation_id = i.operation_id and d.sequence = i.sequence and d.tries = i.attempt
+     where i.error is not null and d.ctid = i.ctid and d.tries = i.attempt
     returning i.*, d.kind, d.body, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
               case when d.state = 'pending' then d.next_at end as next_at),
 events as (

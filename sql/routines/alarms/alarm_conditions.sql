@@ -76,7 +76,8 @@ as $$
     select 'webhook_failing', m.name, 2, 1, min(d.retry_until) - interval '72 hours', min(d.retry_until) - interval '71:45', null
       from tekil.webhook_endpoint e join tekil.merchant m on m.merchant_id = e.merchant_id
      cross join lateral (select w.retry_until, w.last_error from tekil.webhook_delivery w
-                          where w.merchant_id = e.merchant_id and w.state = 'pending' order by w.next_at desc limit 100) d
+                          where w.merchant_id = e.merchant_id and case w.state when 'pending' then w.next_at end is not null
+                          order by case w.state when 'pending' then w.next_at end desc limit 100) d
      where d.last_error is not null and d.retry_until < moment + interval '71:45'
      group by m.name
     union all
