@@ -52,8 +52,7 @@ void addLoad(CLI::App& app, Options& options)
     app.add_option("--payments", options.payments,
                    "How many: of idle, memory, leases, rows, settlement and seed; keys looked up by console")
         ->check(CLI::Range(1, 50'000'000));
-    app.add_option("--rounds", options.rounds, "How often it is measured")
-        ->check(CLI::Range(1, 100));
+    app.add_option("--rounds", options.rounds, "How often it is measured")->check(CLI::Range(1, 100));
     app.add_option("--accounts", options.site.accounts, "Payers' accounts, so that no row is hot")
         ->check(CLI::Range(1, 100'000))
         ->capture_default_str();

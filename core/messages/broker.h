@@ -37,8 +37,8 @@ public:
 
 struct Delivery {
     std::string queueId = {}; // its row in tekil.queue_message; empty if it has none
-    std::uint64_t tag = 0;    // the consumer's own handle
-    std::string body = {};    // untrusted bytes
+    std::uint64_t tag = 0; // the consumer's own handle
+    std::string body = {}; // untrusted bytes
 };
 
 // Used by one thread. A delivery that is neither acknowledged nor rejected is delivered again after a crash.
