@@ -13,6 +13,8 @@
 
 namespace tekil::reconciliation {
 
+inline constexpr std::size_t kMostShown = 4'096; // bytes of a record
+
 struct FileReport {
     ContainerKind container = ContainerKind::Plain;
     std::string member;
@@ -32,6 +34,8 @@ struct FileReport {
     Completeness completeness = Completeness::Unknown;
     std::optional<Interval> period; // that the file says it covers
     std::vector<Finding> findings;
+    std::string refusal; // why the lines cannot be trusted as read, such as an unmapped status column
+    std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
     std::map<std::string, CurrencySums> sums;
     std::vector<SettlementLine> firstLines;
     std::vector<RejectedRecord> firstRejects;

@@ -116,6 +116,13 @@ struct Profile {
     std::string dayZone; // of the days that a file names, where they are of another one
     int cutOffMinute = 0; // of the local clock, when such a day begins
 
+    std::string sheet; // of a workbook; empty: the only one that has this profile's header
+    // Set while a workbook is read: cells are separated by commas, text is quoted, and an unquoted cell is a plain
+    // decimal number or an ISO 8601 date or time, whatever formats the profile names.
+    bool typedCells = false;
+    // Set on the profiles of schema 27, which recompute the identity of lines that were imported then.
+    bool asReleased = false;
+
     char separator = ',';
     bool quotes = true;
     int preamble = 0; // lines before the header, at most

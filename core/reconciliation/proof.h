@@ -71,6 +71,8 @@ public:
     // sum of what went before.
     void conclude(bool payoutsBalance);
 
+    // The first reason why the lines cannot be trusted as read. The file is then never proved.
+    const std::string& refusal() const { return m_refusal; }
     ProofState state() const;
     Completeness completeness() const;
     const std::optional<Interval>& period() const { return m_period; }
@@ -98,6 +100,7 @@ private:
     std::map<std::string, Payout> m_payouts; // by payout and currency
     std::vector<DeclaredTotals> m_declared;
     std::vector<Finding> m_findings;
+    std::string m_refusal;
     std::optional<Interval> m_period;
     std::optional<Event> m_first, m_last; // of the lines' events
     std::int64_t m_lines = 0;

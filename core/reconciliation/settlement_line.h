@@ -58,6 +58,8 @@ struct Detail {
     std::optional<Money> amount; // signed as its entry
 };
 
+inline constexpr std::int64_t kRemainderScale = 100'000'000;
+
 struct SettlementLine {
     LineKind kind = LineKind::Entry;
     std::string providerType; // the file's own word
@@ -71,6 +73,8 @@ struct SettlementLine {
     std::optional<Money> original;       // what the customer paid, where the file tells it beside the gross
     std::optional<Money> fee;            // a cost is above zero
     std::optional<Money> net;            // signed
+    std::int64_t netRemainder = 0; // exact net less `net`, in 1/kRemainderScale of a minor unit
+    std::string payoutDate; // when the payout that holds this line reaches the bank; no part of its identity
     std::optional<std::int64_t> eventUs; // since 1970, UTC
     std::string eventText;               // as it stands in the file
     std::string bookingDate, valueDate;  // 2026-03-05

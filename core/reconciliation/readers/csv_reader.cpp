@@ -69,6 +69,7 @@ public:
     Result<void> finish() override;
     std::string charset() const override { return std::string(nameOf(m_lines.charset())); }
     std::string dialect() const override { return charset(); }
+    char separator() const override { return m_profile.separator; }
 
 private:
     Result<void> take(const TextLine& line);

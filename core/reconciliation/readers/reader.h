@@ -34,6 +34,8 @@ public:
     // What was found out on the way: the charset, the version of the message.
     virtual std::string dialect() const = 0;
     virtual std::string charset() const { return {}; } // of lines of text; XML says its own
+    virtual char separator() const { return '\0'; } // of a table
+    virtual std::vector<std::string> unknownColumns() const { return {}; }
 };
 
 // The reader of the profile's format. Profile, sink and proof outlive it.

@@ -1,0 +1,33 @@
+// What a column name or a cell may mean, in the languages of common bank exports. A hint only: it can stop an import or
+// suggest a mapping, and never decides how a row is read.
+#pragma once
+
+#include "core/base/currency.h"
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace tekil::reconciliation {
+
+// The properties of a row that change what it does to the ledger.
+enum class Aspect : std::uint8_t { Status, Direction, Type, Currency };
+std::string_view nameOf(Aspect aspect);
+
+std::optional<Aspect> aspectOfName(std::string_view columnName);
+
+enum class Meaning : std::uint8_t { Booked, Failed, Pending, Debit, Credit, Sale, Refund, Void, Chargeback, Fee };
+
+// Of a short cell such as "Başarısız" or "Umsatz vorgemerkt". Longer text has no meaning.
+std::optional<Meaning> meaningOfValue(std::string_view cell);
+
+// Of a cell that is only a currency: "USD", "usd", "TL", "€", "Dolar".
+std::optional<Currency> currencyOfValue(std::string_view cell);
+
+// Of a common currency's code or symbol anywhere in a text: "Vadesiz USD Hesabı", "Betrag (€)".
+std::optional<Currency> currencyInText(std::string_view text);
+
+// Whether a label announces a sum, a count or a balance.
+bool namesTotal(std::string_view label);
+
+} // namespace tekil::reconciliation
