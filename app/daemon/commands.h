@@ -96,7 +96,7 @@ int enableOperator(const TargetOptions& target, const AdminOptions& options, boo
 int setOperatorRole(const TargetOptions& target, const AdminOptions& options, bool json);
 
 struct SettlementOptions {
-    std::string file, profile, provider;
+    std::string file, profile, provider, sheet;
     bool preview = false;
     bool hold = false; // what follows for payments waits for two people
 };

@@ -140,10 +140,13 @@ void addSettlement(CLI::App& app, Options& options, Command& chosen)
     settlement->require_subcommand(1);
     CLI::App* import = settlement->add_subcommand("import", "Reads a file; what it is, is told from its content.");
     SettlementOptions& o = options.settlement;
-    import->add_option("FILE", o.file, "CSV, camt.052, .053, .054, MT940, MT942, BAI2; also as gzip or zip")
+    import
+        ->add_option("FILE", o.file,
+                     "An .xlsx workbook; or CSV, camt.052/053/054, MT940, MT942 or BAI2, also in gzip or zip")
         ->required();
     import->add_option("--profile", o.profile, "How the file is written: a profile's name, or a TOML file");
     import->add_option("--provider", o.provider, "Whose file it is, where it does not tell itself");
+    import->add_option("--sheet", o.sheet, "The workbook's sheet to import, if several fit");
     import->add_flag("--preview", o.preview, "Does all of it, tells what it found, and takes it back");
     import->add_flag("--hold", o.hold, "What follows for payments waits until two people have decided it");
     import->callback([&options, &chosen] {

@@ -37,10 +37,37 @@ void tellLine(const SettlementLine& line)
                 std::string(nameOf(line.kind)).c_str(), amount.c_str(), reference.c_str());
 }
 
+void printParts(const FileReport& report)
+{
+    if (!report.sheet.empty())
+        std::printf("sheet \"%s\"\n", report.sheet.c_str());
+    if (!report.member.empty())
+        std::printf("member %s\n", report.member.c_str());
+    for (const MemberReport& member : report.members)
+        std::printf("member %s: %lld lines, %s\n", member.name.c_str(), static_cast<long long>(member.lines),
+                    std::string(nameOf(member.proof)).c_str());
+}
+
+// Notes neither prove nor contradict the file: unknown columns, unchecked totals, other sheets.
+void printNotes(const FileReport& report)
+{
+    constexpr std::int64_t kMostNotes = 100;
+    std::int64_t count = 0;
+    for (const Finding& finding : report.findings) {
+        if (!finding.holds || !finding.declared.empty() || ++count > kMostNotes)
+            continue;
+        const std::string place = finding.physicalLine > 0 ? "line " + std::to_string(finding.physicalLine) + ": " : "";
+        std::printf("  note: %s%s\n", place.c_str(), finding.what.c_str());
+    }
+    if (count > kMostNotes)
+        std::printf("  and %lld more notes\n", static_cast<long long>(count - kMostNotes));
+}
+
 void tell(const FileReport& report)
 {
     std::printf("profile %s (%s), %s, %s\n", report.profile.c_str(), report.title.c_str(), report.dialect.c_str(),
                 std::string(nameOf(report.container)).c_str());
+    printParts(report);
     std::printf("read %lld = lines %lld + skipped %lld + rejected %lld\n", static_cast<long long>(report.read),
                 static_cast<long long>(report.lines), static_cast<long long>(report.skipped),
                 static_cast<long long>(report.rejected));
@@ -62,6 +89,7 @@ void tell(const FileReport& report)
                         finding.declared.empty()
                             ? ""
                             : (": declared " + finding.declared + ", computed " + finding.computed).c_str());
+    printNotes(report);
     for (const RejectedRecord& reject : report.firstRejects)
         std::printf("  line %lld rejected: %s\n", static_cast<long long>(reject.physicalLine), reject.why.c_str());
     if (const auto more = report.rejected - static_cast<std::int64_t>(report.firstRejects.size()); more > 0)
@@ -156,7 +184,7 @@ Result<std::map<std::string, std::int64_t>> applyAll(db::Connection& connection,
 // Reads, maps and proves without a database.
 int readOnly(int fd, const Profile* profile, const SettlementOptions& options, bool json)
 {
-    const auto report = readFile(fd, {.profile = profile, .limits = {}});
+    const auto report = readFile(fd, {.profile = profile, .limits = {}, .sheet = options.sheet});
     if (!report)
         return fail(Error{report.error().code, options.file + ": " + report.error().detail});
     if (json)
@@ -181,7 +209,8 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
                                     .channel = Channel::Command,
                                     .by = "tekild settlement, uid " + std::to_string(getuid()),
                                     .hold = options.hold,
-                                    .preview = options.preview});
+                                    .preview = options.preview,
+                                    .sheet = options.sheet});
     if (!report)
         return fail(Error{report.error().code, options.file + ": " + report.error().detail});
     std::map<std::string, std::int64_t> applied = report->consequences;

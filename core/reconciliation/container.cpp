@@ -1,10 +1,11 @@
 #include "core/reconciliation/container.h"
 
 #include "core/base/digest_stream.h"
+#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/workbook/workbook.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
-#include <zip.h>
 #include <zlib.h>
 
 #include <algorithm>
@@ -18,7 +19,7 @@ namespace tekil::reconciliation {
 namespace {
 
 constexpr std::size_t kPiece = 65'536;
-constexpr std::int64_t kFree = 1'048'576; // so much may be unpacked of however little
+constexpr std::string_view kCompoundFile = "\xD0\xCF\x11\xE0";
 
 Error refused(std::string why)
 {
@@ -43,26 +44,6 @@ Result<std::size_t> readAt(int fd, std::span<char> target, std::int64_t offset)
     return have;
 }
 
-// What was unpacked so far, held against the limits.
-class Budget {
-public:
-    Budget(const ContainerLimits& limits, std::int64_t packed) : m_limits(limits), m_packed(packed) {}
-    Result<void> spend(std::size_t bytes)
-    {
-        m_unpacked += static_cast<std::int64_t>(bytes);
-        if (m_unpacked > m_limits.unpackedBytes)
-            return refused("its content is larger than " + std::to_string(m_limits.unpackedBytes) + " bytes");
-        if (m_packed > 0 && m_unpacked > kFree && m_unpacked / m_limits.ratio > m_packed)
-            return refused("it unpacks to more than " + std::to_string(m_limits.ratio) + " times its size");
-        return {};
-    }
-
-private:
-    ContainerLimits m_limits;
-    std::int64_t m_packed;
-    std::int64_t m_unpacked = 0;
-};
-
 class PlainSource : public ByteSource {
 public:
     explicit PlainSource(int fd) : m_fd(fd) {}
@@ -82,7 +63,7 @@ private:
 // One gzip member after the other (RFC 1952), each with its checksum.
 class GzipSource : public ByteSource {
 public:
-    GzipSource(int fd, Budget budget) : m_file(fd), m_budget(budget)
+    GzipSource(int fd, UnpackBudget budget) : m_file(fd), m_budget(budget)
     {
         constexpr int kGzipOnly = 16;
         m_isSet = inflateInit2(&m_stream, MAX_WBITS + kGzipOnly) == Z_OK;
@@ -101,7 +82,7 @@ private:
     Result<bool> fill(); // false: no byte is left
 
     PlainSource m_file;
-    Budget m_budget;
+    UnpackBudget m_budget;
     z_stream m_stream{};
     std::array<char, kPiece> m_packed{};
     bool m_isSet = false, m_inMember = true, m_ended = false;
@@ -151,97 +132,77 @@ Result<std::size_t> GzipSource::read(std::span<char> target)
     return got;
 }
 
-struct CloseZip {
-    void operator()(zip_t* archive) const { zip_discard(archive); }
-};
-struct CloseEntry {
-    void operator()(zip_file_t* entry) const { zip_fclose(entry); }
-};
-using Archive = std::unique_ptr<zip_t, CloseZip>;
-
-class ZipSource : public ByteSource {
-public:
-    ZipSource(Archive archive, std::unique_ptr<zip_file_t, CloseEntry> entry, Budget budget)
-        : m_archive(std::move(archive)), m_entry(std::move(entry)), m_budget(budget)
-    {
-    }
-    Result<std::size_t> read(std::span<char> target) override
-    {
-        const zip_int64_t got = zip_fread(m_entry.get(), target.data(), target.size());
-        if (got < 0)
-            return refused("the zip archive is damaged");
-        const auto bytes = static_cast<std::size_t>(got);
-        if (const auto spent = m_budget.spend(bytes); !spent)
-            return spent.error();
-        return bytes;
-    }
-
-private:
-    Archive m_archive; // closed after its entry
-    std::unique_ptr<zip_file_t, CloseEntry> m_entry;
-    Budget m_budget;
-};
-
-// No name is ever opened; one that points elsewhere tells what its maker was after.
-bool leadsOut(std::string_view name)
+// Files that macOS and Windows add to a folder or an archive.
+bool isMetadata(const std::string& path)
 {
-    if (name.starts_with('/') || name.find('\\') != std::string_view::npos)
-        return true;
-    return ("/" + std::string(name) + "/").find("/../") != std::string::npos;
+    const std::string name = path.substr(path.rfind('/') + 1);
+    return ("/" + path).find("/__MACOSX/") != std::string::npos || name.starts_with("._") || name == ".DS_Store"
+           || name == "Thumbs.db" || name == "desktop.ini";
 }
 
-// The one file of the archive; directories are nothing.
-Result<zip_stat_t> oneFile(zip_t* archive, const ContainerLimits& limits)
+// At most 255 bytes, cut between characters, and without control characters.
+std::string shownName(std::string name)
 {
-    const zip_int64_t count = zip_get_num_entries(archive, 0);
-    if (count > limits.entries)
-        return refused("the zip archive has " + std::to_string(count) + " entries, at most "
-                       + std::to_string(limits.entries) + " may be");
-    std::vector<zip_stat_t> found;
-    for (zip_int64_t i = 0; i < count; ++i) {
-        zip_stat_t entry;
-        zip_stat_init(&entry);
-        if (zip_stat_index(archive, static_cast<zip_uint64_t>(i), 0, &entry) != 0 || !(entry.valid & ZIP_STAT_NAME))
-            return refused("the zip archive is damaged");
-        const std::string name = entry.name;
-        if (leadsOut(name))
-            return refused("the zip archive has a name that leads out of it");
-        if (name == "[Content_Types].xml")
-            return refused("it is a spreadsheet (xlsx): save it as CSV, or ask its source for a text format");
-        if (!name.empty() && name.back() != '/')
-            found.push_back(entry);
-    }
-    if (found.size() != 1)
-        return refused("the zip archive has " + std::to_string(found.size()) + " files: bring one at a time");
-    return found.front();
+    std::size_t size = std::min<std::size_t>(name.size(), 255);
+    while (size > 0 && (static_cast<unsigned char>(name[size]) & 0xC0U) == 0x80U)
+        --size;
+    name.resize(size);
+    std::replace_if(name.begin(), name.end(), [](unsigned char c) { return c < ' '; }, '?');
+    return name;
 }
 
-Result<OpenContainer> openZip(int fd, OpenContainer container, const ContainerLimits& limits)
+Result<std::size_t> listMembers(OpenContainer& container, const std::shared_ptr<ZipArchive>& archive)
 {
-    const int own = dup(fd);
-    if (own < 0)
-        return Error{ErrorCode::IoFailed, std::string("the file cannot be read: ") + std::strerror(errno)};
-    lseek(own, 0, SEEK_SET);
-    int error = 0;
-    Archive archive(zip_fdopen(own, ZIP_CHECKCONS, &error));
-    if (!archive) {
-        close(own);
+    if (!archive->isConsistent())
         return refused("the zip archive is damaged");
-    }
-    const auto file = oneFile(archive.get(), limits);
-    if (!file)
-        return file.error();
-    if ((file->valid & ZIP_STAT_ENCRYPTION_METHOD) != 0 && file->encryption_method != ZIP_EM_NONE)
-        return refused("the zip archive has a password");
-    std::unique_ptr<zip_file_t, CloseEntry> entry(zip_fopen_index(archive.get(), file->index, 0));
-    if (!entry)
-        return refused("the zip archive's file cannot be unpacked");
-    constexpr std::size_t kShown = 255;
-    container.member = std::string(file->name).substr(0, kShown);
-    // The whole archive's size: a declared one could be a lie.
-    const Budget budget(limits, container.fileBytes);
-    container.content = std::make_unique<ZipSource>(std::move(archive), std::move(entry), budget);
+    std::vector<ZipEntry> files;
+    for (const ZipEntry& entry : archive->files())
+        if (!isMetadata(entry.name)) {
+            files.push_back(entry);
+            container.members.push_back(shownName(entry.name));
+        }
+    if (files.empty())
+        return refused("the zip archive has no files");
+    container.kind = ContainerKind::Zip;
+    container.member = container.members.front();
+    container.openPart = [archive, files](std::size_t index) { return archive->read(files[index]); };
+    return std::size_t{0};
+}
+
+Result<std::size_t> listSheets(OpenContainer& container, const std::shared_ptr<ZipArchive>& archive,
+                               const ContainerLimits& limits, const std::string& sheet)
+{
+    const auto workbook = Workbook::open(archive, container.fileBytes, limits);
+    if (!workbook)
+        return workbook.error();
+    container.kind = ContainerKind::Workbook;
+    container.sheets = workbook->sheetNames();
+    container.openPart = [book = *workbook](std::size_t index) { return book.openSheet(index); };
+    auto index = sheet.empty() ? Result<std::size_t>(0) : findSheet(container, sheet);
+    if (index)
+        container.sheet = container.sheets[*index];
+    return index;
+}
+
+Result<OpenContainer> openZip(int fd, OpenContainer container, const ContainerLimits& limits, const std::string& sheet)
+{
+    const auto archive = ZipArchive::open(fd, container.fileBytes, limits);
+    if (!archive)
+        return archive.error();
+    const auto first = isOfficeDocument(**archive) ? listSheets(container, *archive, limits, sheet)
+                                                   : listMembers(container, *archive);
+    auto content = first ? container.openPart(*first) : first.error();
+    if (!content)
+        return content.error();
+    container.content = *std::move(content);
     return container;
+}
+
+// Office stores an encrypted .xlsx in the container format of .xls, as a stream with this UTF-16 name.
+bool namesEncryptedPackage(std::string_view bytes)
+{
+    using namespace std::string_view_literals;
+    return bytes.find("E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e\0"sv) != std::string_view::npos;
 }
 
 } // namespace
@@ -252,11 +213,12 @@ std::string_view nameOf(ContainerKind kind)
     case ContainerKind::Plain: return "plain";
     case ContainerKind::Gzip: return "gzip";
     case ContainerKind::Zip: return "zip";
+    case ContainerKind::Workbook: return "xlsx";
     }
     return "";
 }
 
-Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits)
+Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits, const std::string& sheet)
 {
     struct stat found{};
     if (fstat(fd, &found) != 0 || !S_ISREG(found.st_mode))
@@ -269,6 +231,7 @@ Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits)
     Sha256Stream hash;
     std::vector<char> piece(kPiece);
     std::string head;
+    bool isEncrypted = false;
     for (;;) {
         const auto got = readAt(fd, piece, container.fileBytes);
         if (!got)
@@ -278,23 +241,57 @@ Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits)
         const std::string_view bytes(piece.data(), *got);
         if (head.empty())
             head = bytes.substr(0, 8);
+        isEncrypted = isEncrypted || (head.starts_with(kCompoundFile) && namesEncryptedPackage(bytes));
         hash.add(bytes);
         container.fileBytes += static_cast<std::int64_t>(*got);
     }
     container.fileSha256 = hash.take();
-    if (head.starts_with("\xD0\xCF\x11\xE0"))
-        return refused("it is an old spreadsheet (xls): save it as CSV, or ask its source for a text format");
-    if (head.starts_with("PK\x03\x04") || head.starts_with("PK\x05\x06")) {
-        container.kind = ContainerKind::Zip;
-        return openZip(fd, std::move(container), limits);
-    }
+    if (isEncrypted)
+        return refused("the workbook is protected by a password; save a copy without one");
+    if (head.starts_with(kCompoundFile))
+        return refused("it is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV");
+    if (head.starts_with("PK\x03\x04") || head.starts_with("PK\x05\x06"))
+        return openZip(fd, std::move(container), limits, sheet);
     if (head.starts_with("\x1F\x8B")) {
         container.kind = ContainerKind::Gzip;
-        container.content = std::make_unique<GzipSource>(fd, Budget(limits, container.fileBytes));
+        container.content = std::make_unique<GzipSource>(fd, UnpackBudget(limits, container.fileBytes));
         return container;
     }
     container.content = std::make_unique<PlainSource>(fd);
     return container;
+}
+
+Result<std::size_t> findSheet(const OpenContainer& workbook, const std::string& name)
+{
+    const std::vector<std::string>& sheets = workbook.sheets;
+    auto found = std::find(sheets.begin(), sheets.end(), name);
+    const auto isAlike = [wanted = folded(name)](const std::string& sheet) { return folded(sheet) == wanted; };
+    if (found == sheets.end() && std::count_if(sheets.begin(), sheets.end(), isAlike) == 1)
+        found = std::find_if(sheets.begin(), sheets.end(), isAlike);
+    if (found == sheets.end())
+        return refused("the workbook has no visible sheet \"" + name + "\"; its sheets are " + quotedNames(sheets));
+    return static_cast<std::size_t>(found - sheets.begin());
+}
+
+Result<void> readPiece(ByteSource& source, std::string& piece, std::size_t size)
+{
+    piece.resize(size);
+    std::size_t have = 0;
+    Result<std::size_t> got = size;
+    while (have < size && got && *got > 0) {
+        got = source.read(std::span(piece.data() + have, size - have));
+        have += got ? *got : 0;
+    }
+    piece.resize(have);
+    return got ? Result<void>() : got.error();
+}
+
+std::string quotedNames(const std::vector<std::string>& names)
+{
+    std::string text;
+    for (const std::string& name : names)
+        text += (text.empty() ? "\"" : ", \"") + name + "\"";
+    return text;
 }
 
 } // namespace tekil::reconciliation

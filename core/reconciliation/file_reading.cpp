@@ -1,6 +1,8 @@
 #include "core/reconciliation/file_reading.h"
 
 #include "core/base/digest_stream.h"
+#include "core/reconciliation/archive_report.h"
+#include "core/reconciliation/profile_choice.h"
 #include "core/reconciliation/sniff.h"
 #include "core/reconciliation/text_lines.h"
 
@@ -14,12 +16,13 @@ constexpr std::size_t kMostReasons = 100;
 // Counts everything, keeps the first of it, and passes it on.
 class Counting : public LineSink {
 public:
-    Counting(FileReport& report, const ReadingOptions& options, LineSink* next)
-        : m_report(report), m_options(options), m_next(next)
+    Counting(FileReport& report, const ReadingOptions& options, LineSink* next, std::int64_t recordsBefore)
+        : m_report(report), m_options(options), m_next(next), m_recordsBefore(recordsBefore)
     {
     }
     void line(SettlementLine line) override
     {
+        line.record += m_recordsBefore;
         ++m_report.read;
         ++m_report.lines;
         ++m_report.kinds[std::string(nameOf(line.kind))];
@@ -31,6 +34,7 @@ public:
     }
     void skipped(SkippedRecord record) override
     {
+        record.record += m_recordsBefore;
         ++m_report.read;
         ++m_report.skipped;
         const bool known = m_report.skips.contains(record.why) || m_report.skips.size() < kMostReasons;
@@ -40,6 +44,7 @@ public:
     }
     void rejected(RejectedRecord record) override
     {
+        record.record += m_recordsBefore;
         ++m_report.read;
         ++m_report.rejected;
         if (m_report.firstRejects.size() < m_options.firstRejects)
@@ -60,77 +65,80 @@ private:
     FileReport& m_report;
     const ReadingOptions& m_options;
     LineSink* m_next;
+    std::int64_t m_recordsBefore; // in earlier members of an archive
 };
 
-Result<const Profile*> sniffed(std::string_view head, std::span<const Profile> written)
+// A report with only the facts of the file around the content.
+FileReport reportOf(const OpenContainer& container)
 {
-    auto shipped = sniff(head, shippedProfiles());
-    if (shipped || written.empty() || shipped.error().code == ErrorCode::InvalidArgument)
-        return shipped;
-    auto own = sniff(head, written);
-    return own ? own : shipped;
-}
-
-// Reads until the piece is full or the content ends.
-Result<std::size_t> fill(ByteSource& source, std::string& piece, std::size_t size)
-{
-    piece.resize(size);
-    std::size_t have = 0;
-    while (have < size) {
-        const auto got = source.read(std::span(piece.data() + have, size - have));
-        if (!got)
-            return got.error();
-        if (*got == 0)
-            break;
-        have += *got;
-    }
-    piece.resize(have);
-    return have;
-}
-
-} // namespace
-
-Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink)
-{
-    auto container = openContainer(fd, options.limits);
-    if (!container)
-        return container.error();
     FileReport report;
-    report.container = container->kind;
-    report.member = container->member;
-    report.fileBytes = container->fileBytes;
-    report.fileSha256 = container->fileSha256;
+    report.container = container.kind;
+    report.sheets = container.sheets;
+    report.fileBytes = container.fileBytes;
+    report.fileSha256 = container.fileSha256;
+    return report;
+}
+
+Error within(const std::string& place, Error error)
+{
+    if (error.code != ErrorCode::Draining)
+        error.detail = place + ": " + error.detail;
+    return error;
+}
+
+// One stream of content: a whole file, a member of an archive, or a sheet.
+struct Content {
+    ByteSource& source;
+    std::int64_t recordsBefore = 0, bytesBefore = 0;
+    std::vector<std::string> notes = {};
+};
+
+Result<Profile> profileFor(std::string_view head, const ReadingOptions& options, ContainerKind kind)
+{
+    const bool isSheet = kind == ContainerKind::Workbook;
+    if (head.empty())
+        return Error{ErrorCode::Refused, isSheet ? "the sheet is empty" : "the file is empty"};
+    if (head.starts_with("PK\x03\x04") || head.starts_with("\x1F\x8B"))
+        return Error{ErrorCode::Refused, "a workbook or archive inside an archive cannot be read; unpack it first"};
+    const auto found = chooseProfile(head, options);
+    if (!found)
+        return found.error();
+    Profile profile = **found;
+    if (isSheet && profile.format != FileFormat::Csv)
+        return Error{ErrorCode::Refused, "the profile " + profile.name + " does not read tables"};
+    profile.typedCells = isSheet;
+    return profile;
+}
+
+Result<FileReport> readContent(const Content& content, FileReport report, const ReadingOptions& options, LineSink* sink)
+{
     std::string piece;
-    if (const auto head = fill(*container->content, piece, kSniffed); !head)
+    if (const auto head = readPiece(content.source, piece, kSniffed); !head)
         return head.error();
-    if (piece.empty())
-        return Error{ErrorCode::Refused, "the file is empty"};
-    const Profile* profile = options.profile;
-    if (!profile) {
-        const auto found = sniffed(piece, options.written);
-        if (!found)
-            return found.error();
-        profile = *found;
-    }
+    const auto profile = profileFor(piece, options, report.container);
+    if (!profile)
+        return profile.error();
     report.profile = profile->name;
     report.title = profile->title;
     report.profileVersion = profile->version;
     report.format = profile->format;
     report.kind = profile->kind;
 
-    Counting counting(report, options, sink);
+    Counting counting(report, options, sink, content.recordsBefore);
     Proof proof(profile->roundingMinor);
+    for (const std::string& note : content.notes)
+        proof.note(0, note);
     const auto reader = makeReader(*profile, counting, proof);
     Sha256Stream hash;
-    const auto total = container->kind == ContainerKind::Plain ? std::optional(report.fileBytes) : std::nullopt;
+    const auto total = report.container == ContainerKind::Plain ? std::optional(report.fileBytes) : std::nullopt;
     while (!piece.empty()) {
-        if (options.goesOn && !options.goesOn(report.contentBytes, total))
+        if (options.goesOn && !options.goesOn(content.bytesBefore + report.contentBytes, total))
             return Error{ErrorCode::Draining, "the reading was ended"};
         hash.add(piece);
         report.contentBytes += static_cast<std::int64_t>(piece.size());
         if (const auto done = reader->read(piece); !done)
             return done.error();
-        if (const auto more = fill(*container->content, piece, kPiece); !more)
+        if (const auto more = readPiece(content.source, piece, kPiece); !more)
             return more.error();
     }
     if (const auto finished = reader->finish(); !finished)
@@ -147,6 +155,68 @@ Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sin
     report.findings = proof.findings();
     report.sums = proof.sums();
     return report;
+}
+
+Result<FileReport> readWorkbook(const OpenContainer& workbook, const ReadingOptions& options, LineSink* sink)
+{
+    const auto choice = chooseSheet(workbook, options);
+    const auto source = choice ? workbook.openPart(choice->index) : choice.error();
+    if (!source)
+        return source.error();
+    Content content{.source = **source};
+    for (const std::string& other : choice->others)
+        content.notes.push_back("the sheet \"" + other + "\" is not part of this import");
+    FileReport report = reportOf(workbook);
+    report.sheet = workbook.sheets[choice->index];
+    auto read = readContent(content, report, options, sink);
+    if (!read)
+        return within("sheet \"" + report.sheet + "\"", read.error());
+    return read;
+}
+
+Result<FileReport> readArchive(const OpenContainer& container, const ReadingOptions& options, LineSink* sink)
+{
+    FileReport archive = reportOf(container);
+    ReadingOptions ofMember = options;
+    ofMember.firstRejects = std::max<std::size_t>(options.firstRejects, 1); // validation names the first one
+    std::vector<Sha256> hashes;
+    for (std::size_t index = 0; index < container.members.size(); ++index) {
+        const std::string& name = container.members[index];
+        const auto source = container.openPart(index);
+        if (!source)
+            return within(name, source.error());
+        const Content content{.source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes};
+        auto member = readContent(content, reportOf(container), ofMember, sink);
+        if (!member)
+            return within(name, member.error());
+        if (index > 0 && member->profile != archive.profile)
+            return Error{ErrorCode::Refused, "the archive's files need different profiles: " + container.member + " ("
+                                                 + archive.profile + ") and " + name + " (" + member->profile
+                                                 + "); import them separately"};
+        member->member = name;
+        hashes.push_back(member->contentSha256);
+        addMember(archive, *member, options);
+    }
+    archive.contentSha256 = archiveHash(std::move(hashes));
+    return archive;
+}
+
+} // namespace
+
+Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink)
+{
+    const auto container = openContainer(fd, options.limits, options.sheet);
+    if (!container)
+        return container.error();
+    if (container->kind == ContainerKind::Workbook)
+        return readWorkbook(*container, options, sink);
+    if (!options.sheet.empty())
+        return Error{ErrorCode::Refused, "a sheet was named, but the file is not an .xlsx workbook"};
+    if (container->members.size() > 1)
+        return readArchive(*container, options, sink);
+    FileReport report = reportOf(*container);
+    report.member = container->member;
+    return readContent({.source = *container->content}, std::move(report), options, sink);
 }
 
 } // namespace tekil::reconciliation

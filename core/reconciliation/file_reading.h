@@ -15,9 +15,20 @@ namespace tekil::reconciliation {
 
 inline constexpr std::size_t kMostShown = 4'096; // bytes of a record
 
+// One file of a zip archive of several.
+struct MemberReport {
+    std::string name, dialect;
+    std::int64_t firstRecord = 1; // records are numbered through the whole archive
+    std::int64_t read = 0, lines = 0;
+    ProofState proof = ProofState::Unproved;
+};
+
 struct FileReport {
     ContainerKind container = ContainerKind::Plain;
-    std::string member;
+    std::string member; // of a zip archive of one file
+    std::vector<MemberReport> members; // of a zip archive of several
+    std::string sheet; // of a workbook: the one that was read
+    std::vector<std::string> sheets; // the visible ones
     std::int64_t fileBytes = 0, contentBytes = 0;
     Sha256 fileSha256{}, contentSha256{};
     std::string profile, title;
@@ -51,6 +62,7 @@ struct ReadingOptions {
     // Called often with how much of the content was read, and of how much where that is known before its end; false
     // ends the reading as Draining.
     std::function<bool(std::int64_t bytes, std::optional<std::int64_t> total)> goesOn = {};
+    std::string sheet = {}; // of a workbook; empty: the profile's, else the only one with a recognized header
 };
 
 // Lines go to `sink` too, where there is one. Refused: the whole file, and why; RequestInvalid never stands here.

@@ -23,6 +23,7 @@ class LineIdentities {
 public:
     LineIdentities(const Profile& profile, std::int64_t lines);
     LineIdentity next(const SettlementLine& line);
+    void restart() { m_seen = std::unordered_map<Uuid, int>(); } // at the next member of an archive
 
 private:
     const Profile& m_profile;

@@ -75,6 +75,23 @@ std::string lineJson(const SettlementLine& line)
     return json.member("raw", shown(line.raw)).take();
 }
 
+std::string textJson(const std::string& text)
+{
+    return quoteJson(shown(text));
+}
+
+std::string memberJson(const MemberReport& member)
+{
+    return JsonWriter()
+        .member("name", shown(member.name))
+        .member("dialect", shown(member.dialect))
+        .number("firstRecord", member.firstRecord)
+        .number("read", member.read)
+        .number("lines", member.lines)
+        .member("proof", nameOf(member.proof))
+        .take();
+}
+
 std::string findingJson(const Finding& finding)
 {
     return JsonWriter()
@@ -137,6 +154,12 @@ std::string reportJson(const FileReport& report)
     json.member("container", nameOf(report.container));
     if (!report.member.empty())
         json.member("member", shown(report.member));
+    if (!report.members.empty())
+        json.raw("members", listJson(report.members, memberJson));
+    if (!report.sheet.empty())
+        json.member("sheet", shown(report.sheet)).raw("sheets", listJson(report.sheets, textJson));
+    if (!report.unknownColumns.empty())
+        json.raw("unknownColumns", listJson(report.unknownColumns, textJson));
     json.number("fileBytes", report.fileBytes)
         .number("contentBytes", report.contentBytes)
         .member("fileSha256", hex(report.fileSha256))

@@ -81,7 +81,7 @@ class Storing : public LineSink {
 public:
     Storing(db::Transaction& transaction, ImportReport& report, std::int64_t providerId, const Profile& profile)
         : m_transaction(transaction), m_report(report), m_providerId(providerId),
-          m_identities(profile, report.file.lines)
+          m_identities(profile, report.file.lines), m_dialect(report.file.dialect)
     {
     }
 
@@ -89,8 +89,9 @@ public:
     {
         if (!m_done)
             return;
+        enterMember(line.record);
         // A notification tells beforehand what the account's statement will book, and that tells it again.
-        if (m_report.file.dialect.starts_with("camt.054"))
+        if (m_dialect.starts_with("camt.054"))
             line.state = MoneyState::Pending;
         m_batch.add(line, m_identities.next(line));
         if (m_batch.size() >= kBatch)
@@ -114,6 +115,7 @@ public:
     }
 
 private:
+    void enterMember(std::int64_t record);
     void storeLines();
     void storeRejects();
 
@@ -121,6 +123,8 @@ private:
     ImportReport& m_report;
     std::int64_t m_providerId;
     LineIdentities m_identities;
+    std::string m_dialect; // of the current member
+    std::size_t m_nextMember = 0;
     LineBatch m_batch;
     std::vector<RejectedRecord> m_rejects;
     Result<void> m_done;
@@ -148,6 +152,18 @@ Result<void> countInto(ImportReport& report, const db::Rows& rows)
             report.inserted += rows.int64(row, 2);
     }
     return {};
+}
+
+// Each member of an archive is stored like a file of its own, so a line that two members share is stored once.
+void Storing::enterMember(std::int64_t record)
+{
+    const std::vector<MemberReport>& members = m_report.file.members;
+    for (; m_nextMember < members.size() && members[m_nextMember].firstRecord <= record; ++m_nextMember) {
+        if (m_batch.size() > 0)
+            storeLines();
+        m_identities.restart();
+        m_dialect = members[m_nextMember].dialect;
+    }
 }
 
 void Storing::storeLines()
@@ -220,7 +236,8 @@ ReadingOptions firstReading(const Profile* profile, const ImportOptions& options
     return {.profile = profile,
             .limits = {},
             .firstLines = options.firstLines,
-            .goesOn = told(options, ImportPhase::Reading, known)};
+            .goesOn = told(options, ImportPhase::Reading, known),
+            .sheet = options.sheet};
 }
 
 // One file's import on one connection.
@@ -318,7 +335,9 @@ Result<void> Import::readByProvidersDays()
     m_ownDays = m_profile;
     m_ownDays->dayZone = *m_provider.zone;
     m_ownDays->cutOffMinute = cutOff;
-    auto read = readFile(m_fd, firstReading(&*m_ownDays, m_options, m_report.file.contentBytes));
+    ReadingOptions again = firstReading(&*m_ownDays, m_options, m_report.file.contentBytes);
+    again.sheet = m_report.file.sheet;
+    auto read = readFile(m_fd, again);
     if (!read)
         return read.error();
     m_report.file = *std::move(read);
@@ -391,7 +410,8 @@ Result<void> Import::store(db::Transaction& transaction)
                                .limits = {},
                                .firstLines = 0,
                                .firstRejects = 0,
-                               .goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes)};
+                               .goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes),
+                               .sheet = m_report.file.sheet};
     const auto read = readFile(m_fd, again, &storing);
     if (!read)
         return read.error();

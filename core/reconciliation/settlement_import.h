@@ -48,6 +48,7 @@ struct ImportOptions {
     std::function<bool(const ImportProgress&)> goesOn = {};
     // The last thing in the transaction that stores a file: what it writes stays with the import, or neither does.
     std::function<Result<void>(db::Transaction&, const ImportReport&)> within = {};
+    std::string sheet = {}; // of a workbook, as ReadingOptions::sheet
 };
 
 enum class ImportState : std::uint8_t {

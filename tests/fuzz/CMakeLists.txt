@@ -15,8 +15,8 @@ set(fuzz_sources
   core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
   core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
   core/providers/answer_rules.cpp core/providers/backoff_rules.cpp)
-file(GLOB settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
-  "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp" "${CMAKE_SOURCE_DIR}/core/reconciliation/readers/*.cpp")
+file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
+  "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
 list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|upload_jobs") # what needs a database
 list(APPEND fuzz_sources ${settlement_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
@@ -30,7 +30,7 @@ target_compile_definitions(tekil_fuzz PUBLIC _GLIBCXX_ASSERTIONS QT_NO_CAST_FROM
 target_link_libraries(tekil_fuzz PUBLIC Boost::boost Boost::json OpenSSL::Crypto Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP)
 
 foreach(target http_request idempotency_key money_text provider_answer
-    settlement_bai2 settlement_camt settlement_csv settlement_file settlement_swift)
+    settlement_bai2 settlement_camt settlement_csv settlement_file settlement_swift settlement_workbook)
   add_executable(fuzz_${target} ${target}.cpp)
   target_link_libraries(fuzz_${target} PRIVATE tekil_fuzz)
   target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer,address,undefined)

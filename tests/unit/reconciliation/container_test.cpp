@@ -46,6 +46,12 @@ std::string zipped(const std::vector<std::pair<std::string, std::string>>& files
     return bytesOf(path);
 }
 
+std::string statement(const std::string& reference, const std::string& amount, const std::string& closing)
+{
+    return ":20:S\n:25:DE02\n:28C:1\n:60F:C260309EUR0,00\n:61:2603090309C" + amount + "NTRFNONREF//" + reference
+           + "\n:62F:C260309EUR" + closing + "\n";
+}
+
 struct Answer {
     std::string refusal;
     FileReport report;
@@ -68,7 +74,10 @@ private Q_SLOTS:
     void gzipMembersFollowEachOther();
     void whatIsDamagedOrCutIsRefused();
     void bombsAreRefused();
-    void archivesAreForOneFile();
+    void unreadableArchivesAreRefused();
+    void membersAreReadInNameOrderAsOneFile();
+    void anArchiveIsAsWeakAsItsWeakestMember();
+    void membersNeedTheSameProfile();
     void aNameInAnArchiveLeadsNowhere();
     void onlyRegularFilesAreRead();
 };
@@ -128,18 +137,64 @@ void ContainerTest::bombsAreRefused()
             != std::string::npos);
 }
 
-void ContainerTest::archivesAreForOneFile()
+void ContainerTest::membersAreReadInNameOrderAsOneFile()
+{
+    const std::string first = statement("A1", "10,00", "10,00"), second = statement("A2", "25,00", "25,00");
+    const FileReport report
+        = answerFor(zipped({{"b.sta", second}, {"__MACOSX/._b.sta", "x"}, {"a.sta", first}})).report;
+    QCOMPARE(report.lines, 2);
+    QCOMPARE(report.sums.at("EUR").gross, 3'500);
+    QCOMPARE(report.proof, ProofState::Proved);
+    QVERIFY(acceptable(report));
+    QCOMPARE(report.firstLines.at(0).gross->minor(), 1'000);
+    QVERIFY(report.firstLines.at(1).record > report.firstLines.at(0).record);
+    QCOMPARE(report.members.at(1).name, std::string("b.sta"));
+    QVERIFY(report.findings.back().what.starts_with("b.sta: "));
+    QVERIFY(answerFor(zipped({{"1", second}, {"2", first}})).report.contentSha256 == report.contentSha256);
+    QVERIFY(answerFor(zipped({{"a.sta", first}, {"d/.DS_Store", "x"}})).report.contentSha256 == sha256(first));
+}
+
+void ContainerTest::anArchiveIsAsWeakAsItsWeakestMember()
+{
+    const auto why = [](const FileReport& report) {
+        const auto sound = acceptable(report);
+        return sound ? std::string() : sound.error().detail;
+    };
+    const FileReport wrong = answerFor(zipped({{"a.sta", statement("A1", "10,00", "10,00")},
+                                               {"b.sta", statement("A2", "25,00", "26,00")}}))
+                                 .report;
+    QCOMPARE(wrong.proof, ProofState::Contradicted);
+    QVERIFY(why(wrong).find("b.sta: ") != std::string::npos);
+
+    const std::string rows = "İşlem Tarihi;İşlem Tipi;Sipariş No;Brüt Tutar\n09.03.2026;Satış;1;10,00\n";
+    const std::string proved = rows + "Toplam;;;10,00\n";
+    QCOMPARE(answerFor(proved).report.proof, ProofState::Proved);
+    const FileReport mixed = answerFor(zipped({{"a.csv", proved}, {"b.csv", rows}})).report;
+    QCOMPARE(mixed.proof, ProofState::Unproved);
+    QCOMPARE(why(mixed), std::string());
+    const FileReport lossy = answerFor(zipped({{"a.csv", proved}, {"b.csv", rows + "09.03.2026;Satış;2;x\n"}})).report;
+    QVERIFY(why(lossy).find("b.csv: ") != std::string::npos);
+}
+
+void ContainerTest::membersNeedTheSameProfile()
+{
+    const std::string first = statement("A1", "10,00", "10,00");
+    QVERIFY(answerFor(zipped({{"a.sta", first}, {"b.csv", settlementFile("tekil-bank.csv")}}))
+                .refusal.find("a.sta (mt940) and b.csv (tekil-bank)")
+            != std::string::npos);
+    QVERIFY(answerFor(zipped({{"a.sta", first}, {"notes.txt", "hello"}})).refusal.starts_with("notes.txt: "));
+}
+
+void ContainerTest::unreadableArchivesAreRefused()
 {
     const std::string plain = settlementFile("tekil-bank.csv");
-    QVERIFY(answerFor(zipped({{"a.csv", plain}, {"b.csv", plain}})).refusal.find("2 files") != std::string::npos);
-    QVERIFY(answerFor(zipped({{"a/", ""}})).refusal.find("0 files") != std::string::npos);
+    QVERIFY(answerFor(zipped({{"a/", ""}})).refusal.find("no files") != std::string::npos);
     std::vector<std::pair<std::string, std::string>> many;
-    for (int i = 0; i < 17; ++i)
+    for (int i = 0; i < 2'001; ++i)
         many.emplace_back("f" + std::to_string(i) + "/", "");
-    QVERIFY(answerFor(zipped(many)).refusal.find("17 entries") != std::string::npos);
+    QVERIFY(answerFor(zipped(many)).refusal.find("2001 entries") != std::string::npos);
     QVERIFY(answerFor(zipped({{"[Content_Types].xml", "<x/>"}})).refusal.find("xlsx") != std::string::npos);
     QVERIFY(answerFor(zipped({{"a.csv", plain}}, "secret")).refusal.find("password") != std::string::npos);
-    // An archive in an archive is bytes that no profile knows.
     QVERIFY(!answerFor(zipped({{"a.zip", zipped({{"a.csv", plain}})}})).refusal.empty());
     QVERIFY(!answerFor(gzipped(gzipped(plain))).refusal.empty());
 }

@@ -126,7 +126,8 @@ begin
                    as g (line_key, occurrence, line_hash, physical_line, kind, amount, currency)
               cross join lateral (select * from tekil.settlement_line x where x.provider_id = provider and x.line_key = g.line_key
                                      and x.occurrence = g.occurrence offset 0) l
-             where l.file_id <> file),
+             -- An earlier member of an archive has the same file id.
+             where l.line_id < coalesce(added[1], l.line_id + 1)),
         corrected as (
             insert into tekil.settlement_consequence (file_id, line_id, payment_id, is_corrected, facts, state, next_at)
             select file, k.line_id, k.payment_id, true, jsonb_strip_nulls(jsonb_build_object('physicalLine', k.physical_line,

@@ -23,8 +23,8 @@ as $$
          select (e.one ->> 'declared')::numeric * 10::numeric ^ c.exponent as closing_minor
            from jsonb_array_elements(f.findings) with ordinality e (one, place)
            join tekil.currency c on c.code = s.currency
-          where e.one ->> 'what' like 'closing balance of %'
-            and tekil.account_name(substr(e.one ->> 'what', 20)) in (s.account, s.account || s.currency)
+          where e.one ->> 'what' like '%closing balance of %' -- in an archive, after the member's name
+            and tekil.account_name(substring(e.one ->> 'what' from 'closing balance of (.*)$')) in (s.account, s.account || s.currency)
             and e.one ->> 'declared' ~ '^-?[0-9]{1,30}([.][0-9]{1,9})?$'
           order by (e.one ->> 'physicalLine')::bigint desc, e.place desc limit 1) b on true
      where f.file_id = note_span.file_id and f.kind = 'statement'

@@ -1,0 +1,102 @@
+#include "core/reconciliation/profile_choice.h"
+
+#include "core/reconciliation/sniff.h"
+
+namespace tekil::reconciliation {
+
+namespace {
+
+struct SheetProbe {
+    bool isEmpty = false;
+    bool fits = false;
+    std::optional<Error> error;
+};
+
+// An error in a sheet matters only if that sheet is chosen, or if none fits.
+SheetProbe probeSheet(const OpenContainer& workbook, std::size_t index, const ReadingOptions& options, bool needsFit)
+{
+    SheetProbe probe;
+    std::string head;
+    const auto source = workbook.openPart(index);
+    const auto read = source ? readPiece(**source, head, needsFit ? kSniffed : 1) : source.error();
+    if (!read)
+        probe.error = read.error();
+    probe.isEmpty = head.empty() && read;
+    if (head.empty() || !needsFit)
+        return probe;
+    const auto found = options.profile ? sniff(head, std::span(options.profile, 1)) : chooseProfile(head, options);
+    if (!found) {
+        probe.fits = found.error().code == ErrorCode::InvalidArgument; // several profiles recognize it
+        probe.error = probe.error.value_or(found.error());
+        return probe;
+    }
+    const Profile& profile = **found;
+    const auto own = profile.sheet.empty() ? Result<std::size_t>(index) : findSheet(workbook, profile.sheet);
+    probe.fits = own && *own == index;
+    if (!probe.fits)
+        probe.error = Error{ErrorCode::Refused, "the profile " + profile.name + " reads only the sheet \""
+                                                    + profile.sheet + "\"; name this sheet to import it"};
+    return probe;
+}
+
+Result<std::size_t> onlyFittingSheet(const OpenContainer& workbook, const std::vector<SheetProbe>& probes,
+                                     bool hasProfile)
+{
+    std::vector<std::string> fitting, filled;
+    std::size_t lastFitting = 0, firstFilled = 0;
+    for (std::size_t index = 0; index < probes.size(); ++index) {
+        if (probes[index].isEmpty)
+            continue;
+        if (filled.empty())
+            firstFilled = index;
+        filled.push_back(workbook.sheets[index]);
+        if (probes[index].fits) {
+            fitting.push_back(workbook.sheets[index]);
+            lastFitting = index;
+        }
+    }
+    if (fitting.size() == 1)
+        return lastFitting;
+    if (fitting.size() > 1)
+        return Error{ErrorCode::Refused, "several sheets can be imported: " + quotedNames(fitting)
+                                             + "; choose one at a time (--sheet NAME)"};
+    if (filled.empty())
+        return Error{ErrorCode::Refused, "the workbook's visible sheets are empty"};
+    if (filled.size() == 1 && hasProfile)
+        return firstFilled; // its reader names the missing columns
+    const std::string cause = "sheet \"" + filled.front() + "\": " + probes[firstFilled].error->detail;
+    return Error{ErrorCode::Refused,
+                 filled.size() == 1 ? cause : "none of the sheets " + quotedNames(filled) + " can be read; " + cause};
+}
+
+} // namespace
+
+Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions& options)
+{
+    if (options.profile)
+        return options.profile;
+    auto shipped = sniff(head, shippedProfiles());
+    if (shipped || options.written.empty() || shipped.error().code == ErrorCode::InvalidArgument)
+        return shipped;
+    auto own = sniff(head, options.written);
+    return own ? own : shipped;
+}
+
+Result<SheetChoice> chooseSheet(const OpenContainer& workbook, const ReadingOptions& options)
+{
+    const std::string& named = options.sheet.empty() && options.profile ? options.profile->sheet : options.sheet;
+    std::vector<SheetProbe> probes;
+    for (std::size_t index = 0; index < workbook.sheets.size(); ++index)
+        probes.push_back(probeSheet(workbook, index, options, named.empty()));
+    const auto chosen = named.empty() ? onlyFittingSheet(workbook, probes, options.profile != nullptr)
+                                      : findSheet(workbook, named);
+    if (!chosen)
+        return chosen.error();
+    SheetChoice choice{.index = *chosen, .others = {}};
+    for (std::size_t index = 0; index < probes.size(); ++index)
+        if (index != *chosen && !probes[index].isEmpty)
+            choice.others.push_back(workbook.sheets[index]);
+    return choice;
+}
+
+} // namespace tekil::reconciliation
