@@ -8,13 +8,14 @@ namespace tekil::reconciliation {
 
 namespace {
 
-constexpr std::array<std::pair<Charset, std::string_view>, 6> kNames{{
+constexpr std::array<std::pair<Charset, std::string_view>, 7> kNames{{
     {Charset::Utf8, "utf-8"},
     {Charset::Utf16Le, "utf-16le"},
     {Charset::Utf16Be, "utf-16be"},
     {Charset::Windows1254, "windows-1254"},
     {Charset::Latin5, "iso-8859-9"},
     {Charset::Latin1, "iso-8859-1"},
+    {Charset::Windows1252, "windows-1252"},
 }};
 
 bool continues(std::string_view bytes, std::size_t at, std::size_t count)
@@ -127,6 +128,9 @@ Decoder::Decoder(Charset charset) : m_charset(charset)
         m_table = table;
     } else if (charset == Charset::Latin1) {
         static const std::vector<std::string> table = tableOf(Charset::Latin1);
+        m_table = table;
+    } else if (charset == Charset::Windows1252) {
+        static const std::vector<std::string> table = tableOf(Charset::Windows1252);
         m_table = table;
     }
 }

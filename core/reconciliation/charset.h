@@ -10,7 +10,7 @@
 
 namespace tekil::reconciliation {
 
-enum class Charset : std::uint8_t { Utf8, Utf16Le, Utf16Be, Windows1254, Latin5, Latin1 };
+enum class Charset : std::uint8_t { Utf8, Utf16Le, Utf16Be, Windows1254, Latin5, Latin1, Windows1252 };
 std::string_view nameOf(Charset charset);
 std::optional<Charset> charsetOf(std::string_view name);
 

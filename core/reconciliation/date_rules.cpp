@@ -71,13 +71,19 @@ bool takeOffset(std::string_view& text, std::optional<int>& seconds)
     return true;
 }
 
-bool takePart(std::string_view& text, std::string_view& pattern, CivilTime& time)
+bool takePart(std::string_view& text, std::string_view& pattern, bool afterDigits, CivilTime& time)
 {
     const auto part = [&](std::string_view name, int& value) {
         if (!pattern.starts_with(name))
             return 0;
         pattern.remove_prefix(name.size());
-        return takeNumber(text, name.size(), value) ? 1 : -1;
+        // A day, month or hour may have one digit where a separator or the end bounds it on both sides.
+        const bool isBounded = !afterDigits
+                               && (pattern.empty()
+                                   || std::string_view("./-: T").find(pattern.front()) != std::string_view::npos);
+        const bool isShort = isBounded && (name == "dd" || name == "MM" || name == "HH")
+                             && (text.size() < 2 || !isDigit(text[1]));
+        return takeNumber(text, isShort ? 1 : name.size(), value) ? 1 : -1;
     };
     for (auto [name, value] : {std::pair{std::string_view("yyyy"), &time.date.year},
                                {"MM", &time.date.month},
@@ -138,16 +144,15 @@ std::int64_t daysSince1970(const CivilDate& date)
 
 Result<CivilTime> readTime(std::string_view cell, const std::string& pattern)
 {
-    const Error wrong{ErrorCode::RequestInvalid,
-                      "\"" + std::string(trimmed(cell).substr(0, 40)) + "\" is no date of this file"};
-    std::string_view text = trimmed(cell);
+    const std::string_view whole = trimmed(cell);
+    std::string_view text = whole;
     std::string_view left = pattern;
     CivilTime time;
-    while (!left.empty())
-        if (!takePart(text, left, time))
-            return wrong;
-    if (!text.empty())
-        return wrong;
+    bool fits = true;
+    while (fits && !left.empty())
+        fits = takePart(text, left, text.size() < whole.size() && isDigit(whole[whole.size() - text.size() - 1]), time);
+    if (!fits || !text.empty())
+        return Error{ErrorCode::RequestInvalid, "\"" + std::string(whole.substr(0, 40)) + "\" is not a valid date"};
     if (!exists(time.date))
         return Error{ErrorCode::RequestInvalid,
                      "\"" + std::string(trimmed(cell).substr(0, 40)) + "\": the calendar has no such day"};

@@ -38,7 +38,8 @@ struct CivilTime {
 };
 
 // Reads text by a pattern: yyyy yy MM dd HH mm ss, F (a fraction, with its dot, or nothing), Z (an offset: Z, +0300,
-// +03:00), and every other character as itself. RequestInvalid: it does not fit, or there is no such day.
+// +03:00), and every other character as itself. Between separators, dd, MM and HH also take one digit.
+// RequestInvalid: it does not fit, or there is no such day.
 Result<CivilTime> readTime(std::string_view text, const std::string& pattern);
 Result<CivilTime> readTime(std::string_view text, const std::vector<std::string>& patterns);
 

@@ -100,7 +100,7 @@ Result<Profile> profileFor(std::string_view head, const ReadingOptions& options,
         return Error{ErrorCode::Refused, isSheet ? "the sheet is empty" : "the file is empty"};
     if (head.starts_with("PK\x03\x04") || head.starts_with("\x1F\x8B"))
         return Error{ErrorCode::Refused, "a workbook or archive inside an archive cannot be read; unpack it first"};
-    const auto found = chooseProfile(head, options);
+    const auto found = chooseProfile(head, options, isSheet);
     if (!found)
         return found.error();
     Profile profile = **found;

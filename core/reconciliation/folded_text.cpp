@@ -61,6 +61,26 @@ std::string folded(std::string_view text)
     return out;
 }
 
+std::string wordOf(std::string_view text)
+{
+    std::string word = folded(text);
+    return word.empty() ? std::string(trimmed(text)) : word;
+}
+
+std::string upperCase(std::string_view text)
+{
+    std::string out(text);
+    for (char& c : out)
+        if (c >= 'a' && c <= 'z')
+            c = static_cast<char>(c - 'a' + 'A');
+    return out;
+}
+
+bool hasDigit(std::string_view text)
+{
+    return text.find_first_of("0123456789") != std::string_view::npos;
+}
+
 std::string_view trimmed(std::string_view text)
 {
     constexpr std::string_view kNoBreak = "\xC2\xA0";

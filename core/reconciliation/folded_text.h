@@ -10,6 +10,13 @@ namespace tekil::reconciliation {
 // underscores and other signs become spaces. Takes UTF-8; what is no letter or digit there is kept as it is.
 std::string folded(std::string_view text);
 
+// folded(), but a text of signs alone, such as "+" or "+/-", stays as it is.
+std::string wordOf(std::string_view text);
+
+std::string upperCase(std::string_view text); // ASCII letters only
+
+bool hasDigit(std::string_view text);
+
 // The text without blanks around it; no-break spaces are blanks.
 std::string_view trimmed(std::string_view text);
 

@@ -14,7 +14,7 @@ Error invalid(std::string_view text, const char* why)
 {
     constexpr std::size_t kShown = 40;
     std::string shown(text.substr(0, kShown));
-    return Error{ErrorCode::AmountInvalid, "\"" + shown + "\" is no number of this file: " + why};
+    return Error{ErrorCode::AmountInvalid, "\"" + shown + "\" is not a valid amount: " + why};
 }
 
 bool isDigit(char c)
@@ -107,8 +107,12 @@ Result<std::string> plainDecimal(std::string_view cell, const NumberRules& rules
     if (!takeSign(text, rules, negative))
         return invalid(cell, "it has two signs");
     std::string out;
-    if (!takeWhole(text, rules, out))
-        return invalid(cell, "its digits are not grouped as they should be");
+    if (text.size() > 1 && text.front() == rules.decimal && isDigit(text[1]) && !rules.minorUnits)
+        out = "0";
+    else if (text.empty() || !isDigit(text.front()))
+        return invalid(cell, "it does not begin with a digit");
+    else if (!takeWhole(text, rules, out))
+        return invalid(cell, "its digits are not in groups of three");
     const std::size_t first = out.find_first_not_of('0');
     if (out.size() > 1 && out.front() == '0') {
         if (!rules.leadingZeros)
@@ -137,7 +141,7 @@ Result<std::string> plainDecimal(std::string_view cell, const NumberRules& rules
         text = {};
     }
     if (!text.empty())
-        return invalid(cell, "it has other characters than this file's numbers have");
+        return invalid(cell, "it has an unexpected character or separator");
     if (out.size() > kMostDigits)
         return invalid(cell, "it is too long");
     return negative ? "-" + out : out;
@@ -148,9 +152,12 @@ Result<Money> readMoney(std::string_view text, const NumberRules& rules, Currenc
     const auto decimal = plainDecimal(text, rules);
     if (!decimal)
         return decimal.error();
-    const auto minor = minorFromDecimal(*decimal, rules.minorUnits ? 0 : currency.exponent());
+    const auto minor = rules.impliedDecimals > 0
+                           ? minorFromDecimal(*decimal + "e-" + std::to_string(rules.impliedDecimals),
+                                              currency.exponent())
+                           : minorFromDecimal(*decimal, rules.minorUnits ? 0 : currency.exponent());
     if (!minor)
-        return Error{minor.error().code, "\"" + std::string(trimmed(text)) + "\" is no amount of "
+        return Error{minor.error().code, "\"" + std::string(trimmed(text)) + "\" is not an amount in "
                                              + std::string(currency.code()) + ": " + minor.error().detail};
     // The lowest int64 has no counterpart, and no file has it.
     if (*minor == INT64_MIN)
@@ -158,10 +165,11 @@ Result<Money> readMoney(std::string_view text, const NumberRules& rules, Currenc
     return Money(*minor, currency);
 }
 
-Result<Money> readRounded(std::string_view text, const NumberRules& rules, Currency currency)
+Result<Money> readRounded(std::string_view text, const NumberRules& rules, Currency currency, std::int64_t* remainder)
 {
     auto exact = readMoney(text, rules, currency);
-    if (exact || !rules.fractions || rules.minorUnits || exact.error().code != ErrorCode::AmountInvalid)
+    if (exact || !rules.fractions || rules.minorUnits || rules.impliedDecimals > 0
+        || exact.error().code != ErrorCode::AmountInvalid)
         return exact;
     constexpr int kMoreDecimals = 8;
     constexpr std::int64_t kWhole = 100'000'000;
@@ -171,7 +179,10 @@ Result<Money> readRounded(std::string_view text, const NumberRules& rules, Curre
     if (!parts)
         return exact;
     const std::int64_t rest = *parts % kWhole;
-    return Money(*parts / kWhole + (rest >= kWhole / 2 ? 1 : rest <= -kWhole / 2 ? -1 : 0), currency);
+    const std::int64_t carry = rest >= kWhole / 2 ? 1 : rest <= -kWhole / 2 ? -1 : 0;
+    if (remainder)
+        *remainder = rest - carry * kWhole;
+    return Money(*parts / kWhole + carry, currency);
 }
 
 std::optional<std::int64_t> readCount(std::string_view text)

@@ -22,6 +22,8 @@ struct NumberRules {
     bool minorUnits = false;   // whole numbers of minor units
     bool openDecimals = false; // "800," is a number
     bool fractions = false;    // costs and net amounts have parts of a minor unit, and are rounded
+    bool anyDecimal = false; // a file may use either decimal separator throughout
+    int impliedDecimals = 0; // whole numbers with so many decimals in every currency
 };
 
 // The number as the decimal text of core/base/money. AmountInvalid, and why.
@@ -32,7 +34,9 @@ Result<Money> readMoney(std::string_view text, const NumberRules& rules, Currenc
 
 // A cost or a net amount: where the rules allow parts of a minor unit it is rounded to the nearest, halves away from
 // zero.
-Result<Money> readRounded(std::string_view text, const NumberRules& rules, Currency currency);
+// `remainder` receives what rounding removed, in 10^-8 of a minor unit.
+Result<Money> readRounded(std::string_view text, const NumberRules& rules, Currency currency,
+                          std::int64_t* remainder = nullptr);
 
 // A whole number from 0 to 10^12: counts, instalments.
 std::optional<std::int64_t> readCount(std::string_view text);

@@ -1,28 +1,31 @@
 #include "core/reconciliation/profile.h"
 
-#include "core/base/check.h"
 #include "core/reconciliation/folded_text.h"
-#include "settlement_profiles.h"
 
 #include <toml++/toml.h>
 
 #include <algorithm>
-#include <cstdio>
-#include <fstream>
 #include <sstream>
 
 namespace tekil::reconciliation {
 
 namespace {
 
-constexpr std::array<std::string_view, kRoles> kRoleNames{
-    "type",        "direction",  "gross",         "gross_debit",  "gross_credit",      "original_gross", "net",
-    "net_debit",   "net_credit", "fee_direction", "currency",     "original_currency", "net_currency",   "fee_currency",
-    "event_at",    "event_time", "event_zone",    "booking_date", "value_date",        "status",         "instalment",
-    "instalments", "operation",  "merchant",      "provider",     "original",          "modification",   "payout",
-    "rrn",         "arn",        "auth_code",     "terminal",     "acquirer_merchant", "bank",           "end_to_end",
-    "card",        "narrative",  "balance",       "payout_amount"};
-static_assert(kRoleNames.back() == "payout_amount");
+constexpr std::array<std::string_view, kRoles> kRoleNames{"type",          "direction",    "gross",
+                                                          "gross_debit",   "gross_credit", "original_gross",
+                                                          "net",           "net_debit",    "net_credit",
+                                                          "fee_direction", "currency",     "original_currency",
+                                                          "net_currency",  "fee_currency", "event_at",
+                                                          "event_time",    "event_zone",   "booking_date",
+                                                          "value_date",    "status",       "instalment",
+                                                          "instalments",   "operation",    "merchant",
+                                                          "provider",      "original",     "modification",
+                                                          "payout",        "rrn",          "arn",
+                                                          "auth_code",     "terminal",     "acquirer_merchant",
+                                                          "bank",          "end_to_end",   "card",
+                                                          "narrative",     "balance",      "payout_amount",
+                                                          "payout_date",   "remarks"};
+static_assert(kRoleNames.back() == "remarks");
 
 constexpr std::array<std::string_view, ControlRule::kFields> kFieldNames{
     "currency", "count", "gross", "gross_credit", "gross_debit", "fee", "fee_credit", "fee_debit", "net", "period"};
@@ -34,6 +37,12 @@ std::optional<Role> roleOf(std::string_view name)
     if (found == kRoleNames.end())
         return std::nullopt;
     return static_cast<Role>(found - kRoleNames.begin());
+}
+
+// "#3" is the third column, whatever its name.
+std::string columnKey(const std::string& text)
+{
+    return text.starts_with('#') && readCount(std::string_view(text).substr(1)) ? text : wordOf(text);
 }
 
 // Reads one table strictly: what is wrong is named with its line, and so is what nobody asked for.
@@ -78,7 +87,7 @@ public:
             return out;
         const auto add = [&](const toml::node& item) {
             if (const auto text = item.value_exact<std::string>())
-                out.push_back(fold ? folded(*text) : *text);
+                out.push_back(fold ? columnKey(*text) : *text);
             else
                 wrong(item, std::string(key) + " must be a text or a list of texts");
         };
@@ -153,6 +162,9 @@ void readNumber(const toml::table& source, Profile& profile, std::string& wrong)
     table.read("exponent", number.exponent);
     table.read("fractions", number.fractions);
     table.read("minor_units", number.minorUnits);
+    constexpr int kMostImplied = 8;
+    table.readInt("implied_decimals", number.impliedDecimals, kMostImplied);
+    table.read("any_decimal", number.anyDecimal);
     table.done();
 }
 
@@ -169,14 +181,19 @@ bool isReference(Role role)
 void readColumns(const toml::table& source, Profile& profile, std::string& wrong)
 {
     Table table(source, wrong);
-    for (std::size_t role = 0; role < kRoles; ++role)
+    for (std::size_t role = 0; role < kRoles; ++role) {
         profile.columns[role] = table.words(kRoleNames[role], true);
+        profile.labels[role] = table.words(kRoleNames[role], false);
+    }
     profile.fees = table.words("fees", true);
-    for (const std::string& name : table.words("required", false)) {
-        if (const auto role = roleOf(name))
-            profile.required.push_back(*role);
-        else
-            table.wrong("required: there is no column \"" + name + "\"");
+    for (const auto& [key, roles] : {std::pair{"required", &profile.required}, std::pair{"one_of", &profile.oneOf},
+                                     std::pair{"first_filled", &profile.firstFilled}}) {
+        for (const std::string& name : table.words(key, false)) {
+            if (const auto role = roleOf(name))
+                roles->push_back(*role);
+            else
+                table.wrong(std::string(key) + ": there is no column \"" + name + "\"");
+        }
     }
     for (const std::string& name : table.words("key", false)) {
         const auto role = roleOf(name);
@@ -193,7 +210,7 @@ void readKinds(const toml::table& source, Profile& profile, std::string& wrong)
     Table table(source, wrong);
     for (const auto& [key, node] : source) {
         const auto kind = lineKindOf(key.str());
-        if (key.str() == "other")
+        if (key.str() == "other" || key.str() == "without_gross")
             continue;
         if (!kind) {
             table.wrong(node, "\"" + std::string(key.str()) + "\" is no kind of line");
@@ -202,26 +219,55 @@ void readKinds(const toml::table& source, Profile& profile, std::string& wrong)
         for (const std::string& word : table.words(key.str(), false)) {
             if (word.ends_with('*'))
                 profile.kindPrefixes.emplace_back(folded(word), *kind);
-            else if (profile.kinds.emplace(folded(word), *kind).first->second != *kind)
+            else if (profile.kinds.emplace(wordOf(word), *kind).first->second != *kind)
                 table.wrong(node, "\"" + word + "\" stands for two kinds");
         }
     }
-    std::string other;
-    table.read("other", other);
-    if (!other.empty()) {
-        profile.otherKind = lineKindOf(other);
-        if (!profile.otherKind)
-            table.wrong("\"" + other + "\" is no kind of line");
+    for (const auto& [key, kind] :
+         {std::pair{"other", &profile.otherKind}, std::pair{"without_gross", &profile.kindWithoutGross}}) {
+        std::string name;
+        table.read(key, name);
+        *kind = lineKindOf(name);
+        if (!name.empty() && !*kind)
+            table.wrong("\"" + name + "\" is no kind of line");
     }
+}
+
+void readReversedKinds(const toml::table& source, Profile& profile, std::string& wrong)
+{
+    Table table(source, wrong);
+    for (const auto& [key, node] : source) {
+        const auto from = lineKindOf(key.str());
+        const auto to = lineKindOf(node.value_or(std::string()));
+        if (from && to)
+            profile.reversedKinds.emplace(*from, *to);
+        else
+            table.wrong(node, "reversed_kinds needs a kind of line on both sides");
+    }
+}
+
+void readIgnored(Table& table, Profile& profile)
+{
+    profile.hasIgnoreList = table.take("ignore") != nullptr;
+    for (const std::string& name : table.words("ignore", false)) {
+        // A bare "*" is a column's name: no profile can ignore everything at once.
+        if (name.ends_with('*') && !folded(name).empty())
+            profile.ignoredPrefixes.push_back(folded(name));
+        else
+            profile.ignored.push_back(columnKey(name));
+    }
+    profile.currencyLabels = table.words("currency_labels", true);
 }
 
 void readControl(const toml::table& source, Profile& profile, std::string& wrong)
 {
     Table table(source, wrong);
     ControlRule rule;
-    choose<ControlRule::Act>(
-        table, "act", rule.act,
-        {{"total", ControlRule::Act::Total}, {"end", ControlRule::Act::End}, {"skip", ControlRule::Act::Skip}});
+    choose<ControlRule::Act>(table, "act", rule.act,
+                             {{"total", ControlRule::Act::Total},
+                              {"end", ControlRule::Act::End},
+                              {"skip", ControlRule::Act::Skip},
+                              {"balance", ControlRule::Act::Balance}});
     constexpr int kMostCells = 256;
     if (table.take("cell"))
         rule.cell = 0;
@@ -240,7 +286,7 @@ void readControl(const toml::table& source, Profile& profile, std::string& wrong
         if (const auto index = node->value_exact<std::int64_t>(); index && *index >= 0 && *index <= kMostCells)
             rule.fields[field].index = static_cast<int>(*index);
         else if (const auto name = node->value_exact<std::string>())
-            rule.fields[field].column = folded(*name);
+            rule.fields[field].column = columnKey(*name);
         else
             table.wrong(*node, std::string(kFieldNames[field]) + " must be a cell's number or a column's name");
     }
@@ -254,7 +300,7 @@ void readRecords(Table& table, Profile& profile)
         for (const auto& [key, node] : *names) {
             const auto code = node.value_exact<std::string>();
             if (code && Currency::fromCode(*code))
-                profile.currencyNames.emplace(std::string(key.str()), *code);
+                profile.currencyNames.emplace(upperCase(key.str()), *code);
             else
                 table.wrong(node, "\"" + std::string(key.str()) + "\" must name a currency's code");
         }
@@ -264,7 +310,7 @@ void readRecords(Table& table, Profile& profile)
             const auto seconds = node.value_exact<std::int64_t>();
             constexpr std::int64_t kMost = 15 * 3600;
             if (seconds && *seconds >= -kMost && *seconds <= kMost)
-                profile.zones.emplace(std::string(key.str()), static_cast<int>(*seconds));
+                profile.zones.emplace(upperCase(key.str()), static_cast<int>(*seconds));
             else
                 table.wrong(node, "a zone is an offset in seconds");
         }
@@ -323,8 +369,9 @@ void readFile(Table& table, Profile& profile)
     else
         profile.separator = separator.front();
     table.read("quotes", profile.quotes);
-    constexpr int kMostPreamble = 60;
-    table.readInt("preamble", profile.preamble, kMostPreamble);
+    table.readInt("preamble", profile.preamble, kMostTitleRows);
+    table.read("sheet", profile.sheet);
+    table.read("detect_formats", profile.detectFormats);
     table.read("header_record", profile.headerRecord);
     table.read("body_record", profile.bodyRecord);
     table.read("padded_cells", profile.paddedCells);
@@ -356,6 +403,7 @@ void readMoneyRules(Table& table, Profile& profile)
     profile.creditWords = table.words("credit_words", true);
     profile.bookedWords = table.words("booked_words", true);
     profile.refusedWords = table.words("refused_words", true);
+    profile.pendingWords = table.words("pending_words", true);
 }
 
 void checkWhole(Table& table, const Profile& profile)
@@ -412,6 +460,13 @@ std::string_view nameOf(Role role)
     return kRoleNames[static_cast<std::size_t>(role)];
 }
 
+bool ignores(const Profile& profile, const std::string& name)
+{
+    return std::ranges::find(profile.ignored, name) != profile.ignored.end()
+           || std::ranges::any_of(profile.ignoredPrefixes,
+                                  [&](const std::string& prefix) { return name.starts_with(prefix); });
+}
+
 Result<Profile> readProfile(const std::string& text, const std::string& name)
 {
     toml::table source;
@@ -434,6 +489,9 @@ Result<Profile> readProfile(const std::string& text, const std::string& name)
         readColumns(*columns, profile, wrong);
     if (const toml::table* kinds = table.table("kinds"))
         readKinds(*kinds, profile, wrong);
+    if (const toml::table* reversed = table.table("reversed_kinds"))
+        readReversedKinds(*reversed, profile, wrong);
+    readIgnored(table, profile);
     readRecords(table, profile);
     table.done();
     if (wrong.empty())
@@ -447,57 +505,6 @@ std::optional<int> readCutOff(std::string_view text)
 {
     const auto time = readTime("1970-01-01 " + std::string(text), std::string("yyyy-MM-dd HH:mm"));
     return time ? std::optional(time->hour * 60 + time->minute) : std::nullopt;
-}
-
-const std::vector<Profile>& shippedProfiles()
-{
-    static const std::vector<Profile> profiles = [] {
-        std::vector<Profile> out;
-        for (const auto& [name, text] : resources::settlementProfiles) {
-            auto profile = readProfile(std::string(text), std::string(name));
-            if (!profile)
-                std::fprintf(stderr, "%s\n", profile.error().detail.c_str());
-            TEKIL_CHECK(profile.ok());
-            out.push_back(std::move(*profile));
-        }
-        return out;
-    }();
-    return profiles;
-}
-
-const Profile* shippedProfile(std::string_view name)
-{
-    for (const Profile& profile : shippedProfiles())
-        if (profile.name == name)
-            return &profile;
-    return nullptr;
-}
-
-std::vector<std::pair<std::string_view, std::string_view>> shippedTexts()
-{
-    std::vector<std::pair<std::string_view, std::string_view>> out;
-    for (const auto& [name, text] : resources::settlementProfiles)
-        out.emplace_back(name, text);
-    return out;
-}
-
-Result<Profile> profileNamed(const std::string& name)
-{
-    if (const Profile* shipped = shippedProfile(name))
-        return *shipped;
-    if (!name.ends_with(".toml")) {
-        std::string known;
-        for (const Profile& profile : shippedProfiles())
-            known += (known.empty() ? "" : ", ") + profile.name;
-        return Error{ErrorCode::InvalidArgument,
-                     "there is no profile \"" + name + "\"; it is a file that ends in .toml, or one of " + known};
-    }
-    std::ifstream file(name, std::ios::binary);
-    std::ostringstream text;
-    text << file.rdbuf();
-    if (!file)
-        return Error{ErrorCode::InvalidArgument, "the profile " + name + " cannot be read"};
-    return readProfile(text.str(), name);
 }
 
 } // namespace tekil::reconciliation

@@ -64,9 +64,11 @@ enum class Role : std::uint8_t {
     Card,
     Narrative,
     Balance,
-    PayoutAmount
+    PayoutAmount,
+    PayoutDate,
+    Remark // counts as a status where it has a pending or refused word; otherwise checked like an unknown column
 };
-inline constexpr std::size_t kRoles = 39;
+inline constexpr std::size_t kRoles = 41;
 std::string_view nameOf(Role role);
 
 // Where the direction of money comes from; never from a word that the profile does not list.
@@ -79,7 +81,7 @@ enum class SignRule : std::uint8_t {
 
 // A record that is no line: totals, the end, or something to leave out.
 struct ControlRule {
-    enum class Act : std::uint8_t { Total, End, Skip };
+    enum class Act : std::uint8_t { Total, End, Skip, Balance };
     enum class Field : std::uint8_t {
         Currency,
         Count,
@@ -106,6 +108,8 @@ struct ControlRule {
     bool ends = false; // it is also the file's end
 };
 
+inline constexpr int kMostTitleRows = 60;
+
 struct Profile {
     std::string name, title;
     int version = 0; // of one that a person wrote into the database (profile_store.h)
@@ -125,7 +129,8 @@ struct Profile {
 
     char separator = ',';
     bool quotes = true;
-    int preamble = 0; // lines before the header, at most
+    int preamble = 0; // title rows that schema 27 allowed; every profile now allows kMostTitleRows
+    bool detectFormats = false; // a spreadsheet may have changed the formats of numbers and dates
     std::string headerRecord; // record-typed files: the first cell of the header, and of lines
     std::string bodyRecord;
     bool paddedCells = false; // lines may have more cells than the header, all empty
@@ -136,23 +141,34 @@ struct Profile {
     SignRule sign = SignRule::Signed;
     bool feeNegated = false; // costs stand below zero
     std::optional<Currency> currency;
-    std::map<std::string, std::string> currencyNames; // "TL" = "TRY", to the letter
+    std::map<std::string, std::string> currencyNames; // "TL" = "TRY"; in upper case
     std::array<std::vector<std::string>, kRoles> columns; // names of each role, folded, the first present counts
     std::vector<std::string> fees; // columns of costs, folded; those present are summed
+    std::array<std::vector<std::string>, kRoles> labels; // `columns` as written, for messages
     std::vector<Role> required;
+    std::vector<Role> oneOf; // a file with sales needs one of these columns
+    std::vector<Role> firstFilled; // each row takes the first of the role's columns that is not empty
+    bool hasIgnoreList = false; // false in profiles written before the key existed
+    std::vector<std::string> ignored, ignoredPrefixes; // columns and title rows, folded
+    std::vector<std::string> currencyLabels; // of title rows that give the file's currency, folded
     std::vector<Role> key; // references by which the source tells its lines apart; none: it has no such
     std::map<std::string, LineKind> kinds; // by the type's word, folded
     std::vector<std::pair<std::string, LineKind>> kindPrefixes; // "T11*": words that begin so, where none is equal
     std::optional<LineKind> otherKind; // of words that are not listed; none: the row is refused
+    std::optional<LineKind> kindWithoutGross; // of a row that moves money but has no gross amount
+    std::map<LineKind, LineKind> reversedKinds; // for a row whose money goes against its kind's direction
     std::vector<std::string> debitWords, creditWords; // folded
     // Of a column "status", where the file has it: rows whose money moved, and rows that moved none. Folded.
-    std::vector<std::string> bookedWords, refusedWords;
+    std::vector<std::string> bookedWords, refusedWords, pendingWords;
     std::map<std::string, int> zones; // abbreviation → offset in seconds
     std::vector<ControlRule> controls;
 
     bool payoutsBalance = false; // a payout is the sum of its lines
     std::int64_t roundingMinor = 0;
 };
+
+// Whether the profile ignores a column or a title row of this folded name.
+bool ignores(const Profile& profile, const std::string& name);
 
 // InvalidArgument, with the file's name and line, for everything that is not as resources/settlement/README.md says.
 Result<Profile> readProfile(const std::string& toml, const std::string& name);

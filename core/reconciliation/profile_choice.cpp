@@ -1,6 +1,9 @@
 #include "core/reconciliation/profile_choice.h"
 
 #include "core/reconciliation/sniff.h"
+#include "core/reconciliation/table_fit.h"
+
+#include <algorithm>
 
 namespace tekil::reconciliation {
 
@@ -24,7 +27,8 @@ SheetProbe probeSheet(const OpenContainer& workbook, std::size_t index, const Re
     probe.isEmpty = head.empty() && read;
     if (head.empty() || !needsFit)
         return probe;
-    const auto found = options.profile ? sniff(head, std::span(options.profile, 1)) : chooseProfile(head, options);
+    const auto found = options.profile ? sniff(head, std::span(options.profile, 1), true)
+                                       : chooseProfile(head, options, true);
     if (!found) {
         probe.fits = found.error().code == ErrorCode::InvalidArgument; // several profiles recognize it
         probe.error = probe.error.value_or(found.error());
@@ -69,17 +73,33 @@ Result<std::size_t> onlyFittingSheet(const OpenContainer& workbook, const std::v
                  filled.size() == 1 ? cause : "none of the sheets " + quotedNames(filled) + " can be read; " + cause};
 }
 
+// Whether a shipped profile of schema 27 recognized such a file. If none did, a custom profile reads it as before.
+bool wasRecognizedBefore(std::string_view head, bool isSheet)
+{
+    return std::ranges::any_of(shippedProfiles(), [&](const Profile& profile) {
+        return profile.format == FileFormat::Csv && fitOf(head, profile, isSheet).isAsWritten;
+    });
+}
+
 } // namespace
 
-Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions& options)
+Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions& options, bool isSheet)
 {
     if (options.profile)
         return options.profile;
-    auto shipped = sniff(head, shippedProfiles());
-    if (shipped || options.written.empty() || shipped.error().code == ErrorCode::InvalidArgument)
+    auto shipped = sniff(head, shippedProfiles(), isSheet);
+    if (options.written.empty() || (shipped && (*shipped)->format != FileFormat::Csv))
         return shipped;
-    auto own = sniff(head, options.written);
-    return own ? own : shipped;
+    auto own = sniff(head, options.written, isSheet);
+    if (!own)
+        return !shipped && own.error().code == ErrorCode::InvalidArgument ? own : shipped;
+    if (!shipped || !wasRecognizedBefore(head, isSheet))
+        return own;
+    // A mapping that was made for this source takes over where the shipped profile falls short.
+    const TableFit usual = fitOf(head, **shipped, isSheet), mapped = fitOf(head, **own, isSheet);
+    const bool isBetter = (*own)->hasIgnoreList && mapped.knowsAllColumns
+                          && (!usual.knowsAllColumns || mapped.rejected < usual.rejected);
+    return isBetter ? own : shipped;
 }
 
 Result<SheetChoice> chooseSheet(const OpenContainer& workbook, const ReadingOptions& options)

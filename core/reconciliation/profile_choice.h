@@ -5,8 +5,9 @@
 
 namespace tekil::reconciliation {
 
-// The profile in `options`; otherwise the shipped profile, or else the custom profile, that recognizes `head`.
-Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions& options);
+// The profile in `options`; otherwise the one that recognizes `head`. A custom profile does not take a file from a
+// shipped one that has always read it and knows all of its columns and values.
+Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions& options, bool isSheet);
 
 struct SheetChoice {
     std::size_t index = 0; // into OpenContainer::sheets

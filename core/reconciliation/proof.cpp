@@ -1,6 +1,7 @@
 #include "core/reconciliation/proof.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace tekil::reconciliation {
 
@@ -76,8 +77,13 @@ void Proof::add(const SettlementLine& line)
     }
     const std::optional<Money>& moved = line.net ? line.net : line.gross;
     const std::string code(moved->currency().code());
-    if (!isPayout)
+    if (!isPayout) {
         sum(m_sums[code].net, moved->minor());
+        sum(m_remainders[code], line.netRemainder);
+        // A bank entry's amount is what was booked, with its charges.
+        if (!line.net && line.fee && line.fee->currency() == moved->currency() && line.kind != LineKind::Entry)
+            sum(m_sums[code].net, -line.fee->minor());
+    }
     const std::string key = line.refs.payout + "\n" + code;
     if (!m_payouts.contains(key) && m_payouts.size() >= kMostPayouts) {
         m_tooManyPayouts = true;
@@ -159,6 +165,23 @@ void Proof::note(std::int64_t physicalLine, std::string what)
         Finding{.physicalLine = physicalLine, .what = std::move(what), .declared = {}, .computed = {}, .holds = true});
 }
 
+void Proof::unchecked(std::int64_t physicalLine, const std::string& what)
+{
+    note(physicalLine, "not checked: " + what);
+}
+
+void Proof::uncovered(std::int64_t physicalLine, const std::string& what)
+{
+    m_uncovered = true;
+    unchecked(physicalLine, what);
+}
+
+void Proof::refuse(std::int64_t physicalLine, const std::string& why)
+{
+    if (m_refusal.empty())
+        m_refusal = "line " + std::to_string(physicalLine) + ": " + why;
+}
+
 void Proof::compare(const DeclaredTotals& declared)
 {
     const std::string code = declared.currency ? std::string(declared.currency->code()) : "";
@@ -169,6 +192,7 @@ void Proof::compare(const DeclaredTotals& declared)
     // A provider that rounds each row may be off by one a row; a profile says so by its rounding.
     const std::int64_t rounding = m_rounding * std::max<std::int64_t>(sums.count, 1);
     const std::string of = code.empty() ? "" : " " + code;
+    m_counted = m_counted || declared.count.has_value();
     if (declared.count)
         checkMinor(declared.physicalLine, "count" + of, *declared.count, code.empty() ? m_lines : sums.count, 0);
     struct Part {
@@ -187,6 +211,8 @@ void Proof::compare(const DeclaredTotals& declared)
 
 void Proof::conclude(bool payoutsBalance)
 {
+    for (const auto& [code, remainder] : std::exchange(m_remainders, {}))
+        sum(m_sums[code].net, roundedRemainder(remainder));
     comparePeriod();
     for (const DeclaredTotals& declared : m_declared)
         compare(declared);
@@ -222,7 +248,7 @@ ProofState Proof::state() const
         rounded = rounded || finding.rounded;
         declared = declared || !finding.declared.empty();
     }
-    if (!declared)
+    if (!declared || m_uncovered || !m_refusal.empty() || (m_lost && !m_counted))
         return ProofState::Unproved;
     return rounded ? ProofState::ProvedWithinRounding : ProofState::Proved;
 }

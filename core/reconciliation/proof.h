@@ -46,6 +46,12 @@ struct DeclaredTotals {
     std::optional<std::int64_t> gross, grossCredit, grossDebit, fee, feeCredit, feeDebit, net; // minor units
 };
 
+// A sum of SettlementLine::netRemainder in whole minor units, halves away from zero.
+inline std::int64_t roundedRemainder(std::int64_t remainder)
+{
+    return (remainder + (remainder < 0 ? -kRemainderScale : kRemainderScale) / 2) / kRemainderScale;
+}
+
 // Adds up lines, then compares. Sums that do not fit contradict.
 class Proof {
 public:
@@ -66,6 +72,15 @@ public:
     void partial(std::int64_t physicalLine, std::string what);
     // What people should see, and what neither proves nor contradicts.
     void note(std::int64_t physicalLine, std::string what);
+
+    // Something that the file declares and nothing here compares.
+    void unchecked(std::int64_t physicalLine, const std::string& what);
+    // The same where it leaves lines without a check, so that the file is not proved.
+    void uncovered(std::int64_t physicalLine, const std::string& what);
+    // A rejected record may hold money. Only a declared count that holds without it can prove the file then.
+    void lost() { m_lost = true; }
+    // Sets refusal(), unless it is set.
+    void refuse(std::int64_t physicalLine, const std::string& why);
 
     // After the last line: declared totals are compared here, and payouts where the profile says that they are the
     // sum of what went before.
@@ -104,7 +119,8 @@ private:
     std::optional<Interval> m_period;
     std::optional<Event> m_first, m_last; // of the lines' events
     std::int64_t m_lines = 0;
-    bool m_coversEvents = false;
+    std::map<std::string, std::int64_t> m_remainders; // of net amounts, by currency
+    bool m_coversEvents = false, m_lost = false, m_counted = false, m_uncovered = false;
     bool m_ended = false, m_partial = false, m_overflow = false, m_tooManyPayouts = false;
 };
 

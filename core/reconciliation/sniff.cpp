@@ -2,11 +2,11 @@
 
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_columns.h"
-#include "core/reconciliation/readers/csv_records.h"
+#include "core/reconciliation/table_fit.h"
 #include "core/reconciliation/text_lines.h"
 
 #include <algorithm>
-#include <compare>
+#include <tuple>
 
 namespace tekil::reconciliation {
 
@@ -40,39 +40,69 @@ bool isSwift(std::string_view head)
     return tags > 0;
 }
 
-// How well a profile fits a header.
-struct Fit {
-    int matched = 0;
-    std::size_t required = 0;
-    friend auto operator<=>(const Fit& a, const Fit& b) = default;
+// MT942 has a floor limit or a creation time; an MT940 may have the time too, but it has balances.
+bool isInterim(std::string_view head)
+{
+    return hasLine(head, ":34F:") || (hasLine(head, ":13D:") && !hasLine(head, ":60F:") && !hasLine(head, ":60M:"));
+}
+
+struct Candidate {
+    const Profile* profile = nullptr;
+    TableFit fit;
+
+    // Of two that know as many columns, the one that demands more of them was made for fewer sources.
+    auto byHeader() const { return std::tuple(fit.matched, profile->required.size()); }
+    // Sources may share a header and differ in their words, so the first rows count too.
+    auto byRows() const { return std::tuple(fit.lines > 0, fit.matched, -fit.rejected, profile->required.size()); }
 };
 
-// How many columns of the profile the head has, 0: no header of it is there.
-int matchedColumns(std::string_view head, const Profile& profile)
+Error noProfile(const std::vector<Candidate>& misses)
 {
-    CsvRecords records(profile.separator, profile.quotes);
-    CsvColumns columns;
-    int best = 0;
-    const int most = profile.headerRecord.empty() ? profile.preamble + 1 : 16;
-    TextLines lines(profile.charsets, [&](const TextLine& line) -> Result<void> {
-        const auto whole = records.add(line);
-        if (!whole)
-            return whole.error();
-        if (*whole && records.record().number <= most && columns.fits(profile, records.record().cells))
-            best = std::max(best, columns.matched());
-        return {};
-    });
-    // A head may end inside a character or a record: what came before it counts.
-    (void)lines.read(head);
-    if (head.size() < kSniffed)
-        (void)lines.finish();
-    return best;
+    const Candidate* closest = nullptr;
+    for (const Candidate& miss : misses)
+        if (miss.fit.matched > static_cast<int>(miss.fit.missing.size())
+            && (!closest || miss.fit.matched > closest->fit.matched))
+            closest = &miss;
+    std::string why = "no profile recognizes this file";
+    if (closest)
+        why += "; the closest is " + closest->profile->name + ", which also needs "
+               + namesOf(*closest->profile, closest->fit.missing);
+    else if (!misses.empty()
+             && std::ranges::all_of(misses, [](const Candidate& c) { return !c.fit.encodingError.empty(); }))
+        why += " (" + misses.front().fit.encodingError + ")";
+    return refusedAt(1, why + ". If it is a table, map its columns in the console");
+}
+
+Result<const Profile*> sniffTable(std::string_view head, std::span<const Profile> profiles, bool isSheet)
+{
+    std::vector<Candidate> fits, misses;
+    for (const Profile& profile : profiles) {
+        if (profile.format != FileFormat::Csv)
+            continue;
+        TableFit fit = fitOf(head, profile, isSheet);
+        (fit.hasHeader ? fits : misses).push_back({&profile, std::move(fit)});
+    }
+    if (fits.empty())
+        return noProfile(misses);
+    // The header alone decides between a statement and a provider's report: a statement's profile reads any row.
+    const bool isStatement = std::ranges::max(fits, {}, &Candidate::byHeader).profile->kind == ReportKind::Statement;
+    std::erase_if(fits, [&](const Candidate& c) { return (c.profile->kind == ReportKind::Statement) != isStatement; });
+    std::ranges::stable_sort(fits, std::ranges::greater(), &Candidate::byRows);
+    if (fits.size() > 1 && fits[0].byRows() == fits[1].byRows()) {
+        Error error = refusedAt(1, "more than one profile fits its header (" + fits[0].profile->name + ", "
+                                       + fits[1].profile->name + "): name one");
+        error.code = ErrorCode::InvalidArgument;
+        return error;
+    }
+    return fits.front().profile;
 }
 
 } // namespace
 
-Result<const Profile*> sniff(std::string_view head, std::span<const Profile> profiles)
+Result<const Profile*> sniff(std::string_view head, std::span<const Profile> profiles, bool isSheet)
 {
+    if (isSheet)
+        return sniffTable(head, profiles, true);
     const auto found = [&](FileFormat format) -> Result<const Profile*> {
         const Profile* profile = ofFormat(format, profiles);
         if (!profile)
@@ -88,32 +118,9 @@ Result<const Profile*> sniff(std::string_view head, std::span<const Profile> pro
         return found(FileFormat::Camt);
     if (begin.starts_with("01,") || (begin.size() > 2 && begin[2] == ',' && hasLine(head, "01,")))
         return found(FileFormat::Bai2);
-    if (isSwift(text)) {
-        const bool isInterim = hasLine(text, ":34F:") || hasLine(text, ":13D:");
-        return found(isInterim ? FileFormat::Mt942 : FileFormat::Mt940);
-    }
-    const Profile* best = nullptr;
-    Fit most;
-    bool tied = false;
-    for (const Profile& profile : profiles) {
-        if (profile.format != FileFormat::Csv)
-            continue;
-        // Of two that know as many columns, the one that demands more of them was made for fewer sources.
-        const Fit fit{matchedColumns(head, profile), profile.required.size()};
-        if (fit.matched == 0 || fit < most)
-            continue;
-        tied = !(most < fit);
-        most = fit;
-        best = &profile;
-    }
-    if (!best)
-        return refusedAt(1, "no profile knows such a file: neither camt, MT940, MT942 nor BAI2, nor a known header");
-    if (tied) {
-        Error error = refusedAt(1, "more than one profile fits its header: name one");
-        error.code = ErrorCode::InvalidArgument;
-        return error;
-    }
-    return best;
+    if (isSwift(text))
+        return found(isInterim(text) ? FileFormat::Mt942 : FileFormat::Mt940);
+    return sniffTable(head, profiles, false);
 }
 
 } // namespace tekil::reconciliation

@@ -12,6 +12,6 @@ inline constexpr std::size_t kSniffed = 65'536; // bytes that are looked at
 
 // The one profile of those given that reads such a file. Refused: none does; InvalidArgument: two fit equally, name
 // one.
-Result<const Profile*> sniff(std::string_view head, std::span<const Profile> profiles);
+Result<const Profile*> sniff(std::string_view head, std::span<const Profile> profiles, bool isSheet = false);
 
 } // namespace tekil::reconciliation

@@ -1,29 +1,42 @@
 // Decides whether a file that was read may be imported, and names the first cause if not.
 #include "core/reconciliation/file_reading.h"
 
+#include <algorithm>
+
 namespace tekil::reconciliation {
+
+namespace {
+
+Error refused(std::int64_t line, const std::string& why)
+{
+    return Error{ErrorCode::Refused, (line > 0 ? "line " + std::to_string(line) + ": " : "") + why};
+}
+
+} // namespace
 
 Result<void> acceptable(const FileReport& report)
 {
-    for (const Finding& finding : report.findings)
-        if (!finding.holds)
-            return Error{ErrorCode::Refused,
-                         (finding.physicalLine > 0 ? "line " + std::to_string(finding.physicalLine) + ": " : "")
-                             + finding.what + (finding.declared.empty() ? "" : ": the file says " + finding.declared)
-                             + (finding.computed.empty() ? "" : ", its lines say " + finding.computed)};
-    // A file that says that it has nothing is whole; one in which nothing could be read is not.
-    if (report.lines == 0 && report.rejected > 0)
-        return Error{ErrorCode::Refused,
-                     "line " + std::to_string(report.firstRejects.front().physicalLine)
-                         + ": none of its records can be read; the first: " + report.firstRejects.front().why};
-    // Rows may be missing only where the file's own figures hold without them.
-    if (report.rejected > 0 && report.proof == ProofState::Unproved)
-        return Error{ErrorCode::Refused, "line " + std::to_string(report.firstRejects.front().physicalLine) + ": "
-                                             + report.firstRejects.front().why
-                                             + "; nothing in the file proves the rest"};
+    if (!report.refusal.empty())
+        return Error{ErrorCode::Refused, report.refusal};
+    // A rejected row comes before the totals, which may fail only because of it. It may be left out only where the
+    // file's own figures hold without it.
+    const bool isProved = report.proof == ProofState::Proved || report.proof == ProofState::ProvedWithinRounding;
+    if (report.rejected > 0 && (!isProved || report.lines == 0)) {
+        const std::string count = std::to_string(report.rejected);
+        if (report.firstRejects.empty())
+            return refused(0, count + " rows cannot be read");
+        const RejectedRecord& first = report.firstRejects.front();
+        return refused(first.physicalLine,
+                       first.why + (report.rejected > 1 ? " (" + count + " rows cannot be read)" : ""));
+    }
+    const auto failed = std::ranges::find(report.findings, false, &Finding::holds);
+    if (failed != report.findings.end())
+        return refused(failed->physicalLine,
+                       failed->what + (failed->declared.empty() ? "" : ": the file says " + failed->declared)
+                           + (failed->computed.empty() ? "" : ", its lines say " + failed->computed));
     // A bank's message of a quiet day has its own frame; a table without a row may as well be read wrongly.
-    if (report.lines == 0 && report.proof == ProofState::Unproved && report.format == FileFormat::Csv)
-        return Error{ErrorCode::Refused, "it has no line and no total: nothing says that this is right"};
+    if (report.lines == 0 && !isProved && report.format == FileFormat::Csv)
+        return refused(0, "the file has no rows to import and no total");
     return {};
 }
 

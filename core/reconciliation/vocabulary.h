@@ -16,6 +16,9 @@ std::string_view nameOf(Aspect aspect);
 
 std::optional<Aspect> aspectOfName(std::string_view columnName);
 
+// A column about the card, the customer or a security check, where "Debit" or "Failed" says nothing of the money.
+bool isAboutSomethingElse(std::string_view columnName);
+
 enum class Meaning : std::uint8_t { Booked, Failed, Pending, Debit, Credit, Sale, Refund, Void, Chargeback, Fee };
 
 // Of a short cell such as "Başarısız" or "Umsatz vorgemerkt". Longer text has no meaning.

@@ -37,15 +37,16 @@ Result<std::int64_t> readWhole(std::string_view text)
     return whole;
 }
 
-// Type codes 100 to 399 come in, 400 to 699 go out; the others say nothing of a direction.
+// Type codes 100 to 399 and the bank's own 920 to 959 come in, 400 to 699 and 960 to 999 go out; the others say nothing
+// of a direction.
 int signOfType(std::string_view type)
 {
     const auto code = readCount(type);
     if (!code || type.size() != 3)
         return 0;
-    if (*code >= 100 && *code <= 399)
+    if ((*code >= 100 && *code <= 399) || (*code >= 920 && *code <= 959))
         return 1;
-    return *code >= 400 && *code <= 699 ? -1 : 0;
+    return (*code >= 400 && *code <= 699) || *code >= 960 ? -1 : 0;
 }
 
 // How many fields a funds type brings with it, after its own; nothing: it is none.
@@ -64,6 +65,28 @@ std::optional<std::size_t> extraFields(const Fields& fields, std::size_t at)
     if (!count || *count > 100)
         return std::nullopt;
     return 1 + 2 * static_cast<std::size_t>(*count);
+}
+
+// Where the first record of a line ends, if another follows it. A slash ends a record, but the free text of a detail
+// may hold one too: there the next record must also begin with a number, as details and trailers do.
+std::size_t endOfFirstRecord(std::string_view text)
+{
+    const bool hasFreeText = text.starts_with("16,") || text.starts_with("88,");
+    for (std::size_t slash = text.find('/'); slash != std::string_view::npos; slash = text.find('/', slash + 1)) {
+        const std::string_view next = trimmed(text.substr(slash + 1));
+        const std::string_view code = next.substr(0, 2);
+        if (next.size() < 3 || next[2] != ',' || std::find(kCodes.begin(), kCodes.end(), code) == kCodes.end())
+            continue;
+        const std::string_view fields = next.substr(3);
+        const std::size_t comma = fields.find(',');
+        const std::string_view first = fields.substr(0, comma);
+        const bool hasNumber = comma != std::string_view::npos && !first.empty() && readWhole(first);
+        const bool followsText = (code == "16" && hasNumber && first.size() == 3) || (code == "49" && hasNumber)
+                                 || (code == "88" && (text[slash - 1] == ',' || text[slash + 1] == ' '));
+        if (!hasFreeText || followsText)
+            return slash + 1;
+    }
+    return std::string_view::npos;
 }
 
 struct Logical {
@@ -133,18 +156,10 @@ Result<void> Bai2Reader::take(const TextLine& line)
             m_record->raw += line.raw;
         return {};
     }
-    // Several records may stand in one line, except where free text may hold a slash.
-    while (!text.starts_with("16,") && !text.starts_with("88,")) {
-        std::size_t slash = text.find('/');
-        while (slash != std::string_view::npos && slash + 3 < text.size()
-               && (text[slash + 3] != ','
-                   || std::find(kCodes.begin(), kCodes.end(), text.substr(slash + 1, 2)) == kCodes.end()))
-            slash = text.find('/', slash + 1);
-        if (slash == std::string_view::npos || slash + 3 >= text.size())
-            break;
-        if (auto taken = takePhysical(text.substr(0, slash + 1), text.substr(0, slash + 1), line.number); !taken)
+    for (std::size_t end = endOfFirstRecord(text); end != std::string_view::npos; end = endOfFirstRecord(text)) {
+        if (auto taken = takePhysical(text.substr(0, end), text.substr(0, end), line.number); !taken)
             return taken;
-        text.remove_prefix(slash + 1);
+        text = trimmed(text.substr(end));
     }
     return takePhysical(text, line.raw, line.number);
 }
@@ -345,6 +360,9 @@ void Bai2Reader::takeDetail(const Logical& record)
     ++m_details;
     auto line = readDetail(record);
     if (!line) {
+        // The control totals include a detail's amount even if it is rejected, so they do not show that it is missing.
+        if (const auto amount = readWhole(record.fields.size() > 1 ? record.fields[1] : ""); !amount || *amount != 0)
+            m_proof.lost();
         m_sink.rejected({m_details, record.physicalLine, record.raw, line.error().detail});
         return;
     }

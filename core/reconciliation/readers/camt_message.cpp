@@ -5,6 +5,7 @@
 #include "core/reconciliation/number_rules.h"
 
 #include <array>
+#include <cstdlib>
 
 namespace tekil::reconciliation {
 
@@ -19,7 +20,7 @@ const std::vector<std::string>& camtDates()
 
 const NumberRules& camtNumber()
 {
-    static const NumberRules rules{.leadingPlus = true, .leadingZeros = true};
+    static const NumberRules rules{.leadingPlus = true, .leadingZeros = true, .openDecimals = true};
     return rules;
 }
 
@@ -34,18 +35,50 @@ void addTo(std::int64_t& target, std::int64_t value, Proof& proof)
         proof.contradict(0, "a sum is beyond what an amount can hold");
 }
 
-// The parts of an entry should come to it. Where a bank's charges lie between them, the entry is what moved.
-void compareParts(const SettlementLine& line, Proof& proof)
+// None where the entry has no details, or one of them has no amount in its currency.
+std::optional<Money> sumOfParts(const SettlementLine& line)
 {
-    std::int64_t sum = 0;
+    Result<Money> sum = Money(0, line.gross->currency());
     for (const Detail& part : line.details) {
-        if (!part.amount || !(part.amount->currency() == line.gross->currency()))
-            return;
-        addTo(sum, part.amount->minor(), proof);
+        if (!sum || !part.amount)
+            return std::nullopt;
+        sum = sum->plus(*part.amount);
     }
-    if (!line.details.empty() && sum != line.gross->minor())
-        proof.note(line.physicalLine, "an entry of " + line.gross->decimal() + " whose parts come to "
-                                          + Money(sum, line.gross->currency()).decimal());
+    return sum && !line.details.empty() ? std::optional(*sum) : std::nullopt;
+}
+
+// Adds the charges to `fee`, a cost above zero. Charges that are unreadable or in a second currency are left out: they
+// change no amount that was booked.
+void addCharges(const CamtCharges& charges, std::optional<Money>& fee)
+{
+    const auto add = [&](const CamtAmount& amount, const std::string& direction) {
+        const auto part = camtMoney(amount, direction);
+        const auto sum = part ? fee.value_or(Money(0, part->currency())).minus(*part) : part;
+        if (sum)
+            fee = *sum;
+    };
+    for (const CamtCharges::Record& record : charges.records)
+        add(record.amount, record.direction);
+    if (charges.records.empty() && charges.total.isThere())
+        add(charges.total, "DBIT");
+}
+
+// The entry's own charges include those of its details. Without either, a small shortfall against the details is one.
+std::optional<Money> feeOf(const CamtEntry& entry, const SettlementLine& line)
+{
+    std::optional<Money> fee;
+    addCharges(entry.charges, fee);
+    if (fee)
+        return fee;
+    for (const CamtDetail& detail : entry.details)
+        addCharges(detail.charges, fee);
+    const auto parts = sumOfParts(line);
+    if (fee || !parts)
+        return fee;
+    constexpr std::int64_t kLargestShare = 4; // a quarter
+    const auto kept = parts->minus(*line.gross);
+    const bool isCharge = kept && kept->minor() > 0 && kept->minor() <= std::abs(line.gross->minor()) / kLargestShare;
+    return isCharge ? std::optional(*kept) : std::nullopt;
 }
 
 // References are words by which a payout may be found.
@@ -68,6 +101,18 @@ Result<std::string> dateOf(const std::string& text)
 }
 
 } // namespace
+
+void CamtCharges::take(const std::string& at, const CamtAmount& amount)
+{
+    constexpr std::size_t kMostRecords = 100;
+    // Version .02 repeats Chrgs; later ones repeat Rcrd inside it.
+    if ((at == "Chrgs/Amt" || at == "Chrgs/Rcrd/Amt") && records.size() < kMostRecords)
+        records.push_back({.amount = amount});
+    else if ((at == "Chrgs/CdtDbtInd" || at == "Chrgs/Rcrd/CdtDbtInd") && !records.empty())
+        records.back().direction = amount.text;
+    else if (at == "Chrgs/TtlChrgsAndTaxAmt")
+        total = amount;
+}
 
 Result<Money> camtMoney(const CamtAmount& amount, const std::string& direction)
 {
@@ -121,6 +166,7 @@ Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std:
         addWords(line.narrative, detail);
         line.details.push_back(std::move(part));
     }
+    line.fee = feeOf(entry, line);
     // A single detail's references are the entry's.
     if (line.details.size() == 1) {
         line.refs.endToEnd = line.details.front().refs.endToEnd;
@@ -147,15 +193,17 @@ void addCamtBalance(CamtStatement& statement, const CamtBalance& balance, Proof&
     target = *money;
 }
 
-void addCamtLine(CamtStatement& statement, const SettlementLine& line, Proof& proof)
+void addCamtLine(CamtStatement& statement, const SettlementLine& line, bool isDebit, Proof& proof)
 {
     const std::int64_t minor = line.gross->minor();
     CamtStatement::Sums& sums = statement.sums[std::string(line.gross->currency().code())];
     addTo(sums.moved, minor, proof);
     addTo(minor < 0 ? sums.debits : sums.credits, minor < 0 ? -minor : minor, proof);
     ++statement.entries;
-    ++(minor < 0 ? statement.debits : statement.credits);
-    compareParts(line, proof);
+    ++(isDebit ? statement.debits : statement.credits);
+    if (const auto parts = sumOfParts(line); parts && !(*parts == *line.gross))
+        proof.note(line.physicalLine,
+                   "an entry of " + line.gross->decimal() + " whose parts come to " + parts->decimal());
 }
 
 void proveCamt(const CamtStatement& statement, bool hasBalances, Proof& proof)
@@ -191,8 +239,13 @@ void proveCamt(const CamtStatement& statement, bool hasBalances, Proof& proof)
                              Part{"debits", statement.debit, statement.debits, sums.debits}}) {
         if (const auto count = readCount(part.declared.count))
             proof.checkMinor(statement.summaryLine, std::string("count of ") + part.what, *count, part.count, 0);
-        if (part.declared.sum.empty() || !single)
+        if (part.declared.sum.empty())
             continue;
+        if (!single) {
+            proof.unchecked(statement.summaryLine,
+                            std::string("the sum of ") + part.what + ", which names no currency");
+            continue;
+        }
         const auto declared = camtMoney({part.declared.sum, code}, "CRDT");
         if (!declared)
             proof.contradict(statement.summaryLine, "a sum that cannot be read: " + declared.error().detail);

@@ -14,10 +14,24 @@ struct CamtAmount {
     bool isThere() const { return !text.empty() || !currency.empty(); }
 };
 
+// The bank's charges on an entry or on one of its details.
+struct CamtCharges {
+    struct Record {
+        CamtAmount amount;
+        std::string direction = "DBIT";
+    };
+    std::vector<Record> records;
+    CamtAmount total;
+
+    // `at` is the element's path below the entry or the detail.
+    void take(const std::string& at, const CamtAmount& amount);
+};
+
 struct CamtDetail {
     References refs;
     CamtAmount amount, transaction; // Amt, and AmtDtls/TxAmt/Amt
     std::string direction, remittance;
+    CamtCharges charges;
 };
 
 struct CamtEntry {
@@ -27,6 +41,7 @@ struct CamtEntry {
     bool isReversal = false;
     References refs;
     std::vector<CamtDetail> details;
+    CamtCharges charges;
 };
 
 struct CamtBalance {
@@ -59,7 +74,7 @@ Result<Money> camtMoney(const CamtAmount& amount, const std::string& direction);
 Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std::string& skipped);
 
 void addCamtBalance(CamtStatement& statement, const CamtBalance& balance, Proof& proof);
-void addCamtLine(CamtStatement& statement, const SettlementLine& line, Proof& proof);
+void addCamtLine(CamtStatement& statement, const SettlementLine& line, bool isDebit, Proof& proof);
 // Opening + sum = closing, counts and sums of the summary.
 void proveCamt(const CamtStatement& statement, bool hasBalances, Proof& proof);
 

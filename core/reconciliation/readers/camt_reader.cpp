@@ -209,6 +209,8 @@ void CamtReader::takeDetailLeaf()
     const std::string reference = m_text == "NOTPROVIDED" ? "" : m_text;
     if (at == "Refs/EndToEndId")
         detail.refs.endToEnd = reference;
+    else if (at.starts_with("Chrgs/"))
+        detail.charges.take(at, amount());
     else if (at == "Refs/TxId" || (at == "Refs/InstrId" && detail.refs.provider.empty()))
         detail.refs.provider = reference;
     else if (at == "Refs/AcctSvcrRef")
@@ -232,6 +234,8 @@ void CamtReader::takeEntryLeaf()
     CamtEntry& entry = *m_entry;
     if (at == "Amt")
         entry.amount = amount();
+    else if (at.starts_with("Chrgs/"))
+        entry.charges.take(at, amount());
     else if (at == "CdtDbtInd")
         entry.direction = m_text;
     else if (at == "RvslInd")
@@ -365,7 +369,7 @@ Result<void> CamtReader::endEntry()
     line->record = m_records;
     line->raw = std::move(raw);
     line->refs.acquirerMerchant = m_statement->account;
-    addCamtLine(*m_statement, *line, m_proof);
+    addCamtLine(*m_statement, *line, entry.direction == "DBIT", m_proof);
     m_proof.add(*line);
     m_sink.line(std::move(*line));
     return {};

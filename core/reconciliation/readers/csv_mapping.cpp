@@ -1,6 +1,5 @@
 #include "core/reconciliation/readers/csv_mapping.h"
 
-#include "core/base/check.h"
 #include "core/reconciliation/folded_text.h"
 
 #include <algorithm>
@@ -12,57 +11,20 @@ namespace {
 constexpr std::size_t kMostReference = 512;
 constexpr std::int64_t kMostInstalments = 99;
 
-Error wrong(std::string detail)
-{
-    return Error{ErrorCode::RequestInvalid, std::move(detail)};
-}
-
 bool contains(const std::vector<std::string>& words, const std::string& word)
 {
     return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-// A refund's figure, where a file writes all of them without a sign.
-bool isOutgoing(LineKind kind)
+// "8.83621E+15": a spreadsheet took a long reference for a number and dropped its last digits.
+bool isExponentForm(std::string_view text)
 {
-    switch (kind) {
-    case LineKind::Sale:
-    case LineKind::RefundReversal:
-    case LineKind::ChargebackReversal:
-    case LineKind::Adjustment:
-    case LineKind::Conversion:
-    case LineKind::Entry: return false;
-    case LineKind::CaptureReversal:
-    case LineKind::Refund:
-    case LineKind::Void:
-    case LineKind::Chargeback:
-    case LineKind::Fee:
-    case LineKind::Tax:
-    case LineKind::Reserve:
-    case LineKind::Payout: return true;
-    }
-    return false;
-}
-
-bool isOfCustomer(LineKind kind)
-{
-    switch (kind) {
-    case LineKind::Sale:
-    case LineKind::CaptureReversal:
-    case LineKind::Refund:
-    case LineKind::RefundReversal:
-    case LineKind::Void:
-    case LineKind::Chargeback:
-    case LineKind::ChargebackReversal: return true;
-    case LineKind::Fee:
-    case LineKind::Tax:
-    case LineKind::Adjustment:
-    case LineKind::Reserve:
-    case LineKind::Conversion:
-    case LineKind::Payout:
-    case LineKind::Entry: return false;
-    }
-    return false;
+    const std::size_t mark = text.find('+');
+    if (mark == std::string_view::npos || mark < 2 || (text[mark - 1] != 'E' && text[mark - 1] != 'e'))
+        return false;
+    const std::string_view digits = text.substr(0, mark - 1);
+    return readCount(text.substr(mark + 1)) && digits.find_first_not_of("0123456789.,") == std::string_view::npos
+           && (digits.size() == 1 || digits[1] == '.' || digits[1] == ',');
 }
 
 // The first six and the last four digits of a masked card number; nothing else of it is kept.
@@ -82,236 +44,170 @@ void readCard(std::string_view card, References& refs)
 
 } // namespace
 
-CsvMapping::CsvMapping(const Profile& profile, const CsvColumns& columns)
-    : m_profile(profile), m_columns(columns), m_zone(Zone::fromName(profile.zone).value())
+CsvMapping::CsvMapping(const Profile& profile, const CsvColumns& columns, TableCells& cells)
+    : m_profile(profile), m_columns(columns), m_cells(cells), m_amounts(profile, columns, cells),
+      m_zone(Zone::fromName(profile.zone).value())
 {
 }
 
-Result<Currency> CsvMapping::currencyOf(std::string_view text) const
+// Returns why the row moved no money, or nothing where it did or will.
+Result<std::string> CsvMapping::readStatus(const CsvRecord& record, SettlementLine& line) const
 {
-    if (const auto named = m_profile.currencyNames.find(std::string(text)); named != m_profile.currencyNames.end())
-        return Currency::fromCode(named->second);
-    return Currency::fromCode(text);
-}
-
-Result<Currency> CsvMapping::currencyAt(Role role, const Cells& cells, Currency otherwise) const
-{
-    const std::string_view text = m_columns.of(role, cells);
-    return text.empty() ? otherwise : currencyOf(text);
-}
-
-Result<int> CsvMapping::signOf(Role direction, const Cells& cells) const
-{
-    const std::string_view text = m_columns.of(direction, cells);
-    const std::string word = folded(text);
-    if (contains(m_profile.creditWords, word))
-        return 1;
-    if (contains(m_profile.debitWords, word))
-        return -1;
-    return wrong("\"" + std::string(text) + "\" is neither debit nor credit in this profile");
-}
-
-Result<void> CsvMapping::readKind(const Cells& cells, SettlementLine& line) const
-{
-    const std::string_view type = m_columns.of(Role::Type, cells);
-    line.providerType = std::string(type);
-    const std::string word = folded(type);
-    if (const auto known = m_profile.kinds.find(word); known != m_profile.kinds.end()) {
-        line.kind = known->second;
-        return {};
-    }
-    for (const auto& [prefix, kind] : m_profile.kindPrefixes) {
-        if (word.starts_with(prefix)) {
-            line.kind = kind;
-            return {};
-        }
-    }
-    if (m_profile.otherKind) {
-        line.kind = *m_profile.otherKind;
-        return {};
-    }
-    return wrong("the type \"" + std::string(type) + "\" is not known to the profile");
-}
-
-Result<std::optional<Money>> CsvMapping::readSigned(Role one, Role debit, Role credit, const Cells& cells,
-                                                    Currency currency, LineKind kind) const
-{
-    std::optional<Money> none;
-    const auto read = one == Role::Net ? readRounded : readMoney;
-    if (m_profile.sign == SignRule::DebitCredit) {
-        std::int64_t minor = 0;
-        bool any = false;
-        for (const auto& [role, sign] : {std::pair{debit, -1}, std::pair{credit, 1}}) {
-            const std::string_view text = m_columns.of(role, cells);
-            if (text.empty())
+    for (const Role role : {Role::Status, Role::Remark}) {
+        for (const int column : m_columns.all(role)) {
+            const std::string_view status = cellAt(record.cells, column);
+            const std::string word = wordOf(status);
+            const bool mustBeBooked = role == Role::Status && !m_profile.bookedWords.empty();
+            if (contains(m_profile.bookedWords, word))
                 continue;
-            const auto amount = read(text, m_profile.number, currency);
-            if (!amount)
-                return amount.error();
-            if (amount->minor() < 0)
-                return wrong("\"" + std::string(text) + "\" is below zero in a column of debits or credits");
-            if (any && amount->minor() != 0 && minor != 0)
-                return wrong("a debit and a credit stand in one line");
-            minor += sign * amount->minor();
-            any = true;
+            if (contains(m_profile.pendingWords, word)) {
+                line.state = MoneyState::Pending;
+                continue;
+            }
+            // Where both are listed, any other word may mean either.
+            const bool isRefused = contains(m_profile.refusedWords, word);
+            if (mustBeBooked && !isRefused && (!m_profile.refusedWords.empty() || m_profile.hasIgnoreList))
+                return m_cells.wrong(column, "the status " + inQuotes(status) + " is not in the profile");
+            if (mustBeBooked || (isRefused && !m_profile.asReleased))
+                return "its status is " + inQuotes(status);
         }
-        return any ? std::optional(Money(minor, currency)) : none;
     }
-    const std::string_view text = m_columns.of(one, cells);
-    if (text.empty())
-        return none;
-    const auto amount = read(text, m_profile.number, currency);
-    if (!amount)
-        return amount.error();
-    if (m_profile.sign == SignRule::Signed)
-        return std::optional(*amount);
-    // A net amount may be below zero where the costs are more than the sale; a gross one may not.
-    if (amount->minor() < 0 && one == Role::Gross)
-        return wrong("\"" + std::string(text) + "\" is below zero, and this profile's amounts have no sign");
-    int sign = isOutgoing(kind) ? -1 : 1;
-    if (m_profile.sign == SignRule::Letter) {
-        const auto letter = signOf(Role::Direction, cells);
-        if (!letter)
-            return letter.error();
-        sign = *letter;
-    }
-    return std::optional(Money(sign * amount->minor(), currency));
+    return std::string();
 }
 
-Result<void> CsvMapping::readFee(const Cells& cells, Currency currency, SettlementLine& line) const
+std::optional<LineKind> CsvMapping::kindOf(std::string_view type) const
 {
-    const auto of = currencyAt(Role::FeeCurrency, cells, currency);
-    if (!of)
-        return of.error();
-    for (const int index : m_columns.fees()) {
-        const std::string_view text = cellAt(cells, index);
-        if (text.empty())
+    const std::string word = wordOf(type);
+    if (const auto known = m_profile.kinds.find(word); known != m_profile.kinds.end())
+        return known->second;
+    for (const auto& [prefix, kind] : m_profile.kindPrefixes)
+        if (word.starts_with(prefix))
+            return kind;
+    return m_profile.otherKind;
+}
+
+// With several type columns, one says how a customer paid ("Peşin") and another that the row is a refund.
+Result<void> CsvMapping::readKind(const CsvRecord& record, SettlementLine& line) const
+{
+    const int first = m_columns.indexOf(Role::Type, record.cells);
+    line.providerType = std::string(cellAt(record.cells, first));
+    const auto unknown = [&](int column) {
+        return m_cells.wrong(column, "the type " + inQuotes(cellAt(record.cells, column)) + " is not in the profile");
+    };
+    const auto kind = kindOf(line.providerType);
+    if (!kind)
+        return unknown(first);
+    line.kind = *kind;
+    for (const int column : m_columns.all(Role::Type)) {
+        const std::string_view type = cellAt(record.cells, column);
+        if (column == first || isBlank(type))
             continue;
-        auto part = readRounded(text, m_profile.number, *of);
-        if (!part)
-            return part.error();
-        if (m_columns.has(Role::FeeDirection) && part->minor() != 0) {
-            const auto letter = signOf(Role::FeeDirection, cells);
-            if (!letter)
-                return letter.error();
-            part = Money(-*letter * part->minor(), *of);
-        }
-        if (m_profile.feeNegated)
-            part = Money(-part->minor(), *of);
-        const auto sum = line.fee ? line.fee->plus(*part) : part;
-        if (!sum)
-            return sum.error();
-        line.fee = *sum;
+        const auto other = kindOf(type);
+        if (!other)
+            return unknown(column);
+        if (*other == line.kind || *other == LineKind::Sale || other == m_profile.otherKind)
+            continue;
+        if (line.kind != LineKind::Sale && line.kind != m_profile.otherKind)
+            return m_cells.wrong(column, "the type " + inQuotes(type) + " contradicts " + inQuotes(line.providerType));
+        line.kind = *other;
+        line.providerType = std::string(type);
     }
     return {};
 }
 
-// What the customer paid, as a charge or a refund tells it beside the money that it was settled in. It goes the gross's
-// way, whatever sign it has.
-Result<void> CsvMapping::readOriginal(const Cells& cells, SettlementLine& line) const
+Result<void> CsvMapping::readKindAndAmounts(const CsvRecord& record, SettlementLine& line)
 {
-    const std::string_view text = m_columns.of(Role::OriginalGross, cells);
-    const std::string_view code = m_columns.of(Role::OriginalCurrency, cells);
-    if (text.empty() || code.empty() || !line.gross || !isOfCustomer(line.kind))
+    const auto known = readKind(record, line);
+    if (!known && !m_profile.kindWithoutGross)
+        return known;
+    if (auto read = m_amounts.read(record, line); !read)
+        return known ? read : known;
+    const bool hasGross = line.gross && line.gross->minor() != 0;
+    const bool isPayout = line.kind == LineKind::Payout && !line.fee;
+    if (m_profile.kindWithoutGross && !hasGross && !isPayout
+        && (!known || isOfCustomer(line.kind) || line.kind == LineKind::Payout)) {
+        line.kind = *m_profile.kindWithoutGross;
+        line.original.reset();
         return {};
-    const auto currency = currencyOf(code);
-    if (!currency)
-        return currency.error();
-    const auto amount = readMoney(text, m_profile.number, *currency);
-    if (!amount)
-        return amount.error();
-    const bool isTurned = (amount->minor() < 0) != (line.gross->minor() < 0);
-    const Money original(isTurned ? -amount->minor() : amount->minor(), *currency);
-    if (!(original == *line.gross))
-        line.original = original;
+    }
+    const auto reversed = m_profile.reversedKinds.find(line.kind);
+    if (reversed != m_profile.reversedKinds.end() && hasGross && (line.gross->minor() < 0) != isOutgoing(line.kind))
+        line.kind = reversed->second;
+    return known;
+}
+
+Result<void> CsvMapping::readEvent(const CsvRecord& record, SettlementLine& line)
+{
+    const int column = m_columns.indexOf(Role::EventAt, record.cells);
+    const std::string_view at = cellAt(record.cells, column);
+    if (isBlank(at))
+        return {};
+    line.eventText = std::string(at);
+    if (const std::string_view time = m_columns.of(Role::EventTime, record.cells); !isBlank(time))
+        line.eventText += " " + std::string(time);
+    const auto event = m_cells.time(record, column, line.eventText);
+    if (!event)
+        return event.error();
+    std::optional<int> offset = event->offsetSeconds;
+    if (const std::string zone = upperCase(m_columns.of(Role::EventZone, record.cells)); !offset && !zone.empty()) {
+        const auto known = m_profile.zones.find(zone);
+        offset = known == m_profile.zones.end() ? readOffset(zone) : known->second;
+        if (!offset)
+            return m_cells.wrong(m_columns.indexOf(Role::EventZone, record.cells),
+                                 "the time zone " + inQuotes(zone) + " is not in the profile");
+    }
+    line.eventUs = offset ? utcUs(*event, *offset) : m_zone.toUtcUs(*event);
     return {};
 }
 
-Result<void> CsvMapping::readMoneys(const Cells& cells, SettlementLine& line) const
+Result<void> CsvMapping::readDates(const CsvRecord& record, SettlementLine& line)
 {
-    const std::string_view code = m_columns.of(Role::Currency, cells);
-    const std::string_view other = m_columns.of(Role::NetCurrency, cells);
-    Result<Currency> currency = wrong("no currency is said");
-    if (!code.empty() || !other.empty())
-        currency = currencyOf(code.empty() ? other : code);
-    else if (m_profile.currency)
-        currency = *m_profile.currency;
-    if (!currency)
-        return currency.error();
-    const auto netCurrency = currencyAt(Role::NetCurrency, cells, *currency);
-    if (!netCurrency)
-        return netCurrency.error();
-    const auto gross = readSigned(Role::Gross, Role::GrossDebit, Role::GrossCredit, cells, *currency, line.kind);
-    if (!gross)
-        return gross.error();
-    const auto net = readSigned(Role::Net, Role::NetDebit, Role::NetCredit, cells, *netCurrency, line.kind);
-    if (!net)
-        return net.error();
-    line.gross = *gross;
-    line.net = *net;
-    if (!line.gross && !line.net)
-        return wrong("it has no amount");
-    if (const auto original = readOriginal(cells, line); !original)
-        return original;
-    return readFee(cells, *netCurrency, line);
-}
-
-Result<void> CsvMapping::readTimes(const Cells& cells, SettlementLine& line) const
-{
-    const std::string_view at = m_columns.of(Role::EventAt, cells);
-    if (!at.empty()) {
-        line.eventText = std::string(at);
-        if (const std::string_view time = m_columns.of(Role::EventTime, cells); !time.empty())
-            line.eventText += " " + std::string(time);
-        const auto event = readTime(line.eventText, m_profile.dates);
-        if (!event)
-            return event.error();
-        const std::string_view zone = m_columns.of(Role::EventZone, cells);
-        std::optional<int> offset = event->offsetSeconds;
-        if (!offset && !zone.empty()) {
-            const auto known = m_profile.zones.find(std::string(zone));
-            if (known == m_profile.zones.end())
-                return wrong("the time zone \"" + std::string(zone) + "\" is not known to the profile");
-            offset = known->second;
-        }
-        line.eventUs = offset ? utcUs(*event, *offset) : m_zone.toUtcUs(*event);
-    }
-    for (const auto& [role, target] :
-         {std::pair{Role::BookingDate, &line.bookingDate}, std::pair{Role::ValueDate, &line.valueDate}}) {
-        const std::string_view text = m_columns.of(role, cells);
-        if (text.empty())
+    for (const auto& [role, target] : {std::pair{Role::BookingDate, &line.bookingDate},
+                                       {Role::ValueDate, &line.valueDate},
+                                       {Role::PayoutDate, &line.payoutDate}}) {
+        const int column = m_columns.indexOf(role, record.cells);
+        const std::string_view text = cellAt(record.cells, column);
+        if (isBlank(text))
             continue;
-        const auto date = readTime(text, m_profile.dates);
+        const auto date = m_cells.time(record, column, text);
         if (!date)
             return date.error();
         *target = date->date.text();
     }
+    // Without a date a bank entry is no deposit, and more likely a sum or a balance.
+    const bool isUndated = line.bookingDate.empty() && line.valueDate.empty() && !line.eventUs;
+    if (isUndated && line.kind == LineKind::Entry && line.state == MoneyState::Booked
+        && m_columns.has(Role::BookingDate) && !m_profile.asReleased)
+        return m_cells.wrong(m_columns.indexOf(Role::BookingDate, record.cells), "the date is missing");
     return {};
 }
 
-Result<void> CsvMapping::readInstalment(const Cells& cells, SettlementLine& line) const
+Result<void> CsvMapping::readInstalment(const CsvRecord& record, SettlementLine& line)
 {
-    std::string_view one = m_columns.of(Role::Instalment, cells);
-    std::string_view all = m_columns.of(Role::Instalments, cells);
+    std::string_view one = m_columns.of(Role::Instalment, record.cells);
+    std::string_view all = m_columns.of(Role::Instalments, record.cells);
+    const int allColumn = m_columns.indexOf(Role::Instalments, record.cells);
+    const int oneColumn = one.empty() ? allColumn : m_columns.indexOf(Role::Instalment, record.cells);
     // "6/2" in one cell: how many, and which.
     if (const std::size_t slash = all.find('/'); slash != std::string_view::npos && one.empty()) {
         one = trimmed(all.substr(slash + 1));
         all = trimmed(all.substr(0, slash));
     }
-    for (const auto& [text, target] : {std::pair{one, &line.instalment}, std::pair{all, &line.instalments}}) {
-        if (text.empty() || text == "-")
+    for (const auto& [text, column, target] :
+         {std::tuple{one, oneColumn, &line.instalment}, std::tuple{all, allColumn, &line.instalments}}) {
+        if (isBlank(text))
             continue;
         const auto count = readCount(text);
         if (!count || *count > kMostInstalments)
-            return wrong("\"" + std::string(text) + "\" is no number of instalments");
+            return m_cells.wrong(column, inQuotes(text) + " is not a number of instalments");
         *target = static_cast<int>(*count);
     }
     if (line.instalment > line.instalments && line.instalments > 0)
-        return wrong("an instalment beyond their number");
+        return m_cells.wrong(oneColumn, "there is no instalment " + std::string(one) + " of " + std::string(all));
     return {};
 }
 
-void CsvMapping::readReferences(const Cells& cells, SettlementLine& line) const
+Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine& line)
 {
     References& refs = line.refs;
     for (const auto& [role, target] : {std::pair{Role::Operation, &refs.operation},
@@ -326,40 +222,48 @@ void CsvMapping::readReferences(const Cells& cells, SettlementLine& line) const
                                        {Role::Terminal, &refs.terminal},
                                        {Role::AcquirerMerchant, &refs.acquirerMerchant},
                                        {Role::Bank, &refs.bank},
-                                       {Role::EndToEnd, &refs.endToEnd}})
-        *target = std::string(m_columns.of(role, cells));
-    readCard(m_columns.of(Role::Card, cells), refs);
-    line.narrative = std::string(m_columns.of(Role::Narrative, cells).substr(0, kMostReference));
+                                       {Role::EndToEnd, &refs.endToEnd}}) {
+        const int column = m_columns.indexOf(role, record.cells);
+        *target = std::string(cellAt(record.cells, column));
+        if (isExponentForm(*target) && !m_profile.asReleased)
+            return m_cells.wrong(column, "the reference " + inQuotes(*target)
+                                             + " was damaged by a spreadsheet; import the original file");
+        const bool isLimited = role == Role::Operation || role == Role::Merchant || role == Role::Provider
+                               || role == Role::Payout;
+        if (isLimited && target->size() > kMostReference)
+            return m_cells.wrong(column, "the reference is longer than 512 characters");
+    }
+    readCard(m_columns.of(Role::Card, record.cells), refs);
+    line.narrative = std::string(m_columns.of(Role::Narrative, record.cells).substr(0, kMostReference));
     while (!isUtf8(line.narrative))
         line.narrative.pop_back();
+    return {};
 }
 
-CsvMapping::Outcome CsvMapping::map(const CsvRecord& record) const
+Result<Money> CsvMapping::amountOf(const CsvRecord& record)
+{
+    SettlementLine line;
+    if (const auto read = m_amounts.read(record, line); !read)
+        return read.error();
+    return moneyOf(line).value();
+}
+
+CsvMapping::Outcome CsvMapping::map(const CsvRecord& record)
 {
     SettlementLine line;
     line.record = record.number;
     line.physicalLine = record.physicalLine;
     line.raw = record.raw;
-    if (!m_profile.bookedWords.empty() && m_columns.has(Role::Status)) {
-        const std::string_view status = m_columns.of(Role::Status, record.cells);
-        const std::string word = folded(status);
-        const std::string why = "its status is \"" + std::string(status) + "\"";
-        // Where both are listed, any other word may mean either.
-        if (!contains(m_profile.bookedWords, word) && !m_profile.refusedWords.empty()
-            && !contains(m_profile.refusedWords, word))
-            return {{}, {}, why + ", which the profile does not know"};
-        if (!contains(m_profile.bookedWords, word))
-            return {{}, why, {}};
-    }
-    readReferences(record.cells, line);
-    for (const auto step :
-         {&CsvMapping::readKind, &CsvMapping::readMoneys, &CsvMapping::readTimes, &CsvMapping::readInstalment})
-        if (const auto done = (this->*step)(record.cells, line); !done)
-            return {{}, {}, done.error().detail};
-    for (const std::string* ref : {&line.refs.operation, &line.refs.merchant, &line.refs.provider, &line.refs.payout})
-        if (ref->size() > kMostReference)
-            return {{}, {}, "a reference is longer than 512 characters"};
-    return {std::move(line), {}, {}};
+    const auto skipped = readStatus(record, line);
+    if (!skipped)
+        return {.line = {}, .skipped = {}, .rejected = skipped.error().detail};
+    if (!skipped->empty())
+        return {.line = {}, .skipped = *skipped, .rejected = {}, .hasAmounts = readKindAndAmounts(record, line).ok()};
+    for (const auto step : {&CsvMapping::readReferences, &CsvMapping::readKindAndAmounts, &CsvMapping::readEvent,
+                            &CsvMapping::readDates, &CsvMapping::readInstalment})
+        if (const auto done = (this->*step)(record, line); !done)
+            return {.line = {}, .skipped = {}, .rejected = done.error().detail};
+    return {.line = std::move(line), .skipped = {}, .rejected = {}, .hasAmounts = true};
 }
 
 } // namespace tekil::reconciliation

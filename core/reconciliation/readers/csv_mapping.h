@@ -1,8 +1,7 @@
-// One CSV record → one settlement line, by a profile. Pure: it holds nothing between two records.
+// One CSV record → one settlement line, by a profile.
 #pragma once
 
-#include "core/reconciliation/readers/csv_columns.h"
-#include "core/reconciliation/readers/csv_records.h"
+#include "core/reconciliation/readers/row_amounts.h"
 
 #include <optional>
 
@@ -10,33 +9,34 @@ namespace tekil::reconciliation {
 
 class CsvMapping {
 public:
-    CsvMapping(const Profile& profile, const CsvColumns& columns);
+    CsvMapping(const Profile& profile, const CsvColumns& columns, TableCells& cells);
 
     struct Outcome {
         std::optional<SettlementLine> line;
         std::string skipped;  // why it is no line
         std::string rejected; // why it cannot be read
+        bool hasAmounts = false; // amounts() is this record's
     };
-    Outcome map(const CsvRecord& record) const;
+    Outcome map(const CsvRecord& record);
+    const std::vector<CellAmount>& amounts() const { return m_amounts.cells(); }
 
-    Result<Currency> currencyOf(std::string_view text) const;
+    // The signed amount of a record that is no line, such as an opening balance.
+    Result<Money> amountOf(const CsvRecord& record);
 
 private:
-    using Cells = std::vector<std::string>;
-    Result<void> readKind(const Cells& cells, SettlementLine& line) const;
-    Result<Currency> currencyAt(Role role, const Cells& cells, Currency otherwise) const;
-    Result<int> signOf(Role direction, const Cells& cells) const;
-    Result<std::optional<Money>> readSigned(Role one, Role debit, Role credit, const Cells& cells, Currency currency,
-                                            LineKind kind) const;
-    Result<void> readOriginal(const Cells& cells, SettlementLine& line) const;
-    Result<void> readMoneys(const Cells& cells, SettlementLine& line) const;
-    Result<void> readFee(const Cells& cells, Currency currency, SettlementLine& line) const;
-    Result<void> readTimes(const Cells& cells, SettlementLine& line) const;
-    Result<void> readInstalment(const Cells& cells, SettlementLine& line) const;
-    void readReferences(const Cells& cells, SettlementLine& line) const;
+    std::optional<LineKind> kindOf(std::string_view type) const;
+    Result<std::string> readStatus(const CsvRecord& record, SettlementLine& line) const;
+    Result<void> readKind(const CsvRecord& record, SettlementLine& line) const;
+    Result<void> readKindAndAmounts(const CsvRecord& record, SettlementLine& line);
+    Result<void> readEvent(const CsvRecord& record, SettlementLine& line);
+    Result<void> readDates(const CsvRecord& record, SettlementLine& line);
+    Result<void> readInstalment(const CsvRecord& record, SettlementLine& line);
+    Result<void> readReferences(const CsvRecord& record, SettlementLine& line);
 
     const Profile& m_profile;
     const CsvColumns& m_columns;
+    TableCells& m_cells;
+    RowAmounts m_amounts;
     Zone m_zone;
 };
 

@@ -1,7 +1,12 @@
-// CSV by a profile: preamble, header, lines, control records, running balance.
+// CSV by a profile: sorts each record into title, header, control record or line.
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_mapping.h"
+#include "core/reconciliation/readers/header_search.h"
 #include "core/reconciliation/readers/reader.h"
+#include "core/reconciliation/readers/running_balance.h"
+#include "core/reconciliation/readers/table_totals.h"
+#include "core/reconciliation/readers/title_rows.h"
+#include "core/reconciliation/readers/unmapped_columns.h"
 
 #include <algorithm>
 
@@ -9,84 +14,47 @@ namespace tekil::reconciliation {
 
 namespace {
 
-constexpr std::size_t kMostTotals = 1'000;
+bool isFilled(const std::string& cell)
+{
+    return !trimmed(cell).empty();
+}
 
-// Opening + amount = balance from each line to the next, in the file's order or against it.
-class RunningBalance {
+// A table whose separator and header are known.
+class Table {
 public:
-    void add(const SettlementLine& line, const Money& amount, const Money& balance)
-    {
-        std::int64_t expected = 0;
-        if (m_count > 0) {
-            m_mixed = m_mixed || !(balance.currency() == m_balance->currency());
-            if (__builtin_add_overflow(m_balance->minor(), amount.minor(), &expected) || expected != balance.minor())
-                breakAt(m_downAt, line.physicalLine);
-            if (__builtin_sub_overflow(m_balance->minor(), m_amount->minor(), &expected) || expected != balance.minor())
-                breakAt(m_upAt, line.physicalLine);
-        }
-        ++m_count;
-        m_balance = balance;
-        m_amount = amount;
-    }
-
-    void conclude(Proof& proof) const
-    {
-        if (m_count < 2)
-            return;
-        if (m_mixed)
-            return proof.contradict(0, "one running balance of two currencies");
-        const std::int64_t broken = m_downAt == 0 || m_upAt == 0 ? 0 : std::max(m_downAt, m_upAt);
-        proof.check(Finding{.physicalLine = broken,
-                            .what = "running balance",
-                            .declared = std::to_string(m_count) + " lines",
-                            .computed = broken == 0 ? "each follows from its neighbour" : "broken here",
-                            .holds = broken == 0});
-    }
-
-private:
-    static void breakAt(std::int64_t& at, std::int64_t line)
-    {
-        if (at == 0)
-            at = line;
-    }
-
-    std::int64_t m_count = 0, m_downAt = 0, m_upAt = 0;
-    std::optional<Money> m_balance, m_amount;
-    bool m_mixed = false;
-};
-
-class CsvReader : public Reader {
-public:
-    CsvReader(const Profile& profile, LineSink& sink, Proof& proof)
-        : m_profile(profile), m_sink(sink), m_proof(proof), m_records(profile.separator, profile.quotes),
-          m_mapping(profile, m_columns),
-          m_dayZone(Zone::fromName(profile.dayZone.empty() ? profile.zone : profile.dayZone).value()),
-          m_lines(profile.charsets, [this](const TextLine& line) { return take(line); })
+    Table(const Profile& profile, const HeaderSearch& header, LineSink& sink, Proof& proof)
+        : m_profile(profile), m_sink(sink), m_proof(proof),
+          m_records(header.separator(), profile.quotes || profile.typedCells), m_columns(header.columns()),
+          m_cells(profile, m_columns, header.separator()), m_mapping(profile, m_columns, m_cells),
+          m_totals(profile, m_columns, m_cells, proof), m_unmapped(profile, m_columns),
+          m_titles(profile, m_columns, m_cells, proof), m_headerLine(header.headerLine())
     {
     }
 
-    Result<void> read(std::string_view bytes) override { return m_lines.read(bytes); }
-    Result<void> finish() override;
-    std::string charset() const override { return std::string(nameOf(m_lines.charset())); }
-    std::string dialect() const override { return charset(); }
-    char separator() const override { return m_profile.separator; }
-
-private:
     Result<void> take(const TextLine& line);
+    Result<void> finish();
+    std::vector<std::string> unknownColumns() const { return m_unmapped.names(); }
+
+private:
     Result<void> takeRecord(const CsvRecord& record);
     Result<void> takeHeader(const CsvRecord& record);
+    void takeTitle(const CsvRecord& record);
+    void takeBodyRecord(const CsvRecord& record);
     void takeLine(const CsvRecord& record);
-    const ControlRule* controlOf(const CsvRecord& record) const;
+    Result<void> accept(const CsvRecord& record, const SettlementLine& line);
+    bool matches(const ControlRule& rule, const CsvRecord& record);
     void takeControl(const CsvRecord& record, const ControlRule& rule);
-    Result<void> readTotals(const CsvRecord& record, const ControlRule& rule);
-    Result<void> checkPayoutAmount(const CsvRecord& record, const SettlementLine& line);
-    Result<void> checkArithmetic(const SettlementLine& line);
+    void takeBalance(const CsvRecord& record);
+    Result<std::optional<Money>> balanceOf(const CsvRecord& record);
+    bool isBareBalance(const CsvRecord& record) const;
     void skip(const CsvRecord& record, std::string why)
     {
         m_sink.skipped({record.number, record.physicalLine, std::move(why)});
     }
     void reject(const CsvRecord& record, std::string why)
     {
+        if (m_totals.hasFigures(record))
+            m_proof.lost();
         m_sink.rejected({record.number, record.physicalLine, record.raw, std::move(why)});
     }
     bool isRecordTyped() const { return !m_profile.headerRecord.empty(); }
@@ -96,248 +64,291 @@ private:
     Proof& m_proof;
     CsvRecords m_records;
     CsvColumns m_columns;
+    TableCells m_cells;
     CsvMapping m_mapping;
-    Zone m_dayZone;
-    TextLines m_lines;
+    TableTotals m_totals;
+    UnmappedColumns m_unmapped;
+    TitleRows m_titles;
     RunningBalance m_balance;
-    struct Payout {
-        std::int64_t physicalLine = 0, declared = 0, moved = 0;
-        Currency currency;
-    };
-    std::map<std::string, Payout> m_payouts;
-    bool m_hasHeader = false, m_hasEnd = false;
-    std::int64_t m_last = 0;
-    std::string m_missing;
+    std::int64_t m_headerLine, m_last = 0;
+    bool m_hasEnd = false, m_hasDebit = false;
 };
 
-Result<void> CsvReader::take(const TextLine& line)
+Result<void> Table::take(const TextLine& line)
 {
     m_last = line.number;
     const auto whole = m_records.add(line);
     if (!whole)
         return whole.error();
-    if (!*whole)
-        return {};
-    return takeRecord(m_records.record());
+    return *whole ? takeRecord(m_records.record()) : Result<void>();
 }
 
-Result<void> CsvReader::takeRecord(const CsvRecord& record)
+Result<void> Table::takeRecord(const CsvRecord& record)
 {
-    const bool blank = std::all_of(record.cells.begin(), record.cells.end(),
-                                   [](const std::string& cell) { return trimmed(cell).empty(); });
-    if (blank) {
+    if (std::ranges::none_of(record.cells, isFilled)) {
         skip(record, "it is empty");
         return {};
     }
-    const ControlRule* control = controlOf(record);
-    if (isRecordTyped() && control) {
-        takeControl(record, *control);
-        return {};
-    }
-    if (isRecordTyped() && folded(cellAt(record.cells, 0)) == folded(m_profile.headerRecord))
-        m_hasHeader = false; // each section has a header of its own
-    if (!m_hasHeader)
+    // In a file with record types, each section has a header of its own.
+    if (record.physicalLine == m_headerLine
+        || (isRecordTyped() && record.physicalLine > m_headerLine
+            && folded(cellAt(record.cells, 0)) == folded(m_profile.headerRecord)))
         return takeHeader(record);
-    if (control) {
+    const auto control = std::ranges::find_if(m_profile.controls,
+                                              [&](const ControlRule& rule) { return matches(rule, record); });
+    const bool isTitle = record.physicalLine < m_headerLine;
+    if (control != m_profile.controls.end() && (isRecordTyped() || !isTitle))
         takeControl(record, *control);
-        return {};
-    }
-    if (m_columns.isHeader(record.cells)) {
-        skip(record, "it is the header again");
-        return {};
-    }
-    if (isRecordTyped() && folded(cellAt(record.cells, 0)) != folded(m_profile.bodyRecord)) {
-        reject(record, "\"" + std::string(cellAt(record.cells, 0)) + "\" is no type of record of this profile");
-        return {};
-    }
-    takeLine(record);
+    else if (isTitle)
+        takeTitle(record);
+    else
+        takeBodyRecord(record);
     return {};
 }
 
-Result<void> CsvReader::takeHeader(const CsvRecord& record)
+Result<void> Table::takeHeader(const CsvRecord& record)
 {
-    if (record.wrong.empty() && m_columns.fits(m_profile, record.cells)) {
-        m_hasHeader = true;
-        skip(record, "it is the header");
-        return {};
-    }
-    const std::string missing = m_columns.missing(m_profile);
-    // The line that comes nearest to a header tells what is missing.
-    if (m_missing.empty() || missing.size() < m_missing.size())
-        m_missing = missing;
-    const int most = m_profile.preamble + 1;
-    if (record.number >= most || isRecordTyped())
-        return refusedAt(record.physicalLine,
-                         "no header of the profile " + m_profile.name + " is here or before it; missing: " + m_missing);
+    if (!record.wrong.empty() || !m_columns.fits(m_profile, record.cells))
+        return refusedAt(record.physicalLine, "this header lacks " + namesOf(m_profile, m_columns.missing(m_profile)));
+    m_unmapped.takeHeader(record.physicalLine);
+    skip(record, "it is the header");
+    return {};
+}
+
+void Table::takeTitle(const CsvRecord& record)
+{
+    // A part of a file may begin in the middle of a page.
+    const bool isRow = isRecordTyped() ? folded(cellAt(record.cells, 0)) == folded(m_profile.bodyRecord)
+                                       : record.cells.size() == m_columns.width() && m_cells.hasDate(record)
+                                             && m_mapping.map(record).line;
+    if (isRow)
+        return reject(record, "a data row stands before the header");
+    m_titles.take(record);
     skip(record, "it stands before the header");
-    return {};
 }
 
-const ControlRule* CsvReader::controlOf(const CsvRecord& record) const
+void Table::takeBodyRecord(const CsvRecord& record)
 {
-    const auto first = std::find_if(record.cells.begin(), record.cells.end(),
-                                    [](const std::string& cell) { return !trimmed(cell).empty(); });
-    for (const ControlRule& rule : m_profile.controls) {
-        const std::string word = rule.cell < 0 ? folded(*first) : folded(cellAt(record.cells, rule.cell));
-        if (std::find(rule.equals.begin(), rule.equals.end(), word) != rule.equals.end()
-            || (!rule.prefix.empty() && word.starts_with(rule.prefix)))
-            return &rule;
+    if (m_columns.isHeader(record.cells))
+        return skip(record, "it is the header again");
+    if (isRecordTyped()) {
+        if (folded(cellAt(record.cells, 0)) != folded(m_profile.bodyRecord))
+            return reject(record, "the record type " + inQuotes(cellAt(record.cells, 0)) + " is not in the profile");
+        return takeLine(record);
     }
-    return nullptr;
+    if (!record.wrong.empty())
+        return reject(record, record.wrong);
+    // A sentence without figures is a remark; a single word may be the start of a row that was cut.
+    const std::string_view text = trimmed(*std::ranges::find_if(record.cells, isFilled));
+    if (std::ranges::count_if(record.cells, isFilled) == 1 && !hasDigit(text)
+        && text.find(' ') != std::string_view::npos && !m_profile.kinds.contains(wordOf(text))) {
+        m_titles.take(record);
+        return skip(record, "it is a remark");
+    }
+    if (m_totals.isBareTotal(record))
+        return takeControl(record,
+                           ControlRule{.act = ControlRule::Act::Total, .equals = {}, .prefix = {}, .fields = {}});
+    if (isBareBalance(record))
+        return takeBalance(record);
+    takeLine(record);
 }
 
-Result<void> CsvReader::readTotals(const CsvRecord& record, const ControlRule& rule)
+bool Table::matches(const ControlRule& rule, const CsvRecord& record)
 {
-    using Field = ControlRule::Field;
-    const auto cellOf = [&](Field field) {
-        const ControlRule::Place& place = rule.fields[static_cast<std::size_t>(field)];
-        return cellAt(record.cells, place.column.empty() ? place.index : m_columns.indexOf(place.column));
+    const auto isEqual = [&](std::string_view cell) {
+        return std::ranges::find(rule.equals, wordOf(cell)) != rule.equals.end();
     };
-    DeclaredTotals totals;
-    totals.physicalLine = record.physicalLine;
-    if (const std::string_view code = cellOf(Field::Currency); !code.empty()) {
-        const auto currency = m_mapping.currencyOf(code);
-        if (!currency)
-            return currency.error();
-        totals.currency = *currency;
-    } else if (m_profile.currency) {
-        totals.currency = m_profile.currency;
+    if (rule.act == ControlRule::Act::Balance && rule.cell < 0) {
+        if (std::ranges::none_of(record.cells,
+                                 [&](const std::string& cell) { return !hasDigit(cell) && isEqual(cell); }))
+            return false;
+        // A row with an amount and another balance is a transfer that only has such a description.
+        const auto amount = m_mapping.amountOf(record);
+        const auto balance = balanceOf(record);
+        return !amount || amount->minor() == 0 || !balance || !*balance || **balance == *amount;
     }
-    if (const std::string_view covered = cellOf(Field::Period); !covered.empty()) {
-        const auto period = readPeriod(covered, m_profile.dates, m_dayZone, m_profile.cutOffMinute);
-        if (!period)
-            return period.error();
-        m_proof.covers(record.physicalLine, *period, m_profile.kind == ReportKind::Transactions);
-    }
-    if (const std::string_view count = cellOf(Field::Count); !count.empty()) {
-        totals.count = readCount(count);
-        if (!totals.count)
-            return Error{ErrorCode::RequestInvalid, "\"" + std::string(count) + "\" is no count"};
-    }
-    for (const auto& [field, target] : {std::pair{Field::Gross, &totals.gross},
-                                        {Field::GrossCredit, &totals.grossCredit},
-                                        {Field::GrossDebit, &totals.grossDebit},
-                                        {Field::Fee, &totals.fee},
-                                        {Field::FeeCredit, &totals.feeCredit},
-                                        {Field::FeeDebit, &totals.feeDebit},
-                                        {Field::Net, &totals.net}}) {
-        const std::string_view text = cellOf(field);
-        if (text.empty())
-            continue;
-        if (!totals.currency)
-            return Error{ErrorCode::CurrencyInvalid, "a total without a currency"};
-        const auto amount = readMoney(text, m_profile.number, *totals.currency);
-        if (!amount)
-            return amount.error();
-        *target = amount->minor();
-    }
-    m_proof.declare(totals);
-    return {};
+    const std::string_view cell = rule.cell < 0 ? std::string_view(*std::ranges::find_if(record.cells, isFilled))
+                                                : cellAt(record.cells, rule.cell);
+    if (isEqual(cell))
+        return true;
+    // A description may begin like a label, but then its row has a date.
+    return !rule.prefix.empty() && folded(cell).starts_with(rule.prefix)
+           && (rule.cell >= 0 || m_profile.asReleased || !m_cells.hasDate(record));
 }
 
-void CsvReader::takeControl(const CsvRecord& record, const ControlRule& rule)
+void Table::takeControl(const CsvRecord& record, const ControlRule& rule)
 {
     m_hasEnd = m_hasEnd || rule.ends || rule.act == ControlRule::Act::End;
-    if (rule.act == ControlRule::Act::Total)
-        if (const auto read = readTotals(record, rule); !read)
-            m_proof.contradict(record.physicalLine, "a total that cannot be read: " + read.error().detail);
-    skip(record, rule.act == ControlRule::Act::Total ? "it is a total"
-                 : rule.act == ControlRule::Act::End ? "it is the end of the file"
-                                                     : "it is a control record");
+    switch (rule.act) {
+    case ControlRule::Act::Total: m_totals.takeTotal(record, rule); return skip(record, "it is a total");
+    case ControlRule::Act::Balance: return takeBalance(record);
+    case ControlRule::Act::End: return skip(record, "it is the end of the file");
+    case ControlRule::Act::Skip: break;
+    }
+    // Such as "Sayfa toplamı".
+    if (!isRecordTyped() && namesTotal(*std::ranges::find_if(record.cells, isFilled)))
+        m_proof.unchecked(record.physicalLine, inQuotes(*std::ranges::find_if(record.cells, isFilled)));
+    skip(record, "it is a control record");
 }
 
-// Gross less fee is net, wherever a line tells all three in one currency.
-Result<void> CsvReader::checkArithmetic(const SettlementLine& line)
+Result<std::optional<Money>> Table::balanceOf(const CsvRecord& record)
 {
-    if (!line.gross || !line.fee || !line.net || !(line.gross->currency() == line.net->currency())
-        || !(line.fee->currency() == line.net->currency()))
-        return {};
-    const auto net = line.gross->minus(*line.fee);
-    if (!net)
-        return net.error();
-    const auto off = net->minus(*line.net);
-    if (!off)
-        return off.error();
-    if (off->minor() < -m_profile.roundingMinor || off->minor() > m_profile.roundingMinor)
-        return Error{ErrorCode::AmountInvalid, "gross " + line.gross->decimal() + " less fee " + line.fee->decimal()
-                                                   + " is not net " + line.net->decimal()};
+    const int column = m_columns.indexOf(Role::Balance, record.cells);
+    if (isBlank(cellAt(record.cells, column)))
+        return std::optional<Money>();
+    const auto currency = m_cells.currency(record);
+    const auto balance = currency ? m_cells.amount(record, column, *currency) : currency.error();
+    if (!balance)
+        return balance.error();
+    return std::optional(*balance);
+}
+
+// A balance without an amount. The balances around it show whether an amount is missing.
+bool Table::isBareBalance(const CsvRecord& record) const
+{
+    return !isBlank(m_columns.of(Role::Balance, record.cells))
+           && std::ranges::all_of(std::array{Role::Gross, Role::GrossDebit, Role::GrossCredit, Role::Net},
+                                  [&](Role role) { return isBlank(m_columns.of(role, record.cells)); });
+}
+
+void Table::takeBalance(const CsvRecord& record)
+{
+    const auto balance = balanceOf(record);
+    if (!balance)
+        return reject(record, balance.error().detail);
+    const auto amount = *balance ? **balance : m_mapping.amountOf(record);
+    if (amount)
+        m_balance.add(record.physicalLine, 0, *amount);
+    else
+        m_proof.unchecked(record.physicalLine, "a balance outside the amount columns");
+    skip(record, "it is a balance");
+}
+
+Result<void> Table::accept(const CsvRecord& record, const SettlementLine& line)
+{
+    const auto balance = balanceOf(record);
+    if (!balance)
+        return balance.error();
+    if (auto added = m_totals.addPayoutAmount(record, line); !added)
+        return added;
+    const std::int64_t amount = moneyOf(line).value().minor();
+    if (line.state == MoneyState::Booked)
+        m_balance.add(record.physicalLine, amount, *balance);
+    m_hasDebit = m_hasDebit || amount < 0;
+    m_unmapped.takeRow(record, line);
+    if (line.kind == LineKind::Sale && !m_profile.oneOf.empty()
+        && std::ranges::none_of(m_profile.oneOf, [&](Role role) { return m_columns.has(role); }))
+        m_proof.refuse(m_headerLine, "no column identifies the charges; export the file again with one of the columns "
+                                         + namesOf(m_profile, m_profile.oneOf));
     return {};
 }
 
-// A payout's amount that each of its lines repeats.
-Result<void> CsvReader::checkPayoutAmount(const CsvRecord& record, const SettlementLine& line)
-{
-    const std::string_view text = m_columns.of(Role::PayoutAmount, record.cells);
-    const std::optional<Money>& moved = line.net ? line.net : line.gross;
-    if (text.empty() || !moved || line.kind == LineKind::Payout)
-        return {};
-    const auto declared = readMoney(text, m_profile.number, moved->currency());
-    if (!declared)
-        return declared.error();
-    const std::string key = line.refs.payout + "\n" + std::string(moved->currency().code());
-    if (m_payouts.size() >= kMostTotals && !m_payouts.contains(key))
-        return Error{ErrorCode::PayloadTooLarge, "more payouts in one file than can be proved"};
-    Payout& payout = m_payouts.try_emplace(key, Payout{record.physicalLine, declared->minor(), 0, moved->currency()})
-                         .first->second;
-    if (payout.declared != declared->minor())
-        return Error{ErrorCode::AmountInvalid, "its payout has two amounts"};
-    if (__builtin_add_overflow(payout.moved, moved->minor(), &payout.moved))
-        return Error{ErrorCode::AmountOverflow, "a payout beyond what an amount can hold"};
-    return {};
-}
-
-void CsvReader::takeLine(const CsvRecord& record)
+void Table::takeLine(const CsvRecord& record)
 {
     if (!record.wrong.empty())
         return reject(record, record.wrong);
     const std::size_t width = m_columns.width();
-    const bool wider = record.cells.size() > width
-                       && std::any_of(record.cells.begin() + static_cast<std::ptrdiff_t>(width), record.cells.end(),
-                                      [](const std::string& cell) { return !trimmed(cell).empty(); });
-    if (wider || record.cells.size() + (m_profile.paddedCells ? width : 0) < width)
-        return reject(record, "it has " + std::to_string(record.cells.size()) + " cells where the header has "
+    const bool isWider = record.cells.size() > width
+                         && std::any_of(record.cells.begin() + static_cast<std::ptrdiff_t>(width), record.cells.end(),
+                                        isFilled);
+    const bool mayBeShort = m_profile.paddedCells || m_profile.typedCells;
+    if (isWider || (!mayBeShort && record.cells.size() < m_columns.namedWidth()))
+        return reject(record, "the row has " + std::to_string(record.cells.size()) + " cells, but the header has "
                                   + std::to_string(width));
     if (m_hasEnd && m_profile.needsEnd)
         m_proof.contradict(record.physicalLine, "a line after the end of the file");
     CsvMapping::Outcome outcome = m_mapping.map(record);
     if (!outcome.rejected.empty())
         return reject(record, outcome.rejected);
+    if (outcome.line)
+        if (const auto accepted = accept(record, *outcome.line); !accepted)
+            return reject(record, accepted.error().detail);
+    if (outcome.hasAmounts)
+        m_totals.addRow(record.physicalLine, m_mapping.amounts(),
+                        outcome.line && outcome.line->state == MoneyState::Booked);
     if (!outcome.line)
         return skip(record, outcome.skipped);
-    SettlementLine& line = *outcome.line;
-    if (const auto sound = checkArithmetic(line); !sound)
-        return reject(record, sound.error().detail);
-    if (const auto sound = checkPayoutAmount(record, line); !sound)
-        return reject(record, sound.error().detail);
-    if (const std::string_view text = m_columns.of(Role::Balance, record.cells); !text.empty()) {
-        const Money& amount = *moneyOf(line);
-        const auto balance = readMoney(text, m_profile.number, amount.currency());
-        if (!balance)
-            return reject(record, balance.error().detail);
-        m_balance.add(line, amount, *balance);
-    }
-    m_proof.add(line);
-    m_sink.line(std::move(line));
+    m_proof.add(*outcome.line);
+    m_sink.line(std::move(*outcome.line));
 }
 
-Result<void> CsvReader::finish()
+Result<void> Table::finish()
 {
-    if (auto finished = m_lines.finish(); !finished)
-        return finished;
     if (auto finished = m_records.finish(); !finished)
         return finished;
-    if (!m_hasHeader)
-        return refusedAt(m_last, "the file ends, and no header of the profile " + m_profile.name
-                                     + " was found; missing: " + m_missing);
+    const bool hasDirections = m_profile.sign == SignRule::DebitCredit || m_profile.sign == SignRule::Letter
+                               || (m_profile.sign == SignRule::Signed && m_hasDebit) || m_balance.holds();
+    m_titles.conclude(hasDirections);
+    m_unmapped.conclude(m_proof, hasDirections);
+    m_cells.conclude(m_proof);
     m_balance.conclude(m_proof);
-    for (const auto& [key, payout] : m_payouts)
-        m_proof.checkMinor(payout.physicalLine, "payout " + key.substr(0, key.find('\n')), payout.declared,
-                           payout.moved, payout.currency.exponent(), m_profile.roundingMinor);
+    m_totals.conclude();
     if (m_profile.needsEnd && !m_hasEnd)
         m_proof.partial(m_last, "the file has no end: it was cut, or is a part of one");
     else if (m_hasEnd)
         m_proof.ended();
     m_proof.conclude(m_profile.payoutsBalance);
+    return {};
+}
+
+// Holds the first lines back until the header shows the separator.
+class CsvReader : public Reader {
+public:
+    CsvReader(const Profile& profile, LineSink& sink, Proof& proof)
+        : m_profile(profile), m_sink(sink), m_proof(proof), m_search(profile),
+          m_lines(profile.charsets, [this](const TextLine& line) { return take(line); })
+    {
+    }
+
+    Result<void> read(std::string_view bytes) override { return m_lines.read(bytes); }
+    Result<void> finish() override
+    {
+        if (auto finished = m_lines.finish(); !finished)
+            return finished;
+        return m_table ? m_table->finish() : noHeader();
+    }
+    std::string charset() const override { return std::string(nameOf(m_lines.charset())); }
+    std::string dialect() const override { return charset(); }
+    char separator() const override { return m_search.separator(); }
+    std::vector<std::string> unknownColumns() const override
+    {
+        return m_table ? m_table->unknownColumns() : std::vector<std::string>();
+    }
+
+private:
+    Result<void> take(const TextLine& line);
+    Error noHeader() const
+    {
+        return refusedAt(std::max<std::int64_t>(m_search.headerLine(), 1),
+                         "no header of the profile " + m_profile.name + " was found; missing columns: "
+                             + namesOf(m_profile, m_search.columns().missing(m_profile)));
+    }
+
+    const Profile& m_profile;
+    LineSink& m_sink;
+    Proof& m_proof;
+    HeaderSearch m_search;
+    TextLines m_lines;
+    std::vector<std::pair<TextLine, std::string>> m_held; // each with its bytes
+    std::optional<Table> m_table;
+};
+
+Result<void> CsvReader::take(const TextLine& line)
+{
+    if (m_table)
+        return m_table->take(line);
+    m_held.emplace_back(line, line.raw);
+    switch (m_search.add(line)) {
+    case HeaderSearch::State::Searching: return {};
+    case HeaderSearch::State::Failed: return noHeader();
+    case HeaderSearch::State::Found: break;
+    }
+    Table& table = m_table.emplace(m_profile, m_search, m_sink, m_proof);
+    for (auto& [held, raw] : std::exchange(m_held, {})) {
+        held.raw = raw;
+        if (auto taken = table.take(held); !taken)
+            return taken;
+    }
     return {};
 }
 

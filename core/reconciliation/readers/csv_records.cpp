@@ -12,10 +12,12 @@ constexpr std::size_t kMostCells = 1'000;
 
 void CsvRecords::endCell()
 {
-    if (m_record.cells.size() < kMostCells)
+    if (m_record.cells.size() < kMostCells) {
         m_record.cells.push_back(std::move(m_cell));
-    else
+        m_record.quoted.push_back(m_in == In::AfterQuote);
+    } else {
         m_record.wrong = "it has more than 1000 cells";
+    }
     m_cell.clear();
     m_in = In::Start;
 }

@@ -15,6 +15,7 @@ struct CsvRecord {
     std::int64_t physicalLine = 0; // of its first byte
     std::string raw;
     std::vector<std::string> cells;
+    std::vector<bool> quoted; // of each cell
     std::string wrong; // why its cells cannot be told, else empty
 };
 

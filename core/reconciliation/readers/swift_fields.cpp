@@ -111,7 +111,7 @@ Result<SwiftBalance> readSwiftBalance(std::string_view field)
     return SwiftBalance{Money(mark == "D" ? -amount->minor() : amount->minor(), *currency), day->text()};
 }
 
-Result<SettlementLine> readSwiftEntry(std::string_view field, Currency currency)
+Result<SettlementLine> readSwiftEntry(std::string_view field, Currency currency, bool& isDebit)
 {
     SettlementLine line;
     std::string_view text = field;
@@ -139,14 +139,16 @@ Result<SettlementLine> readSwiftEntry(std::string_view field, Currency currency)
     if (!amount)
         return amount.error();
     line.gross = Money(sign * amount->minor(), currency);
-    if (text.starts_with(' ')) // some banks leave a blank here
+    isDebit = sign < 0;
+    const bool hasNoType = text.starts_with("    ");
+    if (text.starts_with(' ') && !hasNoType) // some banks leave a blank here
         text.remove_prefix(1);
     const std::string_view type = take(text, 4);
-    // N, F or S and a code; some banks write another letter there, or a code of two with a blank.
-    const bool isType = type.size() == 4 && type.front() >= 'A' && type.front() <= 'Z'
-                        && std::all_of(type.begin(), type.back() == ' ' ? type.end() - 1 : type.end(),
-                                       [](char c) { return isDigit(c) || (c >= 'A' && c <= 'Z'); });
-    if (!isType)
+    // N, F or S and a code; some banks write another letter there, or blanks in place of the code.
+    const bool isType = !type.empty() && type.front() >= 'A' && type.front() <= 'Z'
+                        && std::all_of(type.begin(), type.end(),
+                                       [](char c) { return isDigit(c) || c == ' ' || (c >= 'A' && c <= 'Z'); });
+    if (!hasNoType && (!isType || (type.size() < 4 && trimmed(type).size() > 1)))
         return wrong("\"" + std::string(type) + "\" is no type of transaction");
     line.providerType = std::string(reversal ? "R" : "") + std::string(type);
     const std::size_t bank = text.find("//");

@@ -17,7 +17,7 @@ Result<SwiftBalance> readSwiftBalance(std::string_view text);
 
 // :61: 0310201020C20000,00FMSCNONREF//8327000090031789, without its supplementary lines. A reversal of a credit (RC) is
 // a debit. The entry date has no year: it is the one next to the value date.
-Result<SettlementLine> readSwiftEntry(std::string_view text, Currency currency);
+Result<SettlementLine> readSwiftEntry(std::string_view text, Currency currency, bool& isDebit);
 
 struct SwiftSum {
     std::int64_t count = 0;

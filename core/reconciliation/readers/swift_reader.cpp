@@ -33,7 +33,10 @@ struct Statement {
     std::optional<Currency> floorCurrency;
     std::int64_t sum = 0, debitSum = 0, creditSum = 0, debitCount = 0, creditCount = 0;
     std::int64_t unread = 0; // entries
-    bool isInterim = false;
+    bool hasInterimTag = false;
+
+    // Some banks write the creation time or the sums of an MT942 into a final statement, which has balances.
+    bool isInterim() const { return hasInterimTag && (!opening || floorCurrency); }
 };
 
 class SwiftReader : public Reader {
@@ -75,7 +78,7 @@ private:
     std::int64_t m_entryLine = 0;
     std::map<std::string, Money> m_carried; // the intermediate closing balance of an account
     std::int64_t m_records = 0, m_statements = 0, m_interims = 0, m_last = 0;
-    bool m_inEntry = false, m_overflow = false;
+    bool m_inEntry = false, m_isDebit = false, m_overflow = false;
 };
 
 // The tag that the line begins with, "" where it begins with none.
@@ -163,11 +166,11 @@ Result<void> SwiftReader::takeField(const Field& field)
         return {};
     }
     if (tag == "13" || tag == "13D") {
-        statement.isInterim = true;
+        statement.hasInterimTag = true;
         return {};
     }
     if (tag == "34F") {
-        statement.isInterim = true;
+        statement.hasInterimTag = true;
         const auto currency = Currency::fromCode(std::string_view(field.text).substr(0, 3));
         if (!currency)
             return refusedAt(field.physicalLine, ":34F: " + currency.error().detail);
@@ -212,7 +215,7 @@ Result<void> SwiftReader::takeBalance(const Field& field)
 
 Result<void> SwiftReader::takeSum(const Field& field)
 {
-    m_statement->isInterim = true;
+    m_statement->hasInterimTag = true;
     const auto sum = readSwiftSum(field.text.substr(0, field.text.find('\n')));
     if (!sum)
         m_proof.contradict(field.physicalLine, ":" + field.tag + ": cannot be read: " + sum.error().detail);
@@ -236,7 +239,7 @@ void SwiftReader::takeEntry(const Field& field)
         return;
     }
     const std::size_t end = field.text.find('\n');
-    auto entry = readSwiftEntry(std::string_view(field.text).substr(0, end), *currency);
+    auto entry = readSwiftEntry(std::string_view(field.text).substr(0, end), *currency, m_isDebit);
     if (!entry) {
         m_rejected = entry.error().detail;
         return;
@@ -273,13 +276,13 @@ void SwiftReader::giveEntry()
     line.raw = std::move(m_entryRaw);
     line.refs.acquirerMerchant = m_statement->account;
     line.refs.endToEnd = endToEndIn(line.narrative);
-    line.state = m_statement->isInterim ? MoneyState::Pending : MoneyState::Booked;
+    line.state = m_statement->isInterim() ? MoneyState::Pending : MoneyState::Booked;
     while (!isUtf8(line.narrative))
         line.narrative.pop_back();
     const std::int64_t minor = line.gross->minor();
     add(m_statement->sum, minor);
     add(minor < 0 ? m_statement->debitSum : m_statement->creditSum, minor);
-    ++(minor < 0 ? m_statement->debitCount : m_statement->creditCount);
+    ++(m_isDebit ? m_statement->debitCount : m_statement->creditCount);
     m_proof.add(line);
     m_sink.line(std::move(line));
 }
@@ -306,12 +309,12 @@ Result<void> SwiftReader::endStatement()
     const Statement statement = std::move(*m_statement);
     m_statement.reset();
     ++m_statements;
-    m_interims += statement.isInterim ? 1 : 0;
+    m_interims += statement.isInterim() ? 1 : 0;
     if (statement.unread > 0)
         m_proof.contradict(statement.physicalLine, "the statement has entries that cannot be read");
     if (statement.opening && statement.closing)
         checkBalances(statement);
-    else if (!statement.isInterim)
+    else if (!statement.isInterim())
         m_proof.partial(statement.physicalLine, std::string("the statement has no ")
                                                     + (statement.opening ? "closing" : "opening") + " balance");
     for (const auto& [declared, count, sum, sign, what] :

@@ -132,7 +132,8 @@ void NumberRulesTest::datesHaveToExist_data()
     row("29.02.2028", "dd.MM.yyyy", "2028-02-29");
     row("29.02.2026", "dd.MM.yyyy", "");
     row("31.04.2026", "dd.MM.yyyy", "");
-    row("5.3.2026", "dd.MM.yyyy", "");
+    row("5.3.2026", "dd.MM.yyyy", "2026-03-05");
+    row("2026035", "yyyyMMdd", "");
     row("03/05/2026", "dd.MM.yyyy", "");
     row("05.03.2026 ", "dd.MM.yyyy", "2026-03-05");
     row("05.03.20261", "dd.MM.yyyy", "");

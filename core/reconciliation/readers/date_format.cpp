@@ -1,0 +1,117 @@
+#include "core/reconciliation/readers/date_format.h"
+
+#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/csv_columns.h"
+
+#include <algorithm>
+
+namespace tekil::reconciliation {
+
+namespace {
+
+void addWithTimes(std::vector<std::string>& patterns, const std::string& date)
+{
+    for (const char* time : {"", " HH:mm:ssF", " HH:mm", "THH:mm:ssF", "THH:mm:ssFZ", " HH:mm:ssFZ", " HH:mm:ssF Z"})
+        if (std::ranges::find(patterns, date + time) == patterns.end())
+            patterns.push_back(date + time);
+}
+
+// readTime(), and a twelve-hour clock.
+Result<CivilTime> readClock(std::string_view text, const std::vector<std::string>& patterns)
+{
+    constexpr int kNoon = 12;
+    if (!text.ends_with(" AM") && !text.ends_with(" PM"))
+        return readTime(text, patterns);
+    auto time = readTime(text.substr(0, text.size() - 3), patterns);
+    if (time && time->hour <= kNoon)
+        time->hour = time->hour % kNoon + (text.ends_with(" PM") ? kNoon : 0);
+    return time;
+}
+
+// "3/9/2026" or "09-03-2026", as against "2026/03/09" and "9.03.2026".
+bool hasOpenOrder(std::string_view text)
+{
+    const std::size_t mark = text.find_first_not_of("0123456789");
+    return (mark == 1 || mark == 2) && (text[mark] == '/' || text[mark] == '-');
+}
+
+} // namespace
+
+DateFormat::DateFormat(const Profile& profile, bool resaved)
+    : m_profile(profile), m_resaved(resaved), m_patterns(profile.dates)
+{
+    for (const std::string& pattern : profile.dates)
+        if (const std::string date = pattern.substr(0, pattern.find_first_of(" TH"));
+            date.find("dd") != std::string::npos && date.find("MM") != std::string::npos
+            && date.find("yy") != std::string::npos)
+            addWithTimes(m_patterns, date);
+    if (std::ranges::none_of(profile.dates, [](const std::string& each) { return each.starts_with("yyyy-dd"); }))
+        addWithTimes(m_patterns, "yyyy-MM-dd");
+    if (!profile.detectFormats)
+        return;
+    for (const char* date : {"dd.MM.yyyy", "dd.MM.yy", "yyyy/MM/dd"})
+        addWithTimes(m_patterns, date);
+    for (const char* date : {"dd/MM/yyyy", "dd-MM-yyyy", "dd/MM/yy"})
+        addWithTimes(m_dayFirst, date);
+    for (const char* date : {"MM/dd/yyyy", "MM-dd-yyyy", "MM/dd/yy"})
+        addWithTimes(m_monthFirst, date);
+}
+
+bool DateFormat::isDate(std::string_view text) const
+{
+    return readClock(text, m_patterns) || readClock(text, m_dayFirst) || readClock(text, m_monthFirst);
+}
+
+Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellPlace& place)
+{
+    if (m_order != Order::Undecided) {
+        const bool isDayFirst = m_order == Order::DayFirst;
+        auto time = readClock(text, isDayFirst ? m_dayFirst : m_monthFirst);
+        if (time || !readClock(text, isDayFirst ? m_monthFirst : m_dayFirst))
+            return time;
+        return Error{ErrorCode::RequestInvalid,
+                     inQuotes(text) + " is ambiguous: its day and month are not in the order of the dates above it"};
+    }
+    auto dayFirst = readClock(text, m_dayFirst), monthFirst = readClock(text, m_monthFirst);
+    if (!dayFirst) {
+        if (monthFirst)
+            m_order = Order::MonthFirst;
+        return monthFirst;
+    }
+    // The source's own format has two digits each; a spreadsheet drops the zeros.
+    const bool isOwn = !m_resaved && text.size() > 5 && text[2] == text[5] && readTime(text, m_profile.dates);
+    if (!monthFirst || isOwn)
+        m_order = Order::DayFirst;
+    else if (!m_ambiguity && !(dayFirst->date == monthFirst->date))
+        m_ambiguity = Ambiguity{place, "the date " + inQuotes(text) + " is ambiguous: it could be "
+                                           + dayFirst->date.text() + " (day first) or " + monthFirst->date.text()
+                                           + " (month first)"};
+    return dayFirst;
+}
+
+Result<CivilTime> DateFormat::read(std::string_view text, const CellPlace& place)
+{
+    auto time = m_profile.detectFormats && hasOpenOrder(text) ? readEitherOrder(text, place)
+                                                              : readClock(text, m_patterns);
+    if (time || !time.error().detail.ends_with("valid date") || m_profile.dates.empty())
+        return time;
+    return Error{time.error().code, time.error().detail + " in the format " + m_profile.dates.front()};
+}
+
+std::optional<int> readOffset(std::string_view zone)
+{
+    constexpr std::int64_t kMostHours = 15, kMinutes = 60;
+    if (zone.starts_with("GMT") || zone.starts_with("UTC"))
+        zone.remove_prefix(3);
+    if (zone.size() < 2 || (zone.front() != '+' && zone.front() != '-'))
+        return std::nullopt;
+    const std::string_view digits = zone.substr(1);
+    const bool hasMinutes = digits.size() > 3;
+    const auto hours = readCount(digits.substr(0, hasMinutes ? std::min<std::size_t>(digits.find(':'), 2) : 3));
+    const auto minutes = readCount(hasMinutes ? digits.substr(digits.size() - 2) : "0");
+    if (!hours || !minutes || *hours > kMostHours || *minutes >= kMinutes)
+        return std::nullopt;
+    return static_cast<int>((*hours * kMinutes + *minutes) * kMinutes) * (zone.front() == '-' ? -1 : 1);
+}
+
+} // namespace tekil::reconciliation

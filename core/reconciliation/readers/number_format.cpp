@@ -1,0 +1,94 @@
+#include "core/reconciliation/readers/number_format.h"
+
+#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/csv_columns.h"
+#include "core/reconciliation/vocabulary.h"
+
+namespace tekil::reconciliation {
+
+namespace {
+
+std::string nameOfDecimal(char mark)
+{
+    return mark == ',' ? "a comma" : "a point";
+}
+
+// "85,00 USD" without its currency, which must be the row's.
+Result<std::string_view> withoutCurrency(std::string_view text, Currency currency)
+{
+    const std::size_t first = text.find_first_of("0123456789+-(.,"), last = text.find_last_of("0123456789-)");
+    if (first == std::string_view::npos || last == std::string_view::npos || last < first
+        || (first == 0 && last + 1 == text.size()))
+        return text;
+    const std::string_view affix = trimmed(first > 0 ? text.substr(0, first) : text.substr(last + 1));
+    const auto named = currencyOfValue(affix);
+    // Many currencies are written "$".
+    if (!named || (affix == "$" && !(*named == currency)))
+        return text;
+    if (!(*named == currency))
+        return Error{ErrorCode::CurrencyInvalid, inQuotes(text) + " is in " + std::string(named->code())
+                                                     + ", but the row's currency is " + std::string(currency.code())};
+    return trimmed(first > 0 ? text.substr(first) : text.substr(0, last + 1));
+}
+
+} // namespace
+
+NumberFormat::NumberFormat(const Profile& profile, bool resaved)
+    : m_own(profile.number), m_other(profile.number), m_typed(profile.number),
+      m_mayChange(profile.number.anyDecimal || (profile.detectFormats && resaved)),
+      m_checksAmbiguity(profile.detectFormats), m_checksCurrency(!profile.asReleased)
+{
+    m_other.decimal = m_own.decimal == ',' ? '.' : ',';
+    m_other.grouping = {std::string(1, m_own.decimal)};
+    m_typed.decimal = '.';
+    m_typed.grouping.clear();
+    m_typed.leadingZeros = true;
+}
+
+void NumberFormat::decide(std::string_view text, Currency currency, const CellPlace& place)
+{
+    const auto own = plainDecimal(text, m_own), other = plainDecimal(text, m_other);
+    if (own && !other) {
+        m_use = Use::Own;
+    } else if (!own && other && m_mayChange && !m_ambiguity) {
+        // Without grouping in the profile, "1,250" has one reading only by the rules, and two for a person.
+        const bool isClear = other->find('.') == std::string::npos || other->size() - other->find('.') != 4
+                             || text.find(m_own.decimal) != std::string_view::npos || currency.exponent() == 3;
+        m_use = isClear ? Use::Other : Use::Undecided;
+    } else if (own && other && *own != *other && !m_ambiguity) {
+        // In a file as its source wrote it, only three decimals in a currency that has two are suspect.
+        const bool isOdd = m_checksAmbiguity && !m_own.grouping.empty() && own->find('.') != std::string::npos
+                           && currency.exponent() < 3;
+        if (m_mayChange || isOdd)
+            m_ambiguity = Ambiguity{place, inQuotes(text) + " is ambiguous: it could be " + *own + " or " + *other
+                                               + ", and no other amount shows the decimal separator"};
+    }
+}
+
+Result<Money> NumberFormat::read(std::string_view text, bool isTyped, Currency currency, const CellPlace& place,
+                                 std::int64_t* remainder)
+{
+    const auto by = [&](const NumberRules& rules) {
+        return remainder ? readRounded(text, rules, currency, remainder) : readMoney(text, rules, currency);
+    };
+    if (isTyped)
+        return by(m_typed);
+    if (m_checksCurrency) {
+        const auto bare = withoutCurrency(text, currency);
+        if (!bare)
+            return bare.error();
+        text = *bare;
+    }
+    if (m_use == Use::Undecided && text.find_first_of(".,") != std::string_view::npos)
+        decide(text, currency, place);
+    const NumberRules& rules = m_use == Use::Other ? m_other : m_own;
+    const NumberRules& rival = m_use == Use::Other ? m_own : m_other;
+    auto amount = by(rules);
+    if (amount || plainDecimal(text, rules) || !plainDecimal(text, rival))
+        return amount;
+    return Error{ErrorCode::AmountInvalid, inQuotes(text) + " is ambiguous: it seems to have "
+                                               + nameOfDecimal(rival.decimal) + " as its decimal separator, where "
+                                               + nameOfDecimal(rules.decimal) + " is expected"};
+}
+
+} // namespace tekil::reconciliation

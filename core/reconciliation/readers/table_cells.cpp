@@ -1,0 +1,93 @@
+#include "core/reconciliation/readers/table_cells.h"
+
+#include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/vocabulary.h"
+
+#include <algorithm>
+
+namespace tekil::reconciliation {
+
+TableCells::TableCells(const Profile& profile, const CsvColumns& columns, char separator)
+    : m_profile(profile), m_columns(columns), m_numbers(profile, profile.typedCells || separator != profile.separator),
+      m_dates(profile, profile.typedCells || separator != profile.separator)
+{
+}
+
+Error TableCells::wrong(int column, const std::string& why) const
+{
+    return Error{ErrorCode::RequestInvalid,
+                 (column < 0 ? "" : "column " + inQuotes(m_columns.nameAt(column)) + ": ") + why};
+}
+
+Result<Money> TableCells::amount(const CsvRecord& record, int column, Currency currency, std::int64_t* remainder)
+{
+    const auto at = static_cast<std::size_t>(column);
+    const bool isTyped = m_profile.typedCells && at < record.quoted.size() && !record.quoted[at];
+    auto read = m_numbers.read(cellAt(record.cells, column), isTyped, currency, {record.physicalLine, column},
+                               remainder);
+    return read ? read : wrong(column, read.error().detail);
+}
+
+Result<CivilTime> TableCells::time(const CsvRecord& record, int column, std::string_view text)
+{
+    auto read = m_dates.read(text, {record.physicalLine, column});
+    return read ? read : wrong(column, read.error().detail);
+}
+
+Result<Currency> TableCells::currencyOf(std::string_view text) const
+{
+    const std::string code = upperCase(text);
+    if (const auto named = m_profile.currencyNames.find(code); named != m_profile.currencyNames.end())
+        return Currency::fromCode(named->second);
+    if (auto currency = Currency::fromCode(code))
+        return currency;
+    // "$" and "Dollar" name many currencies.
+    if (const auto currency = currencyOfValue(text); currency && code != "$" && code != "DOLLAR")
+        return *currency;
+    return Error{ErrorCode::CurrencyInvalid, inQuotes(text) + " is not a known currency"};
+}
+
+std::optional<Currency> TableCells::fileCurrency() const
+{
+    if (m_columns.currency())
+        return m_columns.currency();
+    return m_declared ? m_declared : m_profile.currency;
+}
+
+Result<Currency> TableCells::currency(const CsvRecord& record) const
+{
+    for (const Role role : {Role::Currency, Role::NetCurrency}) {
+        const int column = m_columns.indexOf(role, record.cells);
+        const std::string_view text = cellAt(record.cells, column);
+        if (isBlank(text))
+            continue;
+        auto own = currencyOf(text);
+        if (!own)
+            return wrong(column, own.error().detail);
+        if (m_columns.currency() && !(*m_columns.currency() == *own))
+            return wrong(column, inQuotes(text) + " is not the currency in the header of the amount column");
+        return own;
+    }
+    if (const auto common = fileCurrency())
+        return *common;
+    return wrong(m_columns.indexOf(Role::Currency, record.cells), "the currency is missing");
+}
+
+bool TableCells::hasDate(const CsvRecord& record) const
+{
+    return std::ranges::any_of(std::array{Role::EventAt, Role::BookingDate, Role::ValueDate}, [&](Role role) {
+        const std::string_view text = m_columns.of(role, record.cells);
+        return hasDigit(text) && m_dates.isDate(text);
+    });
+}
+
+void TableCells::conclude(Proof& proof) const
+{
+    for (const auto& open : {m_numbers.ambiguity(), m_dates.ambiguity()})
+        if (open)
+            proof.refuse(open->place.physicalLine,
+                         wrong(open->place.column, open->why).detail
+                             + "; import the original file, or map the columns and choose the format");
+}
+
+} // namespace tekil::reconciliation

@@ -1,0 +1,128 @@
+#include "core/reconciliation/readers/title_rows.h"
+
+#include "core/reconciliation/folded_text.h"
+
+#include <algorithm>
+
+namespace tekil::reconciliation {
+
+namespace {
+
+constexpr std::size_t kMostHints = 1'000, kMostTextBytes = 200;
+
+// The row's cells, with "Döviz: USD" as two.
+std::vector<std::string_view> partsOf(const CsvRecord& record)
+{
+    std::vector<std::string_view> parts;
+    for (const std::string_view cell : record.cells) {
+        const std::size_t colon = cell.find(':');
+        const bool isLabel = colon != std::string_view::npos && !hasDigit(cell.substr(0, colon));
+        for (const std::string_view part :
+             {isLabel ? cell.substr(0, colon) : cell, isLabel ? cell.substr(colon + 1) : ""})
+            if (!trimmed(part).empty())
+                parts.push_back(trimmed(part));
+    }
+    return parts;
+}
+
+std::optional<Aspect> aspectOf(std::optional<Meaning> meaning)
+{
+    if (meaning == Meaning::Failed || meaning == Meaning::Pending)
+        return Aspect::Status;
+    if (meaning == Meaning::Refund || meaning == Meaning::Void || meaning == Meaning::Chargeback)
+        return Aspect::Type;
+    return std::nullopt;
+}
+
+} // namespace
+
+void TitleRows::add(Hint hint)
+{
+    hint.text.resize(std::min(hint.text.size(), kMostTextBytes));
+    if (m_hints.size() < kMostHints)
+        m_hints.push_back(std::move(hint));
+}
+
+void TitleRows::takeLabelled(std::int64_t physicalLine, std::string_view label, std::string_view value)
+{
+    const std::string text = std::string(label) + ": " + std::string(value);
+    const auto aspect = aspectOfName(label);
+    const bool isRead = std::ranges::find(m_profile.currencyLabels, wordOf(label)) != m_profile.currencyLabels.end();
+    if (isRead || aspect == Aspect::Currency) {
+        const auto exact = m_cells.currencyOf(value);
+        const auto currency = exact ? std::optional(*exact) : currencyInText(value);
+        if (isRead && currency)
+            m_cells.setFileCurrency(*currency);
+        return add({Aspect::Currency, physicalLine, text, currency});
+    }
+    const auto meaning = meaningOfValue(value);
+    const bool isHarmless = meaning == Meaning::Booked || meaning == Meaning::Sale
+                            || (aspect == Aspect::Direction && meaning == Meaning::Credit);
+    if (aspect && !isHarmless && (!hasDigit(value) || aspect == Aspect::Status))
+        add({aspectOf(meaning).value_or(*aspect), physicalLine, text, {}});
+}
+
+void TitleRows::takeText(std::int64_t physicalLine, std::string_view text)
+{
+    const std::string words = folded(text);
+    const auto currency = words.size() == 3 ? std::nullopt : currencyOfValue(text);
+    if (const auto named = currency ? currency
+                                    : currencyInText(words.size() == 3 ? upperCase(text) : std::string(text)))
+        add({Aspect::Currency, physicalLine, std::string(text), named});
+    // "Bekleyen bakiye" labels a figure, and says nothing of the rows.
+    if (namesTotal(text))
+        return;
+    if (const auto aspect = aspectOf(meaningOfValue(text)))
+        return add({*aspect, physicalLine, std::string(text), {}});
+    for (std::string_view left = words; !left.empty();) {
+        const std::string_view word = left.substr(0, left.find(' '));
+        left.remove_prefix(std::min(left.size(), word.size() + 1));
+        // A longer title counts by its longer words, since "Red" may be part of a name.
+        if (const auto aspect = word.size() > 3 ? aspectOf(meaningOfValue(word)) : std::nullopt)
+            return add({*aspect, physicalLine, std::string(text), {}});
+    }
+}
+
+void TitleRows::take(const CsvRecord& record)
+{
+    const std::vector<std::string_view> parts = partsOf(record);
+    if (parts.empty() || ignores(m_profile, wordOf(parts.front())))
+        return;
+    const std::string whole = wordOf(
+        *std::ranges::find_if(record.cells, [](const std::string& cell) { return !trimmed(cell).empty(); }));
+    if (ignores(m_profile, whole))
+        return;
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+        const std::string_view next = i + 1 < parts.size() ? parts[i + 1] : std::string_view();
+        if (namesTotal(parts[i]) && (hasDigit(next) || hasDigit(parts[i])))
+            m_proof.unchecked(record.physicalLine,
+                              inQuotes(std::string(parts[i]) + (hasDigit(next) ? ": " + std::string(next) : "")));
+        if (!next.empty())
+            takeLabelled(record.physicalLine, parts[i], next);
+        // The label of a figure, as in "İade tutarı: 0,00", is no statement about the rows.
+        if (!hasDigit(next) || next.find_first_of("/:") != std::string_view::npos || next.size() >= 10
+            || currencyInText(parts[i]))
+            takeText(record.physicalLine, parts[i]);
+    }
+}
+
+bool TitleRows::matters(const Hint& hint, bool hasDirections) const
+{
+    switch (hint.aspect) {
+    case Aspect::Status: return !m_columns.has(Role::Status);
+    case Aspect::Direction: return !hasDirections && !m_columns.has(Role::Type);
+    case Aspect::Type: return !m_columns.has(Role::Type) && m_profile.otherKind == LineKind::Sale;
+    case Aspect::Currency: break;
+    }
+    return !m_columns.has(Role::Currency) && !m_columns.currency() && hint.currency != m_cells.fileCurrency();
+}
+
+void TitleRows::conclude(bool hasDirections) const
+{
+    for (const Hint& hint : m_hints)
+        if (matters(hint, hasDirections))
+            return m_proof.refuse(hint.physicalLine, "preamble value " + inQuotes(hint.text) + " may carry the "
+                                                         + std::string(nameOf(hint.aspect)) + "; map it or ignore it");
+}
+
+} // namespace tekil::reconciliation

@@ -1,0 +1,40 @@
+// The rows of text around a table. They may give its currency, declare totals, or say that all of its rows are refunds
+// or have failed.
+#pragma once
+
+#include "core/reconciliation/readers/table_cells.h"
+#include "core/reconciliation/vocabulary.h"
+
+namespace tekil::reconciliation {
+
+class TitleRows {
+public:
+    TitleRows(const Profile& profile, const CsvColumns& columns, TableCells& cells, Proof& proof)
+        : m_profile(profile), m_columns(columns), m_cells(cells), m_proof(proof)
+    {
+    }
+
+    void take(const CsvRecord& record);
+    // Refuses the file for a value that no column overrides. hasDirections: as for UnmappedColumns.
+    void conclude(bool hasDirections) const;
+
+private:
+    struct Hint {
+        Aspect aspect = Aspect::Status;
+        std::int64_t physicalLine = 0;
+        std::string text;
+        std::optional<Currency> currency;
+    };
+    void takeLabelled(std::int64_t physicalLine, std::string_view label, std::string_view value);
+    void takeText(std::int64_t physicalLine, std::string_view text);
+    void add(Hint hint);
+    bool matters(const Hint& hint, bool hasDirections) const;
+
+    const Profile& m_profile;
+    const CsvColumns& m_columns;
+    TableCells& m_cells;
+    Proof& m_proof;
+    std::vector<Hint> m_hints;
+};
+
+} // namespace tekil::reconciliation

@@ -1,0 +1,63 @@
+// The profiles that are embedded in the programs, and lookup by name.
+#include "core/base/check.h"
+#include "core/reconciliation/profile.h"
+#include "settlement_profiles.h"
+
+#include <cstdio>
+#include <fstream>
+#include <sstream>
+
+namespace tekil::reconciliation {
+
+const std::vector<Profile>& shippedProfiles()
+{
+    static const std::vector<Profile> profiles = [] {
+        std::vector<Profile> out;
+        for (const auto& [name, text] : resources::settlementProfiles) {
+            auto profile = readProfile(std::string(text), std::string(name));
+            if (!profile)
+                std::fprintf(stderr, "%s\n", profile.error().detail.c_str());
+            TEKIL_CHECK(profile.ok());
+            out.push_back(std::move(*profile));
+        }
+        return out;
+    }();
+    return profiles;
+}
+
+const Profile* shippedProfile(std::string_view name)
+{
+    for (const Profile& profile : shippedProfiles())
+        if (profile.name == name)
+            return &profile;
+    return nullptr;
+}
+
+std::vector<std::pair<std::string_view, std::string_view>> shippedTexts()
+{
+    std::vector<std::pair<std::string_view, std::string_view>> out;
+    for (const auto& [name, text] : resources::settlementProfiles)
+        out.emplace_back(name, text);
+    return out;
+}
+
+Result<Profile> profileNamed(const std::string& name)
+{
+    if (const Profile* shipped = shippedProfile(name))
+        return *shipped;
+    if (!name.ends_with(".toml")) {
+        std::string known;
+        for (const Profile& profile : shippedProfiles())
+            known += (known.empty() ? "" : ", ") + profile.name;
+        return Error{ErrorCode::InvalidArgument,
+                     "there is no profile \"" + name + "\"; it is a file that ends in .toml, or one of " + known};
+    }
+    std::ifstream file(name, std::ios::binary);
+    std::ostringstream text;
+    text << file.rdbuf();
+    if (!file)
+        return Error{ErrorCode::InvalidArgument, "the profile " + name + " cannot be read"};
+    return readProfile(text.str(), name);
+}
+
+} // namespace tekil::reconciliation
