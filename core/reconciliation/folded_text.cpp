@@ -32,6 +32,11 @@ std::string folded(std::string_view text)
     while (!text.empty()) {
         const char c = text.front();
         if (static_cast<unsigned char>(c) >= 0x80) {
+            // A combining accent (U+0300 to U+033F), as macOS writes "ş".
+            if (c == '\xCC' && text.size() > 1) {
+                text.remove_prefix(2);
+                continue;
+            }
             bool known = false;
             for (const auto& [letter, plain] : kPlain) {
                 if (!text.starts_with(letter))

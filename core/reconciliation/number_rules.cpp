@@ -54,8 +54,9 @@ bool takeSign(std::string_view& text, const NumberRules& rules, bool& negative)
         ++signs;
         negative = true;
     }
-    if (!text.empty() && text.front() == '-') {
-        text.remove_prefix(1);
+    constexpr std::string_view kMinusSign = "\xE2\x88\x92"; // U+2212
+    if (text.starts_with('-') || text.starts_with(kMinusSign)) {
+        text.remove_prefix(text.front() == '-' ? 1 : kMinusSign.size());
         ++signs;
         negative = true;
     } else if (rules.leadingPlus && !text.empty() && text.front() == '+') {

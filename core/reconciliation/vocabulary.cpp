@@ -203,6 +203,14 @@ std::optional<Currency> currencyInText(std::string_view text)
     return std::nullopt;
 }
 
+bool isTotalLabel(std::string_view cell)
+{
+    const std::string label = folded(cell);
+    const std::string first = label.substr(0, label.find(' '));
+    return mentions(first, "toplam*|total*|subtotal|sum|*summe*|gesamt*")
+           || mentions(label, "genel toplam*|ara toplam*|gun toplam*|gunluk toplam*|grand total");
+}
+
 bool namesTotal(std::string_view label)
 {
     return mentions(folded(label), "toplam*|adet|adedi|islem sayisi|kayit sayisi|bakiye*|total*|subtotal|sum|count|"

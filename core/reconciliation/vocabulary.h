@@ -30,6 +30,9 @@ std::optional<Currency> currencyOfValue(std::string_view cell);
 // Of a common currency's code or symbol anywhere in a text: "Vadesiz USD Hesabı", "Betrag (€)".
 std::optional<Currency> currencyInText(std::string_view text);
 
+// Whether a cell begins as the label of a total row does: "Genel Toplam", "Total EUR", "Summe".
+bool isTotalLabel(std::string_view cell);
+
 // Whether a label announces a sum, a count or a balance.
 bool namesTotal(std::string_view label);
 

@@ -62,6 +62,7 @@ std::string inQuotes(std::string_view text)
     std::string shown(text.substr(0, kShown));
     while (!isUtf8(shown))
         shown.pop_back();
+    std::ranges::replace_if(shown, [](char c) { return c >= 0 && c < ' '; }, ' ');
     return "\"" + shown + "\"";
 }
 

@@ -145,7 +145,7 @@ void Table::takeBodyRecord(const CsvRecord& record)
         m_titles.take(record);
         return skip(record, "it is a remark");
     }
-    if (m_totals.isBareTotal(record))
+    if (m_totals.isTotal(record))
         return takeControl(record,
                            ControlRule{.act = ControlRule::Act::Total, .equals = {}, .prefix = {}, .fields = {}});
     if (isBareBalance(record))

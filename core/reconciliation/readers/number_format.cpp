@@ -4,6 +4,8 @@
 #include "core/reconciliation/readers/csv_columns.h"
 #include "core/reconciliation/vocabulary.h"
 
+#include <algorithm>
+
 namespace tekil::reconciliation {
 
 namespace {
@@ -16,7 +18,8 @@ std::string nameOfDecimal(char mark)
 // "85,00 USD" without its currency, which must be the row's.
 Result<std::string_view> withoutCurrency(std::string_view text, Currency currency)
 {
-    const std::size_t first = text.find_first_of("0123456789+-(.,"), last = text.find_last_of("0123456789-)");
+    const std::size_t first = std::min(text.find_first_of("0123456789+-(.,"), text.find("\xE2\x88\x92")),
+                      last = text.find_last_of("0123456789-)");
     if (first == std::string_view::npos || last == std::string_view::npos || last < first
         || (first == 0 && last + 1 == text.size()))
         return text;
@@ -36,10 +39,19 @@ Result<std::string_view> withoutCurrency(std::string_view text, Currency currenc
 NumberFormat::NumberFormat(const Profile& profile, bool resaved)
     : m_own(profile.number), m_other(profile.number), m_typed(profile.number),
       m_mayChange(profile.number.anyDecimal || (profile.detectFormats && resaved)),
-      m_checksAmbiguity(profile.detectFormats), m_checksCurrency(!profile.asReleased)
+      m_checksAmbiguity(profile.detectFormats), m_checksCurrency(!profile.asReleased),
+      m_groups(!profile.number.grouping.empty())
 {
     m_other.decimal = m_own.decimal == ',' ? '.' : ',';
     m_other.grouping = {std::string(1, m_own.decimal)};
+    if (profile.detectFormats && !profile.number.minorUnits) {
+        m_own.grouping.emplace_back(1, m_other.decimal);
+        // What a spreadsheet's number formats add, and no source uses for anything else.
+        for (NumberRules* rules : {&m_own, &m_other}) {
+            rules->grouping.insert(rules->grouping.end(), {" ", "\xC2\xA0", "\xE2\x80\xAF", "'"});
+            rules->parentheses = rules->trailingMinus = rules->leadingPlus = true;
+        }
+    }
     m_typed.decimal = '.';
     m_typed.grouping.clear();
     m_typed.leadingZeros = true;
@@ -51,14 +63,12 @@ void NumberFormat::decide(std::string_view text, Currency currency, const CellPl
     if (own && !other) {
         m_use = Use::Own;
     } else if (!own && other && m_mayChange && !m_ambiguity) {
-        // Without grouping in the profile, "1,250" has one reading only by the rules, and two for a person.
-        const bool isClear = other->find('.') == std::string::npos || other->size() - other->find('.') != 4
-                             || text.find(m_own.decimal) != std::string_view::npos || currency.exponent() == 3;
-        m_use = isClear ? Use::Other : Use::Undecided;
+        m_use = Use::Other;
     } else if (own && other && *own != *other && !m_ambiguity) {
-        // In a file as its source wrote it, only three decimals in a currency that has two are suspect.
-        const bool isOdd = m_checksAmbiguity && !m_own.grouping.empty() && own->find('.') != std::string::npos
-                           && currency.exponent() < 3;
+        // In a file with its source's separator, only a form that the source does not write is suspect: three decimals
+        // in a currency that has two, or grouping.
+        const bool hasDecimals = own->find('.') != std::string::npos;
+        const bool isOdd = m_checksAmbiguity && (hasDecimals ? m_groups && currency.exponent() < 3 : !m_groups);
         if (m_mayChange || isOdd)
             m_ambiguity = Ambiguity{place, inQuotes(text) + " is ambiguous: it could be " + *own + " or " + *other
                                                + ", and no other amount shows the decimal separator"};

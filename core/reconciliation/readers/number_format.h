@@ -23,7 +23,7 @@ private:
     void decide(std::string_view text, Currency currency, const CellPlace& place);
 
     NumberRules m_own, m_other, m_typed;
-    bool m_mayChange, m_checksAmbiguity, m_checksCurrency;
+    bool m_mayChange, m_checksAmbiguity, m_checksCurrency, m_groups;
     Use m_use = Use::Undecided;
     std::optional<Ambiguity> m_ambiguity;
 };

@@ -220,10 +220,19 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
     }
 }
 
-bool TableTotals::isBareTotal(const CsvRecord& record) const
+bool TableTotals::isTotal(const CsvRecord& record) const
 {
-    const bool needsMore = m_columns.has(Role::BookingDate) || (m_columns.has(Role::Type) && !m_profile.otherKind);
-    if (!needsMore || m_profile.asReleased || m_rows == 0)
+    // Only the lack of a date shows that such a row is no transaction.
+    const bool isDated = m_columns.has(Role::BookingDate) || m_columns.has(Role::EventAt)
+                         || m_columns.has(Role::ValueDate);
+    if (!isDated || m_profile.asReleased)
+        return false;
+    const auto first = std::ranges::find_if(record.cells,
+                                            [](const std::string& cell) { return !trimmed(cell).empty(); });
+    const bool mayBeLabel = first->size() > 2 && !hasDigit(first->substr(0, 3));
+    if (mayBeLabel && isTotalLabel(*first) && !m_cells.hasDate(record))
+        return true;
+    if (m_rows == 0)
         return false;
     bool hasAmount = false;
     for (int column = 0; column < static_cast<int>(record.cells.size()); ++column) {

@@ -17,8 +17,8 @@ public:
     // A payout's amount that each of its rows repeats.
     Result<void> addPayoutAmount(const CsvRecord& record, const SettlementLine& line);
     void takeTotal(const CsvRecord& record, const ControlRule& rule);
-    // Amounts without a label, a date or a type.
-    bool isBareTotal(const CsvRecord& record) const;
+    // A total row that no control rule names: a label such as "Total" and no date, or nothing but amounts.
+    bool isTotal(const CsvRecord& record) const;
     // Whether a row that cannot be read seems to hold money.
     bool hasFigures(const CsvRecord& record) const;
     void conclude();
