@@ -5,6 +5,7 @@ import sys
 
 def main() -> None:
     target, sources = sys.argv[1], sorted(sys.argv[2:])
+    constant = os.path.basename(target).replace("_profiles.h", "Profiles")
     entries = []
     for source in sources:
         with open(source, encoding="utf-8", newline="") as f:
@@ -15,8 +16,8 @@ def main() -> None:
     with open(target, "w", encoding="utf-8", newline="") as f:
         f.write("// Made from resources/settlement.\n#pragma once\n#include <array>\n#include <string_view>\n"
                 "#include <utility>\nnamespace tekil::resources {\n"
-                "inline constexpr std::array<std::pair<std::string_view, std::string_view>, %d> settlementProfiles{{\n%s}};\n}\n"
-                % (len(entries), "".join(entries)))
+                "inline constexpr std::array<std::pair<std::string_view, std::string_view>, %d> %s{{\n%s}};\n}\n"
+                % (len(entries), constant, "".join(entries)))
 
 
 main()

@@ -185,6 +185,8 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
         const auto source = container.openPart(index);
         if (!source)
             return within(name, source.error());
+        if (options.onMember)
+            options.onMember(index);
         const Content content{.source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes};
         auto member = readContent(content, reportOf(container), ofMember, sink);
         if (!member)

@@ -63,6 +63,8 @@ struct ReadingOptions {
     // ends the reading as Draining.
     std::function<bool(std::int64_t bytes, std::optional<std::int64_t> total)> goesOn = {};
     std::string sheet = {}; // of a workbook; empty: the profile's, else the only one with a recognized header
+    // Called before each member of an archive of several files, with its index from 0.
+    std::function<void(std::size_t)> onMember = {};
 };
 
 // Lines go to `sink` too, where there is one. Refused: the whole file, and why; RequestInvalid never stands here.
@@ -76,5 +78,6 @@ std::string reportJson(const FileReport& report);
 // Its parts: the array of what was declared and found, and the sums by currency.
 std::string findingsJson(const FileReport& report);
 std::string sumsJson(const FileReport& report);
+std::string membersJson(const FileReport& report);
 
 } // namespace tekil::reconciliation

@@ -84,7 +84,8 @@ void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
 {
     const References& refs = line.refs;
     const auto [amount, isComputed] = amountOf(line);
-    const auto operation = Uuid::fromText(refs.operation);
+    // Some merchants send the operation id as their order number. If it is not one, the line is matched by order.
+    const auto operation = Uuid::fromText(refs.operation.empty() ? refs.merchant : refs.operation);
     m_keys.push_back(identity.key);
     m_hashes.push_back(identity.hash);
     m_occurrences.push_back(identity.occurrence);
@@ -103,6 +104,8 @@ void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
     m_feeCurrencies.push_back(currencyOf(line.fee));
     m_nets.push_back(minorOf(line.net));
     m_netCurrencies.push_back(currencyOf(line.net));
+    m_netRemainders.push_back(line.netRemainder != 0 ? std::optional(line.netRemainder) : std::nullopt);
+    m_payoutDates.push_back(given(refs.payout.empty() ? std::string_view() : line.payoutDate));
     m_operations.push_back(operation ? std::optional(*operation) : std::nullopt);
     m_operationRefs.push_back(given(refs.operation));
     m_merchantRefs.push_back(given(refs.merchant));
@@ -128,6 +131,7 @@ db::Params LineBatch::take(std::int64_t fileId, std::int64_t providerId)
     params.add(m_nets).add(m_netCurrencies).add(m_operations).add(m_operationRefs);
     params.add(m_merchantRefs).add(m_providerRefs).add(m_originalRefs).add(m_otherRefs).add(m_instalment);
     params.add(m_instalments).add(m_events).add(m_bookingDates).add(m_valueDates).add(m_texts);
+    params.add(m_netRemainders).add(m_payoutDates);
     *this = LineBatch();
     return params;
 }

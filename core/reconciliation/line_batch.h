@@ -28,9 +28,9 @@ private:
     std::vector<std::string> m_kinds;
     std::vector<bool> m_booked, m_computed;
     std::vector<std::optional<Uuid>> m_operations;
-    Numbers m_amounts, m_settled, m_fees, m_nets, m_instalment, m_instalments, m_events;
+    Numbers m_amounts, m_settled, m_fees, m_nets, m_netRemainders, m_instalment, m_instalments, m_events;
     Texts m_types, m_currencies, m_settledCurrencies, m_feeCurrencies, m_netCurrencies, m_operationRefs, m_merchantRefs,
-        m_providerRefs, m_originalRefs, m_otherRefs, m_bookingDates, m_valueDates, m_texts;
+        m_providerRefs, m_originalRefs, m_otherRefs, m_bookingDates, m_valueDates, m_payoutDates, m_texts;
 };
 
 // A file's text as PostgreSQL takes it: valid UTF-8 without a NUL, at most so long.

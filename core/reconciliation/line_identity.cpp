@@ -57,7 +57,7 @@ std::string_view referenceOf(const SettlementLine& line, Role role)
     }
 }
 
-Uuid contentOf(const SettlementLine& line)
+Uuid contentOf(const SettlementLine& line, const Profile& profile)
 {
     Canonical text("line 1");
     text.add(nameOf(line.kind)).add(line.providerType).add(line.state == MoneyState::Booked ? 1 : 0);
@@ -66,7 +66,13 @@ Uuid contentOf(const SettlementLine& line)
                                     &refs.payout, &refs.rrn, &refs.arn, &refs.authCode, &refs.terminal,
                                     &refs.acquirerMerchant, &refs.bank, &refs.endToEnd, &refs.cardBin, &refs.cardLast4})
         text.add(*each);
-    text.add(line.gross).add(line.fee).add(line.net).add(line.instalment).add(line.instalments);
+    // Release 0.1.0 did not read the charges of a camt entry, and its lines must keep their identity.
+    const bool isCamtEntry = line.kind == LineKind::Entry && profile.format == FileFormat::Camt;
+    text.add(line.gross)
+        .add(isCamtEntry ? std::nullopt : line.fee)
+        .add(line.net)
+        .add(line.instalment)
+        .add(line.instalments);
     text.add(line.eventUs ? std::to_string(*line.eventUs) : "").add(line.bookingDate).add(line.valueDate);
     return text.digest();
 }
@@ -123,7 +129,7 @@ LineIdentities::LineIdentities(const Profile& profile, std::int64_t lines) : m_p
 
 LineIdentity LineIdentities::next(const SettlementLine& line)
 {
-    LineIdentity identity{.key = {}, .hash = contentOf(line)};
+    LineIdentity identity{.key = {}, .hash = contentOf(line, m_profile)};
     identity.key = keyOf(line, m_profile).value_or(likenessOf(line, identity.hash));
     identity.occurrence = ++m_seen[identity.key];
     return identity;

@@ -148,6 +148,11 @@ std::string sumsJson(const FileReport& report)
     return sumsJson(report.sums);
 }
 
+std::string membersJson(const FileReport& report)
+{
+    return listJson(report.members, memberJson);
+}
+
 std::string reportJson(const FileReport& report)
 {
     JsonWriter json;
@@ -155,7 +160,7 @@ std::string reportJson(const FileReport& report)
     if (!report.member.empty())
         json.member("member", shown(report.member));
     if (!report.members.empty())
-        json.raw("members", listJson(report.members, memberJson));
+        json.raw("members", membersJson(report));
     if (!report.sheet.empty())
         json.member("sheet", shown(report.sheet)).raw("sheets", listJson(report.sheets, textJson));
     if (!report.unknownColumns.empty())

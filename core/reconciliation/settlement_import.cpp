@@ -3,6 +3,7 @@
 #include "core/base/json.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/schema27_imports.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -44,7 +45,9 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
     std::vector<Uuid> operations;
     std::vector<std::string> merchants;
     for (const SettlementLine& line : file.firstLines) {
-        if (const auto id = Uuid::fromText(line.refs.operation))
+        // An order number may be an operation id. That can find the provider, but never overrules a named one.
+        const bool byOrder = line.refs.operation.empty() && options.provider.empty();
+        if (const auto id = Uuid::fromText(byOrder ? line.refs.merchant : line.refs.operation))
             operations.push_back(*id);
         if (!line.refs.merchant.empty())
             merchants.push_back(storable(line.refs.merchant));
@@ -79,21 +82,24 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
 // Takes the lines of the second reading into the database, in batches. After an error it only lets the file end.
 class Storing : public LineSink {
 public:
-    Storing(db::Transaction& transaction, ImportReport& report, std::int64_t providerId, const Profile& profile)
-        : m_transaction(transaction), m_report(report), m_providerId(providerId),
+    Storing(db::Transaction& transaction, ImportReport& report, std::int64_t providerId, const Profile& profile,
+            const Schema27Lines& earlier)
+        : m_transaction(transaction), m_report(report), m_providerId(providerId), m_earlier(earlier),
           m_identities(profile, report.file.lines), m_dialect(report.file.dialect)
     {
     }
 
+    void enterMember(std::size_t member);
     void line(SettlementLine line) override
     {
         if (!m_done)
             return;
-        enterMember(line.record);
         // A notification tells beforehand what the account's statement will book, and that tells it again.
         if (m_dialect.starts_with("camt.054"))
             line.state = MoneyState::Pending;
-        m_batch.add(line, m_identities.next(line));
+        const LineIdentity identity = m_identities.next(line);
+        const auto earlier = m_earlier.stored.find({m_member, line.physicalLine});
+        m_batch.add(line, earlier == m_earlier.stored.end() ? identity : earlier->second);
         if (m_batch.size() >= kBatch)
             storeLines();
     }
@@ -101,6 +107,8 @@ public:
     void rejected(RejectedRecord record) override
     {
         record.raw = record.raw.substr(0, kRejectBytes); // a copy: it frees what is not kept
+        if (m_member < m_report.file.members.size())
+            record.why = m_report.file.members[m_member].name + ": " + record.why;
         m_rejects.push_back(std::move(record));
         if (m_rejects.size() >= kMostRejects)
             storeRejects();
@@ -115,16 +123,16 @@ public:
     }
 
 private:
-    void enterMember(std::int64_t record);
     void storeLines();
     void storeRejects();
 
     db::Transaction& m_transaction;
     ImportReport& m_report;
     std::int64_t m_providerId;
+    const Schema27Lines& m_earlier;
     LineIdentities m_identities;
     std::string m_dialect; // of the current member
-    std::size_t m_nextMember = 0;
+    std::size_t m_member = 0;
     LineBatch m_batch;
     std::vector<RejectedRecord> m_rejects;
     Result<void> m_done;
@@ -155,15 +163,14 @@ Result<void> countInto(ImportReport& report, const db::Rows& rows)
 }
 
 // Each member of an archive is stored like a file of its own, so a line that two members share is stored once.
-void Storing::enterMember(std::int64_t record)
+void Storing::enterMember(std::size_t member)
 {
-    const std::vector<MemberReport>& members = m_report.file.members;
-    for (; m_nextMember < members.size() && members[m_nextMember].firstRecord <= record; ++m_nextMember) {
-        if (m_batch.size() > 0)
-            storeLines();
-        m_identities.restart();
-        m_dialect = members[m_nextMember].dialect;
-    }
+    if (m_batch.size() > 0)
+        storeLines();
+    m_identities.restart();
+    m_member = member;
+    if (member < m_report.file.members.size()) // otherwise the file has changed, which its hash will show
+        m_dialect = m_report.file.members[member].dialect;
 }
 
 void Storing::storeLines()
@@ -255,6 +262,7 @@ private:
     Result<bool> isKnown(db::Transaction& transaction, bool isSound);
     Result<void> release(db::Transaction& transaction);
     Result<void> addFile(db::Transaction& transaction);
+    Result<void> storeLines(db::Transaction& transaction, const Profile& profile);
     Result<void> store(db::Transaction& transaction);
     Result<void> commit(db::Transaction& transaction);
     Result<void> lookAgain();
@@ -356,7 +364,7 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
 {
     db::Params params;
     params.add(m_provider.id).add(m_report.file.contentSha256).add(lastPart(m_report.file.profile));
-    params.add(writtenVersion(m_report.file));
+    params.add(writtenVersion(m_report.file)).add(sumsJson(m_report.file));
     const auto rows = transaction.run(sql::settlement::knownFile, params);
     if (!rows)
         return rows.error();
@@ -364,7 +372,9 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
     if (rows->count() == 0 || (isSound && rows->text(0, 1) == "quarantined"))
         return false;
     // Nothing has come of it yet, and it is read otherwise now: the new import takes its place.
-    if (rows->text(0, 5) == "held" && !rows->boolean(0, 6))
+    // A profile that is detected differently since an upgrade is not such a decision.
+    const bool isSchema27 = rows->boolean(0, 7);
+    if (rows->text(0, 5) == "held" && !rows->boolean(0, 6) && (!isSchema27 || (isSound && m_options.profile)))
         return false;
     m_report.fileId = rows->int64(0, 0);
     m_report.known = std::string(rows->text(0, 2)) + ", " + std::string(rows->text(0, 3));
@@ -372,7 +382,9 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
     m_report.alreadyKnown = m_report.file.lines;
     // The provider's own way proves it. A person who types a command is one person, whoever brought it before.
     // What waits for a reason of its own goes on waiting.
-    m_report.released = rows->text(0, 5) == "held" && rows->isNull(0, 4) && !m_report.held
+    // So does a file that was misread before an upgrade.
+    const bool isReadAlike = !isSchema27 || (isSound && rows->boolean(0, 8));
+    m_report.released = rows->text(0, 5) == "held" && isReadAlike && rows->isNull(0, 4) && !m_report.held
                         && m_options.channel != Channel::Command && !m_options.preview;
     if (rows->text(0, 1) == "quarantined") {
         m_report.state = ImportState::Quarantined;
@@ -394,7 +406,7 @@ Result<void> Import::addFile(db::Transaction& transaction)
     params.add(sumsJson(file)).add(file.read).add(file.skipped);
     params.add(isSound ? std::nullopt : std::optional(storable(m_report.why))).add(file.rejected);
     params.add(m_report.held ? "held" : "at_once").add(m_options.by.empty() ? "tekild" : storable(m_options.by, 200));
-    params.add(writtenVersion(file));
+    params.add(writtenVersion(file)).add(file.members.empty() ? std::nullopt : std::optional(membersJson(file)));
     const auto rows = transaction.run(sql::settlement::addFile, params);
     if (!rows)
         return rows.error();
@@ -402,16 +414,25 @@ Result<void> Import::addFile(db::Transaction& transaction)
     return {};
 }
 
-Result<void> Import::store(db::Transaction& transaction)
+Result<void> Import::storeLines(db::Transaction& transaction, const Profile& profile)
 {
-    const Profile& profile = m_ownDays ? *m_ownDays : m_profile;
-    Storing storing(transaction, m_report, m_provider.id, profile);
-    const ReadingOptions again{.profile = &profile,
-                               .limits = {},
-                               .firstLines = 0,
-                               .firstRejects = 0,
-                               .goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes),
-                               .sheet = m_report.file.sheet};
+    ReadingOptions again{.profile = &profile,
+                         .limits = {},
+                         .firstLines = 0,
+                         .firstRejects = 0,
+                         .goesOn = told(m_options, ImportPhase::Reading, m_report.file.contentBytes),
+                         .sheet = m_report.file.sheet};
+    const auto earlier = findSchema27Lines(transaction, m_provider.id, m_fd, again);
+    if (!earlier)
+        return earlier.error();
+    if (const std::vector held(earlier->heldFiles.begin(), earlier->heldFiles.end()); !held.empty()) {
+        const auto rows = transaction.run(sql::settlement::giveWay, db::Params().add(m_report.fileId).add(held));
+        if (const auto counted = rows ? countInto(m_report, *rows) : rows.error(); !counted)
+            return counted;
+    }
+    Storing storing(transaction, m_report, m_provider.id, profile, *earlier);
+    again.goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes);
+    again.onMember = [&storing](std::size_t member) { storing.enterMember(member); };
     const auto read = readFile(m_fd, again, &storing);
     if (!read)
         return read.error();
@@ -425,6 +446,14 @@ Result<void> Import::store(db::Transaction& transaction)
         return Error{ErrorCode::Refused, "of its " + std::to_string(m_report.file.lines) + " lines "
                                              + std::to_string(m_report.inserted) + " were stored and "
                                              + std::to_string(m_report.alreadyKnown) + " found known"};
+    return {};
+}
+
+Result<void> Import::store(db::Transaction& transaction)
+{
+    const Profile& profile = m_ownDays ? *m_ownDays : m_profile;
+    if (const auto stored = storeLines(transaction, profile); !stored)
+        return stored;
     m_report.covers = coverOf(m_report.file, m_fd);
     db::Params period;
     period.add(m_report.fileId);
@@ -573,8 +602,17 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
     ReadingOptions reading = firstReading(options.profile, options, std::nullopt);
     reading.written = written;
     auto read = readFile(fd, reading);
-    if (!read)
+    if (!read && !isTheFiles(read.error().code))
         return read.error();
+    // Content that was imported before an upgrade stays known, and keeps its provider, however it is read today.
+    const auto earlier = findSchema27File(connection, fd, read ? &*read : nullptr, options.provider);
+    if (!earlier)
+        return earlier.error();
+    if (!read)
+        return *earlier ? Result<ImportReport>(**earlier) : read.error();
+    ImportOptions named = options;
+    if (*earlier)
+        named.provider = (*earlier)->provider;
     ImportReport report;
     report.file = *std::move(read);
     const Profile* profile = options.profile;
@@ -587,7 +625,7 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
     if (report.file.lines > kMostLines)
         return Error{ErrorCode::Refused,
                      "it has more than " + std::to_string(kMostLines) + " lines; ask for files of shorter times"};
-    if (const auto done = Import(connection, fd, options, *profile, report).run(); !done)
+    if (const auto done = Import(connection, fd, named, *profile, report).run(); !done)
         return done.error();
     return report;
 }

@@ -8,7 +8,7 @@ QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|Prin
 MAX_BEAST_FILES = 6
 # Headers made from sql/ and resources/, and who may see them.
 GENERATED = {"sql_queries.h": "core", "sql_schema.h": "core", "sql_bench.h": "core", "sql_console.h": "ui", "openapi_json.h": "core",
-             "settlement_profiles.h": "core"}
+             "settlement_profiles.h": "core", "schema27_profiles.h": "core"}
 # core/ is free of Qt, except where it may serve behind a reader.
 QT_IN_CORE = ("core/reconciliation",)
 

@@ -8,7 +8,7 @@ create or replace function tekil.add_settlement_lines(file_id bigint, provider_i
     amounts bigint[], currencies text[], settled bigint[], settled_currencies text[], computed boolean[], fees bigint[],
     fee_currencies text[], nets bigint[], net_currencies text[], operation_ids uuid[], operation_refs text[], merchant_refs text[], provider_refs text[],
     original_refs text[], other_refs text[], instalment_numbers int[], instalment_counts int[], events_us bigint[],
-    booking_dates text[], value_dates text[], texts text[]) returns setof tekil.settlement_count
+    booking_dates text[], value_dates text[], texts text[], net_remainders int[], payout_dates date[]) returns setof tekil.settlement_count
     language plpgsql
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
@@ -19,6 +19,7 @@ as $$
 declare
     file constant bigint := add_settlement_lines.file_id;
     provider constant bigint := add_settlement_lines.provider_id;
+    is_transactions constant boolean := (select f.kind = 'transactions' from tekil.settlement_file f where f.file_id = file);
     added bigint[];
     loose bigint[]; -- those that settle nothing yet
     -- Held files that this one may meet; mostly none.
@@ -46,10 +47,10 @@ begin
           from unnest(line_keys, occurrences, line_hashes, records, physical_lines, kinds, provider_types, booked, amounts,
                    currencies, settled, settled_currencies, computed, fees, fee_currencies, nets, net_currencies, operation_ids, operation_refs,
                    merchant_refs, provider_refs, original_refs, other_refs, instalment_numbers, instalment_counts, events_us,
-                   booking_dates, value_dates) with ordinality
+                   booking_dates, value_dates, net_remainders) with ordinality
                as g (line_key, occurrence, line_hash, record_no, physical_line, kind, provider_type, is_booked, amount, currency,
                      settled, settled_currency, is_computed, fee, fee_currency, net, net_currency, operation_id, operation_ref, merchant_ref, provider_ref,
-                     original_ref, other_refs, instalment, instalments, event_us, booking_date, value_date, place)
+                     original_ref, other_refs, instalment, instalments, event_us, booking_date, value_date, net_remainder, place)
           left join lateral (select p.operation_id, p.status, p.currency, coalesce(p.captured_minor, p.amount_minor) as money,
                                     p.provider_reference
                                from tekil.payment p
@@ -65,20 +66,21 @@ begin
                                               case when g.kind <> 'sale' then g.provider_ref end, g.amount, g.currency) as m (operation_id)
                               where own.operation_id is null and back.refund_id is null and g.merchant_ref is not null
                                 -- A charge under an operation's id that is not this provider's is no other payment of the order.
-                                and (g.operation_id is null or g.kind <> 'sale')
+                                -- Without an operation reference, the id is only an order number that looks like one.
+                                and (g.operation_id is null or g.operation_ref is null or g.kind <> 'sale')
                                 and g.kind in ('sale', 'capture_reversal', 'refund', 'refund_reversal', 'chargeback',
                                                'chargeback_reversal', 'void') offset 0) told on true),
     stored as (
         insert into tekil.settlement_line (provider_id, line_key, occurrence, line_hash, file_id, record_no, physical_line, kind,
             provider_type, is_booked, amount_minor, currency, settled_minor, settled_currency, is_computed, fee_minor, fee_currency,
             net_minor, net_currency, operation_ref, merchant_ref, provider_ref, original_ref, other_refs, instalment, instalments,
-            event_at, booking_date, value_date, payment_id, refund_id, named_by)
+            event_at, booking_date, value_date, payment_id, refund_id, named_by, net_remainder)
         select provider, g.line_key, g.occurrence, g.line_hash, file, g.record_no, g.physical_line, g.kind, g.provider_type,
                g.is_booked, g.amount, g.currency, g.settled, g.settled_currency, g.is_computed, g.fee, g.fee_currency, g.net, g.net_currency,
                case when g.own_id is null and g.refund_id is null then g.operation_ref end,
                g.merchant_ref, g.provider_ref, g.original_ref, g.other_refs::jsonb, g.instalment, g.instalments,
                timestamptz 'epoch' + g.event_us * interval '1 microsecond', g.booking_date::date, g.value_date::date,
-               g.payment_id, g.refund_id, g.named_by
+               g.payment_id, g.refund_id, g.named_by, g.net_remainder
           from given g order by g.place
         on conflict (provider_id, line_key, occurrence) do nothing
         returning line_id, line_key, occurrence),
@@ -117,13 +119,32 @@ begin
     if 'entry' = any (kinds) then
         perform tekil.note_deposits(added, records, texts);
     end if;
+    if is_transactions then
+        insert into tekil.payout_line (file_id, line_id, provider_id, reference, pays_on)
+        select file, l.line_id, provider, g.other_refs::jsonb ->> 'payout', g.pays_on
+          from unnest(line_keys, occurrences, booked, other_refs, payout_dates) as g (line_key, occurrence, is_booked, other_refs, pays_on)
+         cross join lateral (select x.line_id from tekil.settlement_line x where x.provider_id = provider and x.line_key = g.line_key
+                                and x.occurrence = g.occurrence offset 0) l
+         where g.is_booked and g.pays_on is not null
+        on conflict do nothing;
+    end if;
     if cardinality(added) < cardinality(line_keys) then
         -- A new statement: what another import stored while this one waited for it is seen.
         return query
         with known as materialized (
-            select l.line_id, l.payment_id, l.file_id, l.line_hash, g.line_hash as hash, g.physical_line, g.kind, g.amount, g.currency
-              from unnest(line_keys, occurrences, line_hashes, physical_lines, kinds, amounts, currencies)
-                   as g (line_key, occurrence, line_hash, physical_line, kind, amount, currency)
+            select l.line_id, l.payment_id, l.file_id, l.line_hash, g.line_hash as hash, g.physical_line, g.kind, g.amount, g.currency,
+                   -- Reports with other columns describe a transaction differently. That is no correction while its id and money agree.
+                   l.other_refs ->> 'modification' = g.other_refs::jsonb ->> 'modification'
+                       and (l.kind, coalesce(l.settled_minor, l.amount_minor), coalesce(l.settled_currency, l.currency))
+                           = (g.kind, coalesce(g.settled, g.amount), coalesce(g.settled_currency, g.currency))
+                       and (l.settled_minor is null or g.settled is null or (l.amount_minor, l.currency) = (g.amount, g.currency))
+                       and (l.fee_minor <> g.fee or l.net_minor <> g.net or l.merchant_ref <> g.merchant_ref) is not true
+                       and (is_transactions or (select h.kind = 'transactions' from tekil.settlement_file h where h.file_id = l.file_id))
+                       as is_same_transaction
+              from unnest(line_keys, occurrences, line_hashes, physical_lines, kinds, amounts, currencies, settled, settled_currencies,
+                          fees, nets, merchant_refs, other_refs)
+                   as g (line_key, occurrence, line_hash, physical_line, kind, amount, currency, settled, settled_currency,
+                         fee, net, merchant_ref, other_refs)
               cross join lateral (select * from tekil.settlement_line x where x.provider_id = provider and x.line_key = g.line_key
                                      and x.occurrence = g.occurrence offset 0) l
              -- An earlier member of an archive has the same file id.
@@ -134,7 +155,7 @@ begin
                        'hash', k.hash, 'kind', k.kind, 'amountMinor', k.amount, 'currency', k.currency)),
                    case f.consequences when 'held' then 'held' else 'pending' end, clock_timestamp()
               from known k join tekil.settlement_file f on f.file_id = file
-             where k.line_hash <> k.hash)
+             where k.line_hash <> k.hash and k.is_same_transaction is not true)
         select 'known', f.name || ', ' || tekil.utc_text(f.imported_at), k.times
           from (select k.file_id, count(*) as times from known k group by k.file_id) k
           join tekil.settlement_file f on f.file_id = k.file_id;

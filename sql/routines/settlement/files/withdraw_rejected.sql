@@ -28,6 +28,7 @@ begin
     delete from tekil.settlement_consequence c where c.file_id = rejected and c.line_id = any (portion);
     delete from tekil.deposit_word w where w.line_id = any (portion);
     delete from tekil.deposit d where d.line_id = any (portion);
+    delete from tekil.payout_line i where i.file_id = rejected and i.line_id = any (portion);
     delete from tekil.payout p where p.file_id = rejected;
     delete from tekil.settlement_line l where l.line_id = any (portion);
     update tekil.settlement_file f

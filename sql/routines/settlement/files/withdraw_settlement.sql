@@ -20,6 +20,7 @@ begin
      where c.file_id = any (held) or c.line_id in (select l.line_id from tekil.settlement_line l where l.file_id = any (held));
     delete from tekil.deposit_word w where w.line_id in (select l.line_id from tekil.settlement_line l where l.file_id = any (held));
     delete from tekil.deposit d where d.file_id = any (held);
+    delete from tekil.payout_line i where i.file_id = any (held);
     delete from tekil.payout p where p.file_id = any (held);
     delete from tekil.settlement_line l where l.file_id = any (held);
     update tekil.settlement_file f

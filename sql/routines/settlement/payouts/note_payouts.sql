@@ -20,25 +20,30 @@ begin
     end if;
     insert into tekil.payout (payout_id, provider_id, file_id, line_id, names, merchant_no, amount_minor, currency, pays_on, next_at)
     select gen_random_uuid(), file.provider_id, file.file_id, l.line_id,
-           array(select n.name from unnest(array[l.other_refs ->> 'payout', l.provider_ref, l.other_refs ->> 'modification',
+           array(select n.name from unnest(array[m.first_name, nullif(l.other_refs ->> 'payout', m.first_name),
+                                                 nullif(l.provider_ref, m.first_name), l.other_refs ->> 'modification',
                                                  l.other_refs ->> 'bank', l.other_refs ->> 'endToEnd']) with ordinality n (name, place)
                   where n.name !~ '^20[0-9]{6}$' order by n.place), -- a day names every payout of that day
            l.other_refs ->> 'acquirerMerchant', -m.moved, coalesce(l.net_currency, l.currency), m.pays_on,
            greatest(moment, m.pays_on::timestamptz)
       from tekil.settlement_line l
       join tekil.provider v on v.provider_id = l.provider_id
-      cross join lateral (select coalesce(l.net_minor, l.amount_minor) as moved,
+      cross join lateral (select -- In a transaction report, the net of a payout includes its fee, which the bank does not receive.
+                                 coalesce(l.net_minor + case when file.kind = 'transactions' then coalesce(l.fee_minor, 0) else 0 end,
+                                          l.amount_minor) as moved,
+                                 -- In a transaction report, a manual payout may be one of the lines of another payout.
+                                 case when file.kind = 'transactions' then l.provider_ref end as first_name,
                                  coalesce(l.value_date, l.booking_date,
                                           (l.event_at at time zone coalesce(v.settlement_zone, 'Europe/Istanbul'))::date) as pays_on) m
      where l.file_id = file.file_id and l.kind = 'payout' and l.is_booked and m.moved < 0 and m.pays_on is not null;
-    if found or file.kind <> 'settlement' then
-        return;
+    if not found and file.kind = 'settlement' then
+        insert into tekil.payout (payout_id, provider_id, file_id, names, merchant_no, card_scheme, amount_minor, remainder, currency,
+                                  pays_on, next_at)
+        select gen_random_uuid(), file.provider_id, file.file_id, array_remove(array[s.reference], null), s.merchant_no, s.card_scheme,
+               s.total_minor, s.remainder, s.currency, s.pays_on, greatest(moment, s.pays_on::timestamptz)
+          from tekil.payout_sums(file.file_id) s
+         where s.total_minor > 0 and (s.known_id is null or file.consequences = 'held');
     end if;
-    insert into tekil.payout (payout_id, provider_id, file_id, names, merchant_no, card_scheme, amount_minor, currency, pays_on, next_at)
-    select gen_random_uuid(), file.provider_id, file.file_id, array_remove(array[s.reference], null), s.merchant_no, s.card_scheme,
-           s.total_minor, s.currency, s.pays_on, greatest(moment, s.pays_on::timestamptz)
-      from tekil.payout_sums(file.file_id) s
-     where s.total_minor > 0 and (s.known_id is null or file.consequences = 'held');
     perform tekil.grow_payouts(file.file_id);
 end
 $$;
