@@ -180,6 +180,10 @@ std::optional<int> readCutOff(std::string_view text);
 const std::vector<Profile>& shippedProfiles();
 const Profile* shippedProfile(std::string_view name);
 
+// The table profiles of release 0.1.0 (resources/settlement/schema27), with `asReleased` set. No import is read by
+// them.
+const std::vector<Profile>& schema27Profiles();
+
 // The shipped ones' texts, by name.
 std::vector<std::pair<std::string_view, std::string_view>> shippedTexts();
 

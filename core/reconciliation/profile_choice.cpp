@@ -76,9 +76,8 @@ Result<std::size_t> onlyFittingSheet(const OpenContainer& workbook, const std::v
 // Whether a shipped profile of schema 27 recognized such a file. If none did, a custom profile reads it as before.
 bool wasRecognizedBefore(std::string_view head, bool isSheet)
 {
-    return std::ranges::any_of(shippedProfiles(), [&](const Profile& profile) {
-        return profile.format == FileFormat::Csv && fitOf(head, profile, isSheet).isAsWritten;
-    });
+    return std::ranges::any_of(schema27Profiles(),
+                               [&](const Profile& profile) { return fitOf(head, profile, isSheet).isAsWritten; });
 }
 
 } // namespace
@@ -93,10 +92,12 @@ Result<const Profile*> chooseProfile(std::string_view head, const ReadingOptions
     auto own = sniff(head, options.written, isSheet);
     if (!own)
         return !shipped && own.error().code == ErrorCode::InvalidArgument ? own : shipped;
-    if (!shipped || !wasRecognizedBefore(head, isSheet))
+    if (!shipped)
+        return own;
+    const TableFit usual = fitOf(head, **shipped, isSheet), mapped = fitOf(head, **own, isSheet);
+    if (((*own)->hasIgnoreList || mapped.isAsWritten) && !wasRecognizedBefore(head, isSheet))
         return own;
     // A mapping that was made for this source takes over where the shipped profile falls short.
-    const TableFit usual = fitOf(head, **shipped, isSheet), mapped = fitOf(head, **own, isSheet);
     const bool isBetter = (*own)->hasIgnoreList && mapped.knowsAllColumns
                           && (!usual.knowsAllColumns || mapped.rejected < usual.rejected);
     return isBetter ? own : shipped;

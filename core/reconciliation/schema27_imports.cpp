@@ -1,7 +1,6 @@
 #include "core/reconciliation/schema27_imports.h"
 
 #include "core/base/digest_stream.h"
-#include "schema27_profiles.h"
 #include "sql_queries.h"
 
 #include <utility>
@@ -135,9 +134,9 @@ void addStoredFacts(FileReport& file, const db::Rows& rows)
 
 std::optional<Profile> schema27Profile(std::string_view name)
 {
-    for (const auto& [each, text] : resources::schema27Profiles)
-        if (each == name)
-            return asReleased(readProfile(std::string(text), std::string(name)));
+    for (const Profile& profile : schema27Profiles())
+        if (profile.name == name)
+            return profile;
     return std::nullopt;
 }
 

@@ -9,7 +9,7 @@
 
 namespace tekil::reconciliation {
 
-// The frozen profile from resources/settlement/schema27. It is never offered to users or used for detection.
+// The frozen profile from resources/settlement/schema27.
 std::optional<Profile> schema27Profile(std::string_view name);
 
 // A KnownContent report, if the file's content was imported then. `read` is today's reading, or null if it failed; the

@@ -1,6 +1,7 @@
 // The profiles that are embedded in the programs, and lookup by name.
 #include "core/base/check.h"
 #include "core/reconciliation/profile.h"
+#include "schema27_profiles.h"
 #include "settlement_profiles.h"
 
 #include <cstdio>
@@ -9,19 +10,34 @@
 
 namespace tekil::reconciliation {
 
+namespace {
+
+template <class Texts>
+std::vector<Profile> readAll(const Texts& texts, bool asReleased)
+{
+    std::vector<Profile> out;
+    for (const auto& [name, text] : texts) {
+        auto profile = readProfile(std::string(text), std::string(name));
+        if (!profile)
+            std::fprintf(stderr, "%s\n", profile.error().detail.c_str());
+        TEKIL_CHECK(profile.ok());
+        profile->asReleased = asReleased;
+        out.push_back(std::move(*profile));
+    }
+    return out;
+}
+
+} // namespace
+
 const std::vector<Profile>& shippedProfiles()
 {
-    static const std::vector<Profile> profiles = [] {
-        std::vector<Profile> out;
-        for (const auto& [name, text] : resources::settlementProfiles) {
-            auto profile = readProfile(std::string(text), std::string(name));
-            if (!profile)
-                std::fprintf(stderr, "%s\n", profile.error().detail.c_str());
-            TEKIL_CHECK(profile.ok());
-            out.push_back(std::move(*profile));
-        }
-        return out;
-    }();
+    static const std::vector<Profile> profiles = readAll(resources::settlementProfiles, false);
+    return profiles;
+}
+
+const std::vector<Profile>& schema27Profiles()
+{
+    static const std::vector<Profile> profiles = readAll(resources::schema27Profiles, true);
     return profiles;
 }
 

@@ -84,6 +84,8 @@ Result<const Profile*> sniffTable(std::string_view head, std::span<const Profile
     }
     if (fits.empty())
         return noProfile(misses);
+    if (std::ranges::any_of(fits, [](const Candidate& c) { return c.fit.hasOwnSeparator; }))
+        std::erase_if(fits, [](const Candidate& c) { return !c.fit.hasOwnSeparator; });
     // The header alone decides between a statement and a provider's report: a statement's profile reads any row.
     const bool isStatement = std::ranges::max(fits, {}, &Candidate::byHeader).profile->kind == ReportKind::Statement;
     std::erase_if(fits, [&](const Candidate& c) { return (c.profile->kind == ReportKind::Statement) != isStatement; });

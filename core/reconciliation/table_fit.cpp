@@ -51,7 +51,8 @@ TableFit fitOf(std::string_view head, const Profile& profile, bool isSheet)
     fit.knowsAllColumns = std::ranges::all_of(search.columns().unknown(), [&](int column) {
         return static_cast<std::size_t>(column) >= search.columns().namedWidth();
     });
-    fit.isAsWritten = !isSheet && search.separator() == profile.separator
+    fit.hasOwnSeparator = !isSheet && search.separator() == profile.separator;
+    fit.isAsWritten = fit.hasOwnSeparator
                       && (!profile.headerRecord.empty() || search.headerLine() <= profile.preamble + 1);
     Tally tally(fit);
     Proof proof(tried.roundingMinor);

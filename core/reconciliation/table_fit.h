@@ -10,7 +10,8 @@ struct TableFit {
     int matched = 0; // columns that the profile reads, of the header or the row closest to one
     std::vector<Role> missing; // without a header: the required columns that this row lacks
     bool knowsAllColumns = false;
-    bool isAsWritten = false; // it has the profile's own separator, and no more title rows than its `preamble`
+    bool hasOwnSeparator = false;
+    bool isAsWritten = false; // it also has no more title rows than its `preamble`
     int lines = 0, rejected = 0; // of the first rows
     std::string encodingError; // why the bytes before the header could not be decoded
 };

@@ -219,7 +219,7 @@ void ProfilesTest::garantiIsMatchedByItsCodes()
     std::string file = "UYENO;TERMINAL;BATCHNO;ISLEMTARIHI;VALOR;GUNSONU;ISLEMTIPI;TSAYISI;TSIRASI;BURUT;KOMISYON;"
                        "ODULKESINTISI;SERVISKESINTISI;NET;DOVIZKODU;ONAYKODU\n";
     for (const char* part : {"1", "2", "3"})
-        file += "0001234;01234567;000012;" + today() + ";" + today() + ";" + today() + ";PUCRT;3;" + part
+        file += "0001234;01234567;000012;" + today() + ";" + today() + ";" + today() + ";SATIS;3;" + part
                 + ";100,00;2,00;0,00;0,00;98,00;949;CAP-77\n";
     const auto report = m_books->import(file);
     QCOMPARE(report.file.profile, std::string("garanti-pos"));

@@ -447,7 +447,7 @@ void UploadsTest::whatIsWrongWithAFileIsTold()
     UploadDesk desk("up12");
     const std::string strange = desk.doJob("ops1", "preview", desk.bring("ops1", "who,knows\n1,2\n"));
     QCOMPARE(desk.of(strange, "state"), std::string("refused"));
-    QVERIFY(desk.of(strange, "problem").find("no profile knows such a file") != std::string::npos);
+    QVERIFY(desk.of(strange, "problem").find("no profile recognizes this file") != std::string::npos);
     std::string wrong = bankFile({{"X-1", "", 300}});
     wrong.replace(wrong.rfind("3.00"), 4, "4.00");
     const std::string upload = desk.bring("ops1", wrong);
