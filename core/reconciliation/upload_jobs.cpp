@@ -4,6 +4,7 @@
 #include "core/jobs/periodic_task.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/survey/mapping_jobs.h"
 #include "sql_queries.h"
 
 #include <fcntl.h>
@@ -87,17 +88,23 @@ std::string resultOf(const ImportReport& report)
     return text + more.take().substr(1);
 }
 
-// A job's end: done, or refused where an import's file was. What `params` has stands before it.
-db::Params endOf(db::Params params, const ImportReport& report, bool imports)
+} // namespace
+
+UploadJobs::Outcome UploadJobs::outcomeOf(const ImportReport& report, bool imports)
 {
     const bool isRefused = imports && report.state == ImportState::Quarantined;
     const bool isStored = imports && report.state == ImportState::Imported;
-    params.add(isRefused ? "refused" : "done").add(resultOf(report));
-    params.add(isRefused ? std::optional(storable(report.why)) : std::nullopt);
-    return params.add(isStored ? std::optional(report.fileId) : std::nullopt);
+    return {resultOf(report), isRefused ? std::optional(report.why) : std::nullopt,
+            isStored ? std::optional(report.fileId) : std::nullopt};
 }
 
-} // namespace
+// Appends the job's final state to `params`.
+db::Params UploadJobs::endOf(db::Params params, const Outcome& outcome)
+{
+    params.add(outcome.refusal ? "refused" : "done").add(outcome.result);
+    params.add(outcome.refusal ? std::optional(storable(*outcome.refusal)) : std::nullopt);
+    return params.add(outcome.fileId);
+}
 
 void UploadJobs::stop()
 {
@@ -132,6 +139,8 @@ Result<void> UploadJobs::letGo()
 {
     if (const auto connected = connect(); !connected)
         return connected;
+    if (const auto expired = m_desk->run(sql::settlement::expireMappingJobs); !expired)
+        return expired.error();
     for (bool more = true; more;) {
         if (const std::lock_guard lock(m_mutex); m_isStopping)
             return {};
@@ -155,13 +164,13 @@ Result<bool> UploadJobs::doNext()
     const Job& job = **taken;
     jobs::PeriodicTask heart({.name = "job lease", .period = m_options.beat}, [&] { return beat(job); });
     heart.start();
-    const auto report = work(job);
+    const auto outcome = work(job);
     {
         const std::lock_guard lock(m_mutex);
         m_importer.reset();
     }
     heart.stop();
-    if (const auto concluded = conclude(job, report); !concluded)
+    if (const auto concluded = conclude(job, outcome); !concluded)
         return concluded.error();
     return true;
 }
@@ -186,6 +195,7 @@ Result<std::optional<UploadJobs::Job>> UploadJobs::take()
     Job job{.id = rows->uuid(0, 0),
             .epoch = rows->int64(0, 1),
             .imports = rows->text(0, 2) == "import",
+            .surveys = rows->text(0, 2) == "survey",
             .upload = rows->uuid(0, 3),
             .name = text(4),
             .bytes = rows->int64(0, 5),
@@ -193,13 +203,16 @@ Result<std::optional<UploadJobs::Job>> UploadJobs::take()
             .provider = text(7),
             .profile = text(8),
             .by = text(9),
-            .tries = rows->int64(0, 10)};
+            .tries = rows->int64(0, 10),
+            .sheet = text(11),
+            .headerRow = static_cast<int>(rows->int64(0, 12)),
+            .draft = text(13)};
     const std::lock_guard lock(m_mutex);
     m_standing = {.totalBytes = job.bytes};
     return std::optional(std::move(job));
 }
 
-Result<ImportReport> UploadJobs::work(const Job& job)
+Result<UploadJobs::Outcome> UploadJobs::work(const Job& job)
 {
     auto opened = connectForImport(m_options.dsn);
     if (!opened)
@@ -213,6 +226,24 @@ Result<ImportReport> UploadJobs::work(const Job& job)
         return file.failed();
     if (const auto fetched = fetch(job, file.fd()); !fetched)
         return fetched.error();
+    const MappingJob mapping{
+        file.fd(), job.sheet, [this](std::int64_t bytes) {
+            return goesOn({.phase = std::string(nameOf(ImportPhase::Reading)), .doneBytes = bytes, .totalBytes = {}});
+        }};
+    const auto done = [](const Result<std::string>& json) {
+        return json ? Result<Outcome>(Outcome{*json, {}}) : json.error();
+    };
+    auto outcome = job.surveys          ? done(runSurvey(*m_importer, mapping, job.headerRow, job.profile))
+                   : !job.draft.empty() ? done(previewDraft(mapping, job.draft))
+                                        : previewOrImport(job, file.fd());
+    // Another sheet may be the right one.
+    if (!outcome && isTheFiles(outcome.error().code))
+        return Outcome{sheetsJson(file.fd()), outcome.error().detail};
+    return outcome;
+}
+
+Result<UploadJobs::Outcome> UploadJobs::previewOrImport(const Job& job, int fd)
+{
     std::optional<Profile> profile;
     if (!job.profile.empty()) {
         auto found = findProfile(*m_importer, job.profile);
@@ -227,6 +258,7 @@ Result<ImportReport> UploadJobs::work(const Job& job)
                           .by = job.by,
                           .preview = !job.imports,
                           .firstLines = kFirstLines};
+    options.sheet = job.sheet;
     options.goesOn = [this](const ImportProgress& progress) {
         return goesOn({.phase = std::string(nameOf(progress.phase)),
                        .doneBytes = progress.doneBytes,
@@ -235,12 +267,15 @@ Result<ImportReport> UploadJobs::work(const Job& job)
     options.within = [this, &job](db::Transaction& transaction, const ImportReport& report) -> Result<void> {
         db::Params params;
         params.add(job.id).add(m_options.instance).add(job.epoch);
-        const auto ended = transaction.run(sql::settlement::endJob, endOf(std::move(params), report, true));
+        const auto ended = transaction.run(sql::settlement::endJob, endOf(std::move(params), outcomeOf(report, true)));
         if (!ended)
             return ended.error();
         return ended->count() > 0 ? Result<void>() : Error{ErrorCode::LeaseLost, "another engine has taken the job"};
     };
-    return importFile(*m_importer, file.fd(), options);
+    const auto report = importFile(*m_importer, fd, options);
+    if (!report)
+        return report.error();
+    return outcomeOf(*report, job.imports);
 }
 
 // Brings the pieces together, one in memory at a time.
@@ -308,7 +343,7 @@ UploadJobs::Halt UploadJobs::listen(const Job& job, const Standing& standing)
     return told->boolean(0, 0) ? Halt::Cancelled : Halt::None;
 }
 
-Result<void> UploadJobs::conclude(const Job& job, const Result<ImportReport>& report)
+Result<void> UploadJobs::conclude(const Job& job, const Result<Outcome>& outcome)
 {
     Halt halt = Halt::None;
     {
@@ -317,20 +352,18 @@ Result<void> UploadJobs::conclude(const Job& job, const Result<ImportReport>& re
     }
     db::Params params;
     params.add(job.id).add(m_options.instance).add(job.epoch);
-    if (report) {
-        params = endOf(std::move(params), *report, job.imports);
+    if (outcome && (!outcome->refusal || halt == Halt::None)) {
+        params = endOf(std::move(params), *outcome);
     } else if (halt == Halt::Cancelled) {
         params.add("cancelled").addNull().addNull().addNull();
     } else if (halt == Halt::Stopped) {
         return giveBack(job, 0ms, true);
-    } else if (halt == Halt::Lost || report.error().code == ErrorCode::LeaseLost) {
+    } else if (halt == Halt::Lost || outcome.error().code == ErrorCode::LeaseLost) {
         return {};
-    } else if (isTheFiles(report.error().code)) {
-        params.add("refused").addNull().add(storable(report.error().detail)).addNull();
-    } else if (retryOf(report.error().code) != Retry::Never && job.tries < kMostTries) {
+    } else if (retryOf(outcome.error().code) != Retry::Never && job.tries < kMostTries) {
         return giveBack(job, kPause, false);
     } else {
-        params.add("failed").addNull().add(storable(report.error().detail)).addNull();
+        params.add("failed").addNull().add(storable(outcome.error().detail)).addNull();
     }
     // An import that stored its file has ended its job with it: then this finds none.
     const auto ended = m_desk->run(sql::settlement::endJob, params);

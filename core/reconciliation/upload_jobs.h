@@ -1,6 +1,6 @@
-// Does what people asked for with settlement files that they brought: previews and imports, one at a time. A job is
-// held by a lease, so that another engine takes it where this one was killed; an import and its job's end are one
-// transaction, so that none happens twice.
+// Does what people asked for with settlement files that they brought: surveys, previews and imports, one at a time.
+// A job is held by a lease, so that another engine takes it where this one was killed; an import and its job's end are
+// one transaction, so that none happens twice.
 #pragma once
 
 #include "core/base/uuid.h"
@@ -28,7 +28,7 @@ public:
     Result<bool> doNext();
     // Reads the profiles that people wrote lately, and says of each whether it can be used.
     Result<void> judge();
-    // Lets go of uploads that nobody goes on with.
+    // Lets go of uploads that nobody goes on with, and of old surveys and drafts.
     Result<void> letGo();
     // Begins nothing more; what runs is taken back and left to another engine. From any thread.
     void stop();
@@ -38,12 +38,19 @@ private:
     struct Job {
         Uuid id;
         std::int64_t epoch = 0;
-        bool imports = false;
+        bool imports = false, surveys = false;
         Uuid upload;
         std::string name;
         std::int64_t bytes = 0, begunUs = 0;
         std::string provider, profile, by;
         std::int64_t tries = 0; // this one included
+        std::string sheet;
+        int headerRow = 0;
+        std::string draft;
+    };
+    struct Outcome {
+        std::optional<std::string> result, refusal;
+        std::optional<std::int64_t> fileId = {};
     };
     struct Standing {
         std::string phase = "fetching";
@@ -53,12 +60,15 @@ private:
 
     Result<void> connect();
     Result<std::optional<Job>> take();
-    Result<ImportReport> work(const Job& job);
+    Result<Outcome> work(const Job& job);
+    Result<Outcome> previewOrImport(const Job& job, int fd);
+    static Outcome outcomeOf(const ImportReport& report, bool imports);
+    static db::Params endOf(db::Params params, const Outcome& outcome);
     Result<void> fetch(const Job& job, int fd);
     Result<void> beat(const Job& job);
     Halt listen(const Job& job, const Standing& standing);
     bool goesOn(Standing standing);
-    Result<void> conclude(const Job& job, const Result<ImportReport>& report);
+    Result<void> conclude(const Job& job, const Result<Outcome>& outcome);
     Result<void> giveBack(const Job& job, std::chrono::milliseconds pause, bool isBlameless);
 
     const Options m_options;

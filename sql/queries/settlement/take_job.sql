@@ -10,4 +10,5 @@ update tekil.settlement_job j
   from due d, tekil.settlement_upload u, tekil.operator o
  where j.job_id = d.job_id and u.upload_id = j.upload_id and o.operator_id = j.requested_by
 returning j.job_id, j.lease_epoch, j.kind, u.upload_id, u.name, u.size_bytes, (extract(epoch from u.begun_at) * 1000000)::bigint,
-          (select v.name from tekil.provider v where v.provider_id = j.provider_id), j.profile, o.login, j.tries
+          (select v.name from tekil.provider v where v.provider_id = j.provider_id), j.profile, o.login, j.tries,
+          j.sheet, coalesce(j.header_row, 0), j.draft

@@ -1,10 +1,12 @@
 // Settlement files that people bring: their bytes arrive whole or are refused, an engine does one job once, and what
 // follows waits for somebody who had no part in bringing them.
+#include "core/base/json.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/upload_jobs.h"
 #include "tests/db/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
 #include "tests/support/test_main.h"
+#include "tests/support/workbook_bytes.h"
 
 #include <QTest>
 
@@ -68,6 +70,20 @@ public:
     {
         const Said started = startJob(who, kind, upload, profile);
         if (started.code != "done")
+            qFatal("no job: %s", started.code.c_str());
+        return started.facts["jobId"_L1].toString().toStdString();
+    }
+    Said startJobWith(const std::string& who, const std::string& kind, const std::string& upload,
+                      const std::string& options, const std::string& profile = "null")
+    {
+        return call(who, "start_job(" + fresh() + "," + quoted(kind) + "," + quoted(upload) + ",null," + profile + ","
+                             + quoted(options) + ")");
+    }
+    std::string doJobWith(const std::string& kind, const std::string& upload, const std::string& options)
+    {
+        const Said started = startJobWith("ops1", kind, upload, options);
+        auto worker = jobs();
+        if (!must(worker.doNext()))
             qFatal("no job: %s", started.code.c_str());
         return started.facts["jobId"_L1].toString().toStdString();
     }
@@ -167,6 +183,10 @@ private Q_SLOTS:
     void aNewProfileChangesNothingForFilesThatWereRead();
     void oldVersionsGoUnlessTheyReadAFile();
     void filesArePutTogetherOneAtATime();
+    void aSurveyIsHiddenFromSupportAndExpires();
+    void aDraftIsPreviewedAndNeverImported();
+    void optionsThatDoNotSuitAJobAreRefused();
+    void jobsReadTheNamedSheet();
 };
 
 void UploadsTest::piecesComeInAnyOrderAndAgain()
@@ -592,6 +612,89 @@ void UploadsTest::filesArePutTogetherOneAtATime()
     another.rollback();
     ending.join();
     QCOMPARE(code, std::string("done"));
+}
+
+void UploadsTest::aSurveyIsHiddenFromSupportAndExpires()
+{
+    UploadDesk desk("up20");
+    const std::string upload = desk.bring("ops1", "Title\nWho;Amount\nAyse;1,50\n");
+    const std::string preview = desk.doJob("ops1", "preview", desk.bring("ops1", bankFile({{"X-1", "", 300}})));
+    const std::string survey = desk.doJobWith("survey", upload, "{}");
+    const std::string draft = desk.doJobWith("preview", upload, JsonWriter().member("draft", kOwnProfile).take());
+    const auto seenBy = [&](const char* who) {
+        const db::Rows rows = must(desk.as(who).exec(
+            "select coalesce(result #>> '{grid,2,0}', result::text, 'nothing') from console.job where kind = 'survey'",
+            db::Mode::Reads));
+        return std::string(rows.text(0, 0));
+    };
+    QCOMPARE(seenBy("ops1") + seenBy("aud1") + seenBy("sup1"), std::string("AyseAysenothing"));
+    auto engine = desk.jobs();
+    QVERIFY(engine.letGo().ok());
+    QCOMPARE(desk.of(survey, "result ->> 'headerRow'"), std::string("2"));
+    desk.sql("update tekil.settlement_job set ended_at = ended_at - interval '61 minutes'");
+    QVERIFY(engine.letGo().ok());
+    QCOMPARE(seenBy("ops1"), std::string("nothing"));
+    QCOMPARE(desk.of(draft, "length(draft)"), std::string("0"));
+    QCOMPARE(desk.of(preview, "result ->> 'lines'"), std::string("1"));
+    QCOMPARE(desk.of(desk.doJobWith("survey", upload, R"({"headerRow":3})"), "result ->> 'headerRow'"),
+             std::string("3"));
+}
+
+void UploadsTest::aDraftIsPreviewedAndNeverImported()
+{
+    UploadDesk desk("up21");
+    const std::string head = "Islem,Brut,Para,Zaman\nsatis,12.50,TRY,2026-03-05T10:00:00Z\n";
+    const std::string upload = desk.bring("ops1", head), options = JsonWriter().member("draft", kOwnProfile).take();
+    QCOMPARE(desk.of(desk.doJobWith("preview", upload, options),
+                     "concat(result #>> '{sums,TRY,gross}', result ->> 'problem')"),
+             std::string("12.50"));
+    const std::string odd = desk.bring("ops1", head + "takas,1.00,TRY,2026-03-05T10:00:00Z\n");
+    QVERIFY(desk.of(desk.doJobWith("preview", odd, options), "result ->> 'problem'").find("takas")
+            != std::string::npos);
+    QCOMPARE(desk.of(desk.doJobWith("preview", upload, R"({"draft":"no profile"})"), "state"), std::string("refused"));
+    QCOMPARE(desk.startJobWith("ops1", "import", upload, options).code, std::string("upload_invalid"));
+    QCOMPARE(desk.sql("select count(*) from tekil.settlement_profile where version > 0"), std::string("0"));
+    QCOMPARE(desk.sql("select count(*) from tekil.settlement_file"), std::string("0"));
+}
+
+void UploadsTest::optionsThatDoNotSuitAJobAreRefused()
+{
+    UploadDesk desk("up22");
+    const std::string upload = desk.bring("ops1", "a,b\n1,2\n");
+    for (const char* options :
+         {"[]", "null", R"({"other":1})", R"({"headerRow":0})", R"({"headerRow":62})", R"({"headerRow":"2"})",
+          R"({"headerRow":1.5})", R"({"sheet":""})", R"({"sheet":1})", R"({"draft":"x"})"})
+        QVERIFY2(desk.startJobWith("ops1", "survey", upload, options).code == "upload_invalid", options);
+    QCOMPARE(desk.startJobWith("ops1", "preview", upload, R"({"headerRow":1})").code, std::string("upload_invalid"));
+    QCOMPARE(desk.startJobWith("ops1", "preview", upload, R"({"draft":"x"})", "'tr-pos'").code,
+             std::string("upload_invalid"));
+    QCOMPARE(desk.startJobWith("ops1", "preview", upload, R"({"draft":""})").code, std::string("text_missing"));
+    QCOMPARE(desk.startJobWith("ops1", "preview", upload, JsonWriter().member("draft", std::string(65'537, 'x')).take())
+                 .code,
+             std::string("text_invalid"));
+    QCOMPARE(desk.startJobWith("sup1", "survey", upload, "{}").code, std::string("42501"));
+    QCOMPARE(desk.sql("select count(*) from tekil.settlement_job"), std::string("0"));
+}
+
+void UploadsTest::jobsReadTheNamedSheet()
+{
+    UploadDesk desk("up23");
+    const auto sheetOf = [](const std::string& name, const std::string& amount) {
+        return TestSheet{name, textRow({"Islem", "Brut", "Para", "Zaman"})
+                                   + textRow({"satis", amount, "TRY", "2026-03-05T10:00:00Z"})};
+    };
+    const std::string upload = desk.bring(
+        "ops1", storedZip(workbookParts({sheetOf("Mart", "3.00"), sheetOf("Nisan", "4.00")})));
+    QCOMPARE(desk.call("ops1", "save_profile(" + fresh() + ",'ours'," + quoted(kOwnProfile) + ",null)").code,
+             std::string("done"));
+    // The refusal lists the sheets, so that one can be chosen.
+    QCOMPARE(desk.of(desk.doJobWith("preview", upload, "{}"), "state || (result ->> 'sheets')"),
+             std::string(R"(refused["Mart", "Nisan"])"));
+    QCOMPARE(desk.of(desk.doJobWith("survey", upload, R"({"sheet":"Nisan"})"), "result #>> '{grid,1,1}'"),
+             std::string("4.00"));
+    QCOMPARE(
+        desk.of(desk.doJobWith("import", upload, R"({"sheet":"Nisan"})"), "state || (result #>> '{sums,TRY,gross}')"),
+        std::string("done4.00"));
 }
 
 TEKIL_TEST(UploadsTest)

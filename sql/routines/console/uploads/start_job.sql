@@ -8,7 +8,7 @@ declare
     answer jsonb := tekil.begin_act(client_action_id, 'job.start', jsonb_build_array(kind, upload_id, provider_id, profile));
 begin
     if answer is null then
-        answer := tekil.start_job(tekil.caller(), kind, upload_id, provider_id, profile);
+        answer := tekil.start_job(tekil.caller(), kind, upload_id, provider_id, profile, '{}');
         perform tekil.end_act(client_action_id, 'job.start', concat(kind, ' ', upload_id), answer, jsonb_build_object('jobId', answer -> 'facts' -> 'jobId'));
     end if;
     return answer;
