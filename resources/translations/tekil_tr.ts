@@ -2177,6 +2177,37 @@
     </message>
 </context>
 <context>
+    <name>DraftSummary</name>
+    <message>
+        <source>No lines were read.</source>
+        <translation>Hiç satır okunamadı.</translation>
+    </message>
+    <message>
+        <source>pending: %1</source>
+        <translation>bekleyen: %1</translation>
+    </message>
+    <message>
+        <source>skipped as failed: %1</source>
+        <translation>başarısız olduğu için atlanan: %1</translation>
+    </message>
+    <message>
+        <source>The file cannot be read with this mapping.</source>
+        <translation>Dosya bu eşlemeyle okunamıyor.</translation>
+    </message>
+    <message>
+        <source>Rejected rows: %1. The first is in line %2: %3</source>
+        <translation>Reddedilen satır: %1. İlki %2. satırda: %3</translation>
+    </message>
+    <message>
+        <source>No total in the file confirms this. Compare it with your bank&apos;s figures.</source>
+        <translation>Dosyada bunu doğrulayan bir toplam yok. Bankanın rakamlarıyla karşılaştırın.</translation>
+    </message>
+    <message>
+        <source>The file&apos;s own totals or balances agree.</source>
+        <translation>Dosyadaki toplamlar ya da bakiyeler tutuyor.</translation>
+    </message>
+</context>
+<context>
     <name>DrillDown</name>
     <message>
         <source>Show table sizes</source>
@@ -3072,6 +3103,14 @@
         <source>But it names no payment of this provider, and lacks many whose outcome is not known: it may be another provider&apos;s, so two people decide.</source>
         <translation>Ama bu sağlayıcının hiçbir ödemesini anmıyor ve sonucu bilinmeyen birçoğu onda yok: başka bir sağlayıcının olabilir, bu yüzden iki kişi karar verir.</translation>
     </message>
+    <message>
+        <source>Unknown column, not read: %1</source>
+        <translation>Bilinmeyen sütun, okunmadı: %1</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Kontrol edilmedi: %1</translation>
+    </message>
 </context>
 <context>
     <name>ImportJob</name>
@@ -3118,6 +3157,388 @@
     <message>
         <source>An engine takes it up</source>
         <translation>Bir motor üstleniyor</translation>
+    </message>
+</context>
+<context>
+    <name>MappingLabels</name>
+    <message>
+        <source>Ignore</source>
+        <translation>Yok say</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Debit (money out)</source>
+        <translation>Borç (çıkan)</translation>
+    </message>
+    <message>
+        <source>Credit (money in)</source>
+        <translation>Alacak (giren)</translation>
+    </message>
+    <message>
+        <source>Fee</source>
+        <translation>Komisyon</translation>
+    </message>
+    <message>
+        <source>Net amount</source>
+        <translation>Net tutar</translation>
+    </message>
+    <message>
+        <source>Running balance</source>
+        <translation>Bakiye</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Transaction type</source>
+        <translation>İşlem türü</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Debit/credit mark</source>
+        <translation>Borç/alacak işareti</translation>
+    </message>
+    <message>
+        <source>Transaction date</source>
+        <translation>İşlem tarihi</translation>
+    </message>
+    <message>
+        <source>Time of day</source>
+        <translation>İşlem saati</translation>
+    </message>
+    <message>
+        <source>Booking date</source>
+        <translation>Kayıt tarihi</translation>
+    </message>
+    <message>
+        <source>Value date</source>
+        <translation>Valör tarihi</translation>
+    </message>
+    <message>
+        <source>Order number</source>
+        <translation>Sipariş no</translation>
+    </message>
+    <message>
+        <source>Operation id</source>
+        <translation>İşlem kimliği</translation>
+    </message>
+    <message>
+        <source>Provider reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>Bank reference</source>
+        <translation>Banka referansı</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Açıklama</translation>
+    </message>
+    <message>
+        <source>Original charge reference</source>
+        <translation>Asıl işlemin referansı</translation>
+    </message>
+    <message>
+        <source>Refund or line reference</source>
+        <translation>İade ya da satır referansı</translation>
+    </message>
+    <message>
+        <source>Payout reference</source>
+        <translation>Hesaba ödeme referansı</translation>
+    </message>
+    <message>
+        <source>Authorization code</source>
+        <translation>Provizyon kodu</translation>
+    </message>
+    <message>
+        <source>RRN</source>
+        <translation>RRN</translation>
+    </message>
+    <message>
+        <source>ARN</source>
+        <translation>ARN</translation>
+    </message>
+    <message>
+        <source>End-to-end id</source>
+        <translation>Uçtan uca kimlik</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Terminal</translation>
+    </message>
+    <message>
+        <source>Merchant or account number</source>
+        <translation>Üye işyeri ya da hesap no</translation>
+    </message>
+    <message>
+        <source>Card number</source>
+        <translation>Kart no</translation>
+    </message>
+    <message>
+        <source>Instalment number</source>
+        <translation>Taksit sırası</translation>
+    </message>
+    <message>
+        <source>Instalment count</source>
+        <translation>Taksit sayısı</translation>
+    </message>
+    <message>
+        <source>Customer&apos;s amount</source>
+        <translation>Müşterinin ödediği tutar</translation>
+    </message>
+    <message>
+        <source>Customer&apos;s currency</source>
+        <translation>Müşterinin para birimi</translation>
+    </message>
+    <message>
+        <source>Net debit</source>
+        <translation>Net borç</translation>
+    </message>
+    <message>
+        <source>Net credit</source>
+        <translation>Net alacak</translation>
+    </message>
+    <message>
+        <source>Net currency</source>
+        <translation>Net tutarın para birimi</translation>
+    </message>
+    <message>
+        <source>Fee currency</source>
+        <translation>Komisyonun para birimi</translation>
+    </message>
+    <message>
+        <source>Fee debit/credit mark</source>
+        <translation>Komisyonun borç/alacak işareti</translation>
+    </message>
+    <message>
+        <source>Payout total</source>
+        <translation>Hesaba ödeme toplamı</translation>
+    </message>
+    <message>
+        <source>Payout date</source>
+        <translation>Hesaba geçiş tarihi</translation>
+    </message>
+    <message>
+        <source>Remarks</source>
+        <translation>Notlar</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>Completed: import</source>
+        <translation>Başarılı: içe aktar</translation>
+    </message>
+    <message>
+        <source>Pending: provisional</source>
+        <translation>Bekliyor: geçici</translation>
+    </message>
+    <message>
+        <source>Failed: skip</source>
+        <translation>Başarısız: atla</translation>
+    </message>
+    <message>
+        <source>Charge</source>
+        <translation>Tahsilat</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Void</source>
+        <translation>İptal</translation>
+    </message>
+    <message>
+        <source>Chargeback</source>
+        <translation>Ters ibraz</translation>
+    </message>
+    <message>
+        <source>Payout</source>
+        <translation>Hesaba ödeme</translation>
+    </message>
+    <message>
+        <source>Refund reversal</source>
+        <translation>İade iptali</translation>
+    </message>
+    <message>
+        <source>Chargeback reversal</source>
+        <translation>Ters ibraz iptali</translation>
+    </message>
+    <message>
+        <source>Capture reversal</source>
+        <translation>Kısmi tahsilat iptali</translation>
+    </message>
+    <message>
+        <source>Tax</source>
+        <translation>Vergi</translation>
+    </message>
+    <message>
+        <source>Adjustment</source>
+        <translation>Düzeltme</translation>
+    </message>
+    <message>
+        <source>Reserve</source>
+        <translation>Bloke</translation>
+    </message>
+    <message>
+        <source>Currency conversion</source>
+        <translation>Döviz çevrimi</translation>
+    </message>
+    <message>
+        <source>Bank entry</source>
+        <translation>Hesap hareketi</translation>
+    </message>
+    <message>
+        <source>Title: check each time</source>
+        <translation>Başlık: hep kontrol et</translation>
+    </message>
+    <message>
+        <source>States the currency</source>
+        <translation>Para birimini belirtir</translation>
+    </message>
+    <message>
+        <source>Total: check</source>
+        <translation>Toplam: kontrol et</translation>
+    </message>
+    <message>
+        <source>Balance: check</source>
+        <translation>Bakiye: kontrol et</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Atla</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Provider settlement</source>
+        <translation>Sağlayıcı hesap dökümü</translation>
+    </message>
+    <message>
+        <source>All provider transactions</source>
+        <translation>Sağlayıcının tüm işlemleri</translation>
+    </message>
+    <message>
+        <source>Bank account statement</source>
+        <translation>Banka hesap ekstresi</translation>
+    </message>
+    <message>
+        <source>Minus sign in the amount</source>
+        <translation>Tutardaki eksi işareti</translation>
+    </message>
+    <message>
+        <source>By transaction type</source>
+        <translation>İşlem türüne göre</translation>
+    </message>
+    <message>
+        <source>By debit/credit mark</source>
+        <translation>Borç/alacak işaretine göre</translation>
+    </message>
+    <message>
+        <source>Debit and credit columns</source>
+        <translation>Borç ve alacak sütunları</translation>
+    </message>
+    <message>
+        <source>Comma: 1.234,56</source>
+        <translation>Virgül: 1.234,56</translation>
+    </message>
+    <message>
+        <source>Point: 1,234.56</source>
+        <translation>Nokta: 1,234.56</translation>
+    </message>
+    <message>
+        <source>Day first: 31/12/2026</source>
+        <translation>Önce gün: 31/12/2026</translation>
+    </message>
+    <message>
+        <source>Month first: 12/31/2026</source>
+        <translation>Önce ay: 12/31/2026</translation>
+    </message>
+    <message>
+        <source>Year first: 2026-12-31</source>
+        <translation>Önce yıl: 2026-12-31</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(boş)</translation>
+    </message>
+</context>
+<context>
+    <name>MappingRules</name>
+    <message>
+        <source>Column “%1” may change what a row means. Choose its role, or ignore it.</source>
+        <translation>“%1” sütunu satırın anlamını değiştirebilir. Rolünü seçin ya da yok sayın.</translation>
+    </message>
+    <message>
+        <source>Column “%1” has the same role as another column. Change one of them.</source>
+        <translation>“%1” sütununun rolü başka bir sütunla aynı. Birini değiştirin.</translation>
+    </message>
+    <message>
+        <source>Column “%1” has too many different values for this role.</source>
+        <translation>“%1” sütununda bu rol için çok fazla farklı değer var.</translation>
+    </message>
+    <message>
+        <source>Column “%1” has no dates in a supported format. Month names cannot be read.</source>
+        <translation>“%1” sütununda desteklenen biçimde tarih yok. Ay adları okunamaz.</translation>
+    </message>
+    <message>
+        <source>Choose either an amount column, or debit and credit columns.</source>
+        <translation>Bir tutar sütunu ya da borç ve alacak sütunları seçin.</translation>
+    </message>
+    <message>
+        <source>Choose a date column.</source>
+        <translation>Bir tarih sütunu seçin.</translation>
+    </message>
+    <message>
+        <source>Choose what “%1” means in column “%2”.</source>
+        <translation>“%2” sütunundaki “%1” değerinin anlamını seçin.</translation>
+    </message>
+    <message>
+        <source>“%1” in column “%2” must mean the same as in the other column.</source>
+        <translation>“%2” sütunundaki “%1” değeri diğer sütundakiyle aynı anlamda olmalı.</translation>
+    </message>
+    <message>
+        <source>Choose how to read the row “%1”.</source>
+        <translation>“%1” satırının nasıl okunacağını seçin.</translation>
+    </message>
+    <message>
+        <source>The amounts use both decimal marks. Choose one.</source>
+        <translation>Tutarlarda iki ondalık ayırıcı da kullanılmış. Birini seçin.</translation>
+    </message>
+    <message>
+        <source>The amounts fit both decimal marks. Choose one.</source>
+        <translation>Tutarlar iki ondalık ayırıcıya da uyuyor. Birini seçin.</translation>
+    </message>
+    <message>
+        <source>The dates do not show whether the day or the month comes first. Choose one.</source>
+        <translation>Tarihlerden günün mü ayın mı önce geldiği anlaşılmıyor. Birini seçin.</translation>
+    </message>
+    <message>
+        <source>This sign rule does not fit the chosen columns.</source>
+        <translation>Bu işaret kuralı seçilen sütunlara uymuyor.</translation>
+    </message>
+    <message>
+        <source>This sign rule does not use the debit/credit column. Ignore that column.</source>
+        <translation>Bu işaret kuralı borç/alacak sütununu kullanmaz. O sütunu yok sayın.</translation>
+    </message>
+    <message>
+        <source>The file does not state one currency. Choose it.</source>
+        <translation>Dosyada tek bir para birimi belirtilmemiş. Para birimini seçin.</translation>
+    </message>
+    <message>
+        <source>This row holds data. Choose the row with the column names, or add one to the file.</source>
+        <translation>Bu satır veri içeriyor. Sütun adlarının olduğu satırı seçin ya da dosyaya ekleyin.</translation>
     </message>
 </context>
 <context>
@@ -4874,6 +5295,274 @@
     <message>
         <source>%1 tells the same and waits for two people; have that one decided first</source>
         <translation>%1 aynısını söylüyor ve iki kişinin kararını bekliyor; önce onun hakkında karar verilsin</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>satır %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2 rows cannot be read)</source>
+        <translation>%1 (%2 satır okunamıyor)</translation>
+    </message>
+    <message>
+        <source>%1; import the original file, or map the columns and choose the format</source>
+        <translation>%1; özgün dosyayı içe aktarın ya da sütunları eşleyip biçimi seçin</translation>
+    </message>
+    <message>
+        <source>column &quot;%1&quot; is not in the profile and may carry the %2 (value &quot;%3&quot;); map it or ignore it</source>
+        <translation>&quot;%1&quot; sütunu profilde yok ve %2 bilgisi içeriyor olabilir (değer: &quot;%3&quot;); sütunu eşleyin ya da yok sayın</translation>
+    </message>
+    <message>
+        <source>preamble value &quot;%1&quot; may carry the %2; map it or ignore it</source>
+        <translation>başlığın üstündeki &quot;%1&quot; değeri %2 bilgisi içeriyor olabilir; eşleyin ya da yok sayın</translation>
+    </message>
+    <message>
+        <source>column &quot;%1&quot;: %2</source>
+        <translation>&quot;%1&quot; sütunu: %2</translation>
+    </message>
+    <message>
+        <source>a total cannot be read: %1</source>
+        <translation>bir toplam okunamıyor: %1</translation>
+    </message>
+    <message>
+        <source>none of the sheets %1 can be read; %2</source>
+        <translation>%1 sayfalarının hiçbiri okunamıyor; %2</translation>
+    </message>
+    <message>
+        <source>no profile recognizes this file. If it is a table, map its columns in the console</source>
+        <translation>bu dosyayı tanıyan bir profil yok. Dosya bir tabloysa sütunlarını eşleyin</translation>
+    </message>
+    <message>
+        <source>no profile recognizes this file; the closest is %1, which also needs %2. If it is a table, map its columns in the console</source>
+        <translation>bu dosyayı tanıyan bir profil yok; en yakını olan %1 için %2 sütunu da gerekli. Dosya bir tabloysa sütunlarını eşleyin</translation>
+    </message>
+    <message>
+        <source>more than one profile fits its header (%1): name one</source>
+        <translation>başlığa birden çok profil uyuyor (%1): birini seçin</translation>
+    </message>
+    <message>
+        <source>no header of the profile %1 was found; missing columns: %2</source>
+        <translation>%1 profilinin başlık satırı bulunamadı; eksik sütunlar: %2</translation>
+    </message>
+    <message>
+        <source>no column identifies the charges; export the file again with one of the columns %1</source>
+        <translation>tahsilatları tanımlayan bir sütun yok; dosyayı şu sütunlardan biriyle yeniden dışa aktarın: %1</translation>
+    </message>
+    <message>
+        <source>the file has no rows to import and no total</source>
+        <translation>dosyada içe aktarılacak satır ya da toplam yok</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid amount: %2</source>
+        <translation>&quot;%1&quot; geçerli bir tutar değil: %2</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not an amount in %2: %3</source>
+        <translation>&quot;%1&quot; geçerli bir %2 tutarı değil: %3</translation>
+    </message>
+    <message>
+        <source>it does not begin with a digit</source>
+        <translation>rakamla başlamıyor</translation>
+    </message>
+    <message>
+        <source>its digits are not in groups of three</source>
+        <translation>rakamları üçerli gruplanmamış</translation>
+    </message>
+    <message>
+        <source>it has an unexpected character or separator</source>
+        <translation>beklenmeyen bir karakter ya da ayırıcı içeriyor</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid date in the format %2</source>
+        <translation>&quot;%1&quot;, %2 biçiminde geçerli bir tarih değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid date</source>
+        <translation>&quot;%1&quot; geçerli bir tarih değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a known currency</source>
+        <translation>&quot;%1&quot; bilinen bir para birimi değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not the currency in the header of the amount column</source>
+        <translation>&quot;%1&quot;, tutar sütununun başlığındaki para birimi değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is in %2, but the row&apos;s currency is %3</source>
+        <translation>&quot;%1&quot; %2 cinsinden, ancak satırın para birimi %3</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number of instalments</source>
+        <translation>&quot;%1&quot; geçerli bir taksit sayısı değil</translation>
+    </message>
+    <message>
+        <source>there is no instalment %1 of %2</source>
+        <translation>%2 taksitli işlemde %1. taksit olamaz</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is a credit in a row that also has a debit</source>
+        <translation>&quot;%1&quot; alacak tutarı, borç tutarı da olan bir satırda</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is negative, but the row is a %2</source>
+        <translation>&quot;%1&quot; negatif, ancak satırın türü %2</translation>
+    </message>
+    <message>
+        <source>the date &quot;%1&quot; is ambiguous: it could be %2 (day first) or %3 (month first)</source>
+        <translation>&quot;%1&quot; tarihi belirsiz: %2 (önce gün) ya da %3 (önce ay) olabilir</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is ambiguous: %2</source>
+        <translation>&quot;%1&quot; belirsiz: %2</translation>
+    </message>
+    <message>
+        <source>a credit cannot be negative</source>
+        <translation>alacak tutarı negatif olamaz</translation>
+    </message>
+    <message>
+        <source>some debits have a minus and others do not</source>
+        <translation>borç tutarlarının bazısı eksi işaretli, bazısı değil</translation>
+    </message>
+    <message>
+        <source>its day and month are not in the order of the dates above it</source>
+        <translation>gün ve ay sırası önceki tarihlerden farklı</translation>
+    </message>
+    <message>
+        <source>it could be %1 or %2, and no other amount shows the decimal separator</source>
+        <translation>%1 ya da %2 olabilir; ondalık ayırıcıyı gösteren başka bir tutar yok</translation>
+    </message>
+    <message>
+        <source>it seems to have a comma as its decimal separator, where a point is expected</source>
+        <translation>ondalık ayırıcı nokta olmalı, ancak virgül kullanılmış</translation>
+    </message>
+    <message>
+        <source>it seems to have a point as its decimal separator, where a comma is expected</source>
+        <translation>ondalık ayırıcı virgül olmalı, ancak nokta kullanılmış</translation>
+    </message>
+    <message>
+        <source>the amount is missing</source>
+        <translation>tutar eksik</translation>
+    </message>
+    <message>
+        <source>the currency is missing</source>
+        <translation>para birimi eksik</translation>
+    </message>
+    <message>
+        <source>the date is missing</source>
+        <translation>tarih eksik</translation>
+    </message>
+    <message>
+        <source>the status &quot;%1&quot; is not in the profile</source>
+        <translation>&quot;%1&quot; durumu profilde yok</translation>
+    </message>
+    <message>
+        <source>the type &quot;%1&quot; is not in the profile</source>
+        <translation>&quot;%1&quot; işlem türü profilde yok</translation>
+    </message>
+    <message>
+        <source>the type &quot;%1&quot; contradicts &quot;%2&quot;</source>
+        <translation>&quot;%1&quot; işlem türü &quot;%2&quot; ile çelişiyor</translation>
+    </message>
+    <message>
+        <source>the time zone &quot;%1&quot; is not in the profile</source>
+        <translation>&quot;%1&quot; saat dilimi profilde yok</translation>
+    </message>
+    <message>
+        <source>the record type &quot;%1&quot; is not in the profile</source>
+        <translation>&quot;%1&quot; kayıt türü profilde yok</translation>
+    </message>
+    <message>
+        <source>the reference &quot;%1&quot; was damaged by a spreadsheet; import the original file</source>
+        <translation>&quot;%1&quot; referansı tablo programında bozulmuş; özgün dosyayı içe aktarın</translation>
+    </message>
+    <message>
+        <source>the reference is longer than 512 characters</source>
+        <translation>referans 512 karakterden uzun</translation>
+    </message>
+    <message>
+        <source>the row has %1 cells, but the header has %2</source>
+        <translation>satırda %1, başlıkta %2 hücre var</translation>
+    </message>
+    <message>
+        <source>a data row stands before the header</source>
+        <translation>başlıktan önce bir veri satırı var</translation>
+    </message>
+    <message>
+        <source>text stands after a closing quotation mark</source>
+        <translation>kapanan tırnaktan sonra metin var</translation>
+    </message>
+    <message>
+        <source>the sheet is empty</source>
+        <translation>sayfa boş</translation>
+    </message>
+    <message>
+        <source>the sheet &quot;%1&quot; is not part of this import</source>
+        <translation>&quot;%1&quot; sayfası bu içe aktarmaya dahil değil</translation>
+    </message>
+    <message>
+        <source>several sheets can be imported: %1; choose one at a time (--sheet NAME)</source>
+        <translation>birden çok sayfa içe aktarılabilir: %1; her seferinde birini seçin</translation>
+    </message>
+    <message>
+        <source>the workbook is protected by a password; save a copy without one</source>
+        <translation>çalışma kitabı parola korumalı; parolasız bir kopyasını kaydedin</translation>
+    </message>
+    <message>
+        <source>it is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV</source>
+        <translation>dosya Excel 97-2003 (.xls) biçiminde; .xlsx ya da CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>it is an OpenDocument file (.ods); save it as .xlsx or CSV</source>
+        <translation>dosya OpenDocument (.ods) biçiminde; .xlsx ya da CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>the file is not a table; only CSV files and workbooks have columns to map</source>
+        <translation>dosya bir tablo değil; yalnızca CSV dosyalarının ve çalışma kitaplarının sütunları eşlenebilir</translation>
+    </message>
+    <message>
+        <source>the table has more than %1 columns</source>
+        <translation>tabloda en çok %1 sütun olabilir</translation>
+    </message>
+    <message>
+        <source>the only balance in the file</source>
+        <translation>dosyadaki tek bakiye</translation>
+    </message>
+    <message>
+        <source>a balance outside the amount columns</source>
+        <translation>tutar sütunlarının dışındaki bir bakiye</translation>
+    </message>
+    <message>
+        <source>the rows after the last balance</source>
+        <translation>son bakiyeden sonraki satırlar</translation>
+    </message>
+    <message>
+        <source>the %1 rows from here on, which no total covers</source>
+        <translation>hiçbir toplamın kapsamadığı %1 satırları</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; in the total row, column &quot;%2&quot;</source>
+        <translation>toplam satırının &quot;%2&quot; sütunundaki &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>running balance</source>
+        <translation>yürüyen bakiye</translation>
+    </message>
+    <message>
+        <source>status</source>
+        <translation>durum</translation>
+    </message>
+    <message>
+        <source>direction</source>
+        <translation>borç/alacak</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>işlem türü</translation>
+    </message>
+    <message>
+        <source>currency</source>
+        <translation>para birimi</translation>
     </message>
 </context>
 <context>
@@ -8253,6 +8942,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::reconciliation::ChoiceBox</name>
+    <message>
+        <source>Choose…</source>
+        <translation>Seçin…</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::reconciliation::CountLine</name>
     <message>
         <source>%1 known from %2</source>
@@ -8424,6 +9120,45 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::reconciliation::FormatsPanel</name>
+    <message>
+        <source>Sheet</source>
+        <translation>Sayfa</translation>
+    </message>
+    <message>
+        <source>Header row</source>
+        <translation>Başlık satırı</translation>
+    </message>
+    <message>
+        <source>Decimal mark</source>
+        <translation>Ondalık ayırıcı</translation>
+    </message>
+    <message>
+        <source>Date order</source>
+        <translation>Tarih sırası</translation>
+    </message>
+    <message>
+        <source>Sign of amounts</source>
+        <translation>Tutarların işareti</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>Kind of file</source>
+        <translation>Dosya türü</translation>
+    </message>
+    <message>
+        <source>From its column</source>
+        <translation>Sütundan alınır</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::reconciliation::ImportPanel</name>
     <message>
         <source>Records that cannot be read</source>
@@ -8484,16 +9219,8 @@
         <translation>Motor ona bakamadı.</translation>
     </message>
     <message>
-        <source>It cannot be taken as it was read.</source>
-        <translation>Okunduğu gibi alınamaz.</translation>
-    </message>
-    <message>
         <source>This content was imported before. Nothing was changed.</source>
         <translation>Bu içerik daha önce alınmış. Hiçbir şey değişmedi.</translation>
-    </message>
-    <message>
-        <source>The file contradicts itself: no line of it would count.</source>
-        <translation>Dosya kendisiyle çelişiyor: hiçbir satırı sayılmazdı.</translation>
     </message>
     <message>
         <source>The engine could not import it. Nothing was changed.</source>
@@ -8586,10 +9313,6 @@
         <translation>Yeniden okut</translation>
     </message>
     <message>
-        <source>told from the file</source>
-        <translation>dosyadan anlaşılır</translation>
-    </message>
-    <message>
         <source>Which records</source>
         <translation>Hangi kayıtlar</translation>
     </message>
@@ -8608,6 +9331,104 @@
     <message>
         <source>Import</source>
         <translation>İçe aktarma</translation>
+    </message>
+    <message>
+        <source>The file cannot be imported as it was read.</source>
+        <translation>Dosya bu haliyle içe aktarılamıyor.</translation>
+    </message>
+    <message>
+        <source>The file did not pass validation. None of its lines would count.</source>
+        <translation>Dosya doğrulamadan geçmedi. Hiçbir satırı işleme alınmaz.</translation>
+    </message>
+    <message>
+        <source>Map the file&apos;s columns, or choose another provider or profile and read it again.</source>
+        <translation>Dosyanın sütunlarını eşleyin ya da başka bir sağlayıcı veya profil seçip yeniden okutun.</translation>
+    </message>
+    <message>
+        <source>Sheet</source>
+        <translation>Sayfa</translation>
+    </message>
+    <message>
+        <source>Map columns…</source>
+        <translation>Sütunları eşle…</translation>
+    </message>
+    <message>
+        <source>Detect</source>
+        <translation>Otomatik</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::MappingDialog</name>
+    <message>
+        <source>Profile name</source>
+        <translation>Profil adı</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>Yeniden dene</translation>
+    </message>
+    <message>
+        <source>Map columns</source>
+        <translation>Sütunları eşle</translation>
+    </message>
+    <message>
+        <source>for example: acme-bank-pos</source>
+        <translation>örneğin: ornek-bank-pos</translation>
+    </message>
+    <message>
+        <source>Save profile</source>
+        <translation>Profili kaydet</translation>
+    </message>
+    <message>
+        <source>Reading the file…</source>
+        <translation>Dosya okunuyor…</translation>
+    </message>
+    <message>
+        <source>The file cannot be shown as a table.</source>
+        <translation>Dosya tablo olarak gösterilemiyor.</translation>
+    </message>
+    <message>
+        <source>%1 · starting from the profile %2</source>
+        <translation>%1 · %2 profili temel alındı</translation>
+    </message>
+    <message>
+        <source>Open choices: %1. The totals appear when none is left.</source>
+        <translation>Bekleyen seçim: %1. Hepsi yapılınca toplamlar gösterilir.</translation>
+    </message>
+    <message>
+        <source>Calculating the totals…</source>
+        <translation>Toplamlar hesaplanıyor…</translation>
+    </message>
+    <message>
+        <source>The whole file is read.</source>
+        <translation>Dosyanın tamamı okunuyor.</translation>
+    </message>
+    <message>
+        <source>Will be saved as version %1. Enter another name to keep this profile unchanged.</source>
+        <translation>Sürüm %1 olarak kaydedilecek. Bu profilin değişmemesi için başka bir ad girin.</translation>
+    </message>
+    <message>
+        <source>Enter a name of lower-case letters a-z, digits and hyphens.</source>
+        <translation>Küçük harf (a-z), rakam ve kısa çizgiden oluşan bir ad girin.</translation>
+    </message>
+    <message>
+        <source>This profile has a newer version. Enter another name, or map the file again.</source>
+        <translation>Bu profilin daha yeni bir sürümü var. Başka bir ad girin ya da dosyayı yeniden eşleyin.</translation>
+    </message>
+    <message>
+        <source>Another profile has this name. Enter a different one.</source>
+        <translation>Bu adla başka bir profil var. Farklı bir ad girin.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::MappingGrid</name>
+    <message>
+        <source>First rows of the file</source>
+        <translation>Dosyanın ilk satırları</translation>
+    </message>
+    <message>
+        <source>Role of column %1</source>
+        <translation>%1 sütununun rolü</translation>
     </message>
 </context>
 <context>
@@ -8971,6 +9792,10 @@
         <source>Money in it</source>
         <translation>İçindeki para</translation>
     </message>
+    <message>
+        <source>Notes</source>
+        <translation>Notlar</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProposalDetail</name>
@@ -9120,6 +9945,29 @@
     <message>
         <source>Look at them</source>
         <translation>Bak</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::ValuesPanel</name>
+    <message>
+        <source>Totals and other rows</source>
+        <translation>Toplamlar ve diğer satırlar</translation>
+    </message>
+    <message>
+        <source>Rows above the header</source>
+        <translation>Başlığın üstündeki satırlar</translation>
+    </message>
+    <message>
+        <source>The values of a status, type or debit/credit column are mapped here.</source>
+        <translation>Durum, işlem türü ve borç/alacak sütunlarının değerleri burada eşlenir.</translation>
+    </message>
+    <message>
+        <source>Values of “%1”</source>
+        <translation>“%1” değerleri</translation>
+    </message>
+    <message>
+        <source>Choose a meaning.</source>
+        <translation>Bir anlam seçin.</translation>
     </message>
 </context>
 <context>

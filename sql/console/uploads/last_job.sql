@@ -2,7 +2,7 @@
 -- imported from.
 select j.job_id::text
   from console.job j
- where j.requested_by = session_user
+ where j.requested_by = session_user and j.kind <> 'survey' and not j.is_draft
    and (j.state in ('queued', 'running')
         or j.kind = 'preview' and j.state in ('done', 'refused') and j.can_be_read
            and j.requested_at > statement_timestamp() - interval '1 hour'

@@ -16,6 +16,7 @@ struct Finding {
     std::int64_t physicalLine = 0;
     QString what, declared, computed;
     bool holds = true;
+    bool isNote() const { return holds && declared.isEmpty(); }
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 

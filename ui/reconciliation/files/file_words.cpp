@@ -30,7 +30,7 @@ QString findingWord(const QString& what)
     const QString currency = what.section(u' ', -1);
     const QString part = what.section(u' ', 0, -2);
     if (currency.size() != 3 || currency.toUpper() != currency)
-        return what == u"count"_s ? Words::tr("Lines") : what;
+        return what == u"count"_s ? Words::tr("Lines") : reasonWords(what);
     if (part == u"count"_s)
         return Words::tr("Lines, %1", "a currency").arg(currency);
     if (part == u"gross"_s)
@@ -55,6 +55,17 @@ QString figure(const QString& text)
     if (!isNumber)
         return text;
     return formatter().amount(minor, point < 0 ? 0 : static_cast<int>(text.size() - point - 1));
+}
+
+QString noteText(const Finding& note)
+{
+    const QString subject = note.what.section(u": "_s, 1);
+    if (note.what.startsWith(u"unknown column: "_s))
+        return Words::tr("Unknown column, not read: %1").arg(subject);
+    const QString text = note.what.startsWith(u"not checked: "_s)
+                             ? Words::tr("Not checked: %1").arg(reasonWords(subject))
+                             : reasonWords(note.what);
+    return note.physicalLine > 0 ? Words::tr("Line %1: %2").arg(formatter().count(note.physicalLine), text) : text;
 }
 
 // After a number.
@@ -227,7 +238,7 @@ QVector<ChangeRow> proofRows(const FileReport& report)
 {
     QVector<ChangeRow> rows;
     for (const Finding& finding : report.findings) {
-        if (finding.holds && rows.size() >= kMostFindings)
+        if (finding.isNote() || (finding.holds && rows.size() >= kMostFindings))
             continue;
         QString label = findingWord(finding.what);
         if (!finding.holds && finding.physicalLine > 0)
@@ -238,6 +249,15 @@ QVector<ChangeRow> proofRows(const FileReport& report)
             rows << ChangeRow{label, {figure(finding.declared), figure(finding.computed)}};
     }
     return rows;
+}
+
+QStringList noteTexts(const FileReport& report)
+{
+    QStringList notes;
+    for (const Finding& finding : report.findings)
+        if (finding.isNote() && notes.size() < kMostFindings)
+            notes << noteText(finding);
+    return notes;
 }
 
 QVector<Fact> sumFacts(const FileReport& report)

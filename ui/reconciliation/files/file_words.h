@@ -19,6 +19,7 @@ QString outcomeWord(const QString& outcome); // of what is open: a case's name, 
 QString periodWords(const FileRecord& record);
 
 QVector<ChangeRow> proofRows(const FileReport& report); // what the file says, what its lines say
+QStringList noteTexts(const FileReport& report); // unknown columns, unchecked totals, sheets left out
 QVector<Fact> sumFacts(const FileReport& report);
 QVector<Fact> ruleFacts(const FileReport& report);
 QVector<Fact> followFacts(const QMap<QString, std::int64_t>& follows);

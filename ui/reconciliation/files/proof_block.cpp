@@ -13,8 +13,9 @@ ProofBlock::ProofBlock(QWidget* parent)
     : QWidget(parent), m_counts(new CountLine), m_proofTitle(new Label({}, Face::Body, QFont::Bold)),
       m_proofSentence(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_rulesTitle(new Label({}, Face::Body, QFont::Bold)), m_followsTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_sumsTitle(new Label({}, Face::Body, QFont::Bold)), m_proof(new ChangeTable), m_rules(new FactsList),
-      m_follows(new FactsList), m_sums(new FactsList)
+      m_sumsTitle(new Label({}, Face::Body, QFont::Bold)), m_notesTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_notes(new Label({}, Face::Second)), m_proof(new ChangeTable), m_rules(new FactsList), m_follows(new FactsList),
+      m_sums(new FactsList)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -29,6 +30,9 @@ ProofBlock::ProofBlock(QWidget* parent)
     m_proofSentence->setWordWrap(true);
     add(m_proofTitle, m_proofSentence);
     column->addWidget(m_proof);
+    m_notes->setWordWrap(true);
+    m_notes->setSelectable();
+    add(m_notesTitle, m_notes);
     add(m_rulesTitle, m_rules);
     add(m_sumsTitle, m_sums);
     setFollows({}, {});
@@ -43,6 +47,11 @@ void ProofBlock::setReport(const FileReport& report)
     m_proof->setSteps({tr("The file says"), tr("Its lines say")});
     m_proof->setRows(rows);
     m_proof->setVisible(!rows.isEmpty());
+    const QStringList notes = noteTexts(report);
+    m_notesTitle->setText(tr("Notes"));
+    m_notes->setText(notes.join(u'\n'));
+    m_notesTitle->setVisible(!notes.isEmpty());
+    m_notes->setVisible(!notes.isEmpty());
     const auto show = [](Label* title, FactsList* list, const QString& words, const QVector<Fact>& facts) {
         title->setText(words);
         list->setFacts(facts);

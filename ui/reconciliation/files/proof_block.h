@@ -27,7 +27,7 @@ public:
 
 private:
     CountLine* m_counts;
-    Label *m_proofTitle, *m_proofSentence, *m_rulesTitle, *m_followsTitle, *m_sumsTitle;
+    Label *m_proofTitle, *m_proofSentence, *m_rulesTitle, *m_followsTitle, *m_sumsTitle, *m_notesTitle, *m_notes;
     ChangeTable* m_proof;
     FactsList *m_rules, *m_follows, *m_sums;
 };

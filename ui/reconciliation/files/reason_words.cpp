@@ -20,6 +20,76 @@ constexpr std::array kReasons{
     QT_TRANSLATE_NOOP("Reasons", "line %1: %2: the file says %3, its lines say %4"),
     QT_TRANSLATE_NOOP("Reasons", "line %1: none of its records can be read; the first: %2"),
     QT_TRANSLATE_NOOP("Reasons", "line %1: %2; nothing in the file proves the rest"),
+    QT_TRANSLATE_NOOP("Reasons", "line %1: %2"),
+    QT_TRANSLATE_NOOP("Reasons", "%1 (%2 rows cannot be read)"),
+    QT_TRANSLATE_NOOP("Reasons", "%1; import the original file, or map the columns and choose the format"),
+    QT_TRANSLATE_NOOP("Reasons",
+                      "column \"%1\" is not in the profile and may carry the %2 (value \"%3\"); map it or ignore it"),
+    QT_TRANSLATE_NOOP("Reasons", "preamble value \"%1\" may carry the %2; map it or ignore it"),
+    QT_TRANSLATE_NOOP("Reasons", "column \"%1\": %2"),
+    QT_TRANSLATE_NOOP("Reasons", "a total cannot be read: %1"),
+    QT_TRANSLATE_NOOP("Reasons", "none of the sheets %1 can be read; %2"),
+    QT_TRANSLATE_NOOP("Reasons", "no profile recognizes this file. If it is a table, map its columns in the console"),
+    QT_TRANSLATE_NOOP("Reasons", "no profile recognizes this file; the closest is %1, which also needs %2. If it is a "
+                                 "table, map its columns in the console"),
+    QT_TRANSLATE_NOOP("Reasons", "more than one profile fits its header (%1): name one"),
+    QT_TRANSLATE_NOOP("Reasons", "no header of the profile %1 was found; missing columns: %2"),
+    QT_TRANSLATE_NOOP("Reasons", "no column identifies the charges; export the file again with one of the columns %1"),
+    QT_TRANSLATE_NOOP("Reasons", "the file has no rows to import and no total"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not a valid amount: %2"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not an amount in %2: %3"),
+    QT_TRANSLATE_NOOP("Reasons", "it does not begin with a digit"),
+    QT_TRANSLATE_NOOP("Reasons", "its digits are not in groups of three"),
+    QT_TRANSLATE_NOOP("Reasons", "it has an unexpected character or separator"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not a valid date in the format %2"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not a valid date"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not a known currency"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not the currency in the header of the amount column"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is in %2, but the row's currency is %3"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is not a number of instalments"),
+    QT_TRANSLATE_NOOP("Reasons", "there is no instalment %1 of %2"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is a credit in a row that also has a debit"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is negative, but the row is a %2"),
+    QT_TRANSLATE_NOOP("Reasons", "the date \"%1\" is ambiguous: it could be %2 (day first) or %3 (month first)"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" is ambiguous: %2"),
+    QT_TRANSLATE_NOOP("Reasons", "a credit cannot be negative"),
+    QT_TRANSLATE_NOOP("Reasons", "some debits have a minus and others do not"),
+    QT_TRANSLATE_NOOP("Reasons", "its day and month are not in the order of the dates above it"),
+    QT_TRANSLATE_NOOP("Reasons", "it could be %1 or %2, and no other amount shows the decimal separator"),
+    QT_TRANSLATE_NOOP("Reasons", "it seems to have a comma as its decimal separator, where a point is expected"),
+    QT_TRANSLATE_NOOP("Reasons", "it seems to have a point as its decimal separator, where a comma is expected"),
+    QT_TRANSLATE_NOOP("Reasons", "the amount is missing"),
+    QT_TRANSLATE_NOOP("Reasons", "the currency is missing"),
+    QT_TRANSLATE_NOOP("Reasons", "the date is missing"),
+    QT_TRANSLATE_NOOP("Reasons", "the status \"%1\" is not in the profile"),
+    QT_TRANSLATE_NOOP("Reasons", "the type \"%1\" is not in the profile"),
+    QT_TRANSLATE_NOOP("Reasons", "the type \"%1\" contradicts \"%2\""),
+    QT_TRANSLATE_NOOP("Reasons", "the time zone \"%1\" is not in the profile"),
+    QT_TRANSLATE_NOOP("Reasons", "the record type \"%1\" is not in the profile"),
+    QT_TRANSLATE_NOOP("Reasons", "the reference \"%1\" was damaged by a spreadsheet; import the original file"),
+    QT_TRANSLATE_NOOP("Reasons", "the reference is longer than 512 characters"),
+    QT_TRANSLATE_NOOP("Reasons", "the row has %1 cells, but the header has %2"),
+    QT_TRANSLATE_NOOP("Reasons", "a data row stands before the header"),
+    QT_TRANSLATE_NOOP("Reasons", "text stands after a closing quotation mark"),
+    QT_TRANSLATE_NOOP("Reasons", "the sheet is empty"),
+    QT_TRANSLATE_NOOP("Reasons", "the sheet \"%1\" is not part of this import"),
+    QT_TRANSLATE_NOOP("Reasons", "several sheets can be imported: %1; choose one at a time (--sheet NAME)"),
+    QT_TRANSLATE_NOOP("Reasons", "the workbook is protected by a password; save a copy without one"),
+    QT_TRANSLATE_NOOP("Reasons", "it is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV"),
+    QT_TRANSLATE_NOOP("Reasons", "it is an OpenDocument file (.ods); save it as .xlsx or CSV"),
+    QT_TRANSLATE_NOOP("Reasons", "the file is not a table; only CSV files and workbooks have columns to map"),
+    QT_TRANSLATE_NOOP("Reasons", "the table has more than %1 columns"),
+    QT_TRANSLATE_NOOP("Reasons", "the only balance in the file"),
+    QT_TRANSLATE_NOOP("Reasons", "a balance outside the amount columns"),
+    QT_TRANSLATE_NOOP("Reasons", "the rows after the last balance"),
+    QT_TRANSLATE_NOOP("Reasons", "the %1 rows from here on, which no total covers"),
+    QT_TRANSLATE_NOOP("Reasons", "\"%1\" in the total row, column \"%2\""),
+    QT_TRANSLATE_NOOP("Reasons", "running balance"),
+    QT_TRANSLATE_NOOP("Reasons", "status"),
+    QT_TRANSLATE_NOOP("Reasons", "direction"),
+    QT_TRANSLATE_NOOP("Reasons", "type"),
+    QT_TRANSLATE_NOOP("Reasons", "currency"),
+// The rest includes messages of earlier releases, which stored files still have.
     QT_TRANSLATE_NOOP("Reasons", "it has no line and no total: nothing says that this is right"),
     QT_TRANSLATE_NOOP("Reasons", "\"%1\" is no number of this file: %2"),
     QT_TRANSLATE_NOOP("Reasons", "\"%1\" is no amount of %2: %3"),
@@ -80,7 +150,7 @@ QRegularExpression patternOf(const char* reason)
     const QString text = QString::fromUtf8(reason);
     for (auto places = place.globalMatch(text); places.hasNext();) {
         const QRegularExpressionMatch one = places.next();
-        pattern += QRegularExpression::escape(text.mid(from, one.capturedStart() - from)) + u"(.+?)"_s;
+        pattern += QRegularExpression::escape(text.mid(from, one.capturedStart() - from)) + u"(.*?)"_s;
         from = one.capturedEnd();
     }
     return QRegularExpression(u"\\A"_s + pattern + QRegularExpression::escape(text.mid(from)) + u"\\z"_s,
@@ -104,7 +174,8 @@ QString reasonWords(const QString& told)
         const QString words = QCoreApplication::translate("Reasons", kReasons.at(i));
         QStringList parts = match.capturedTexts();
         for (qsizetype part = 1; part < parts.size(); ++part)
-            parts[part] = reasonWords(parts.at(part));
+            if (!QString::fromUtf8(kReasons.at(i)).contains(u"\"%"_s + QString::number(part) + u'"'))
+                parts[part] = reasonWords(parts.at(part));
         // By hand, so that what is quoted from the file is never taken for a place.
         QString filled;
         for (qsizetype at = 0; at < words.size(); ++at) {

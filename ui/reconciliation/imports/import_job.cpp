@@ -37,7 +37,7 @@ std::optional<ImportJob> jobOf(const Rows& rows)
     if (rows.isEmpty())
         return std::nullopt;
     const Row& row = rows.front();
-    const auto bytes = [&](int column) {
+    const auto number = [&](int column) {
         return row.isNull(column) ? std::nullopt : std::optional<std::int64_t>(row.int64(column));
     };
     ImportJob job;
@@ -45,22 +45,36 @@ std::optional<ImportJob> jobOf(const Rows& rows)
     job.isImport = row.text(1) == u"import"_s;
     job.state = row.text(2);
     job.phase = row.text(3);
-    job.doneBytes = bytes(4);
-    job.totalBytes = bytes(5);
+    job.doneBytes = number(4);
+    job.totalBytes = number(5);
     job.problem = row.text(6);
     job.fileId = row.int64Or(7, 0);
     job.result = QJsonDocument::fromJson(row.text(8).toUtf8()).object();
     job.uploadId = row.text(9);
     job.fileName = row.text(10);
+    job.providerId = number(11);
+    job.profile = row.text(12);
+    job.sheet = row.text(15);
     job.engineRuns = row.boolean(13);
     job.requestedUs = row.int64(14);
     return job;
 }
 
-Act startJobAct(bool isImport, const QString& uploadId, const Reading& reading, const QString& fileName)
+Act startJobAct(JobKind kind, const QString& uploadId, const Reading& reading, const QString& fileName)
 {
+    const bool isImport = kind == JobKind::Import;
+    QJsonObject options;
+    if (!reading.sheet.isEmpty())
+        options.insert(u"sheet", reading.sheet);
+    if (reading.headerRow > 0)
+        options.insert(u"headerRow", reading.headerRow);
+    if (!reading.draft.isEmpty())
+        options.insert(u"draft", reading.draft);
     return {statement(sqlUploads::startJob,
-                      {{u":kind"_s, isImport ? u"import"_s : u"preview"_s},
+                      {{u":kind"_s, isImport                  ? u"import"_s
+                                    : kind == JobKind::Survey ? u"survey"_s
+                                                              : u"preview"_s},
+                       {u":options"_s, QString::fromUtf8(QJsonDocument(options).toJson(QJsonDocument::Compact))},
                        {u":upload_id"_s, uploadId},
                        {u":provider_id"_s, reading.providerId ? QVariant(qlonglong(*reading.providerId))
                                                               : QVariant(QMetaType::fromType<qlonglong>())},

@@ -12,7 +12,9 @@ namespace tekil::ui::reconciliation {
 
 struct ImportJob {
     QString id, uploadId, fileName;
-    bool isImport = false; // else a preview
+    bool isImport = false; // else a preview or a survey
+    std::optional<std::int64_t> providerId; // these three as requested
+    QString profile, sheet;
     QString state;         // queued, running, done, refused, failed, cancelled
     QString phase;         // fetching, reading, storing, matching
     std::optional<std::int64_t> doneBytes, totalBytes;
@@ -31,10 +33,13 @@ Query lastJobQuery(); // what this person was at, if anything
 
 // No provider, no profile: told from the file.
 struct Reading {
-    std::optional<std::int64_t> providerId;
-    QString profile;
+    std::optional<std::int64_t> providerId = {};
+    QString profile = {}, sheet = {};
+    int headerRow = 0; // of a survey; 0: guessed
+    QString draft = {}; // of a preview: the text of an unsaved profile
 };
-Act startJobAct(bool isImport, const QString& uploadId, const Reading& reading, const QString& fileName);
+enum class JobKind : std::uint8_t { Survey, Preview, Import };
+Act startJobAct(JobKind kind, const QString& uploadId, const Reading& reading, const QString& fileName);
 Act cancelJobAct(const ImportJob& job);
 Act dropAct(const QString& uploadId, const QString& fileName); // its bytes are not wanted any more
 

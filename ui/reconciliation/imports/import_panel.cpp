@@ -7,6 +7,7 @@
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/reason_words.h"
 #include "ui/reconciliation/imports/preview_pane.h"
+#include "ui/reconciliation/mapping/mapping_dialog.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/panels/message_band.h"
@@ -41,11 +42,12 @@ ImportPanel::ImportPanel(Session* session, QWidget* parent)
     : DeskPage(parent), m_session(session), m_title(new Label({}, Face::Block, QFont::DemiBold)),
       m_phase(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_raw(new Label({}, Face::Mono)),
       m_progress(new QProgressBar), m_progressRow(new QWidget), m_choices(new QWidget), m_tablePlace(new QWidget),
-      m_provider(new QComboBox), m_profile(new QComboBox),
+      m_provider(new QComboBox), m_profile(new QComboBox), m_sheet(new QComboBox),
       m_providerLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_profileLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_again(new Button({})),
-      m_band(new MessageBand(MessageBand::Kind::Quiet)), m_parts(new ScopeChips({kLines, kRejects})),
-      m_acts(new ActionBar), m_pane(new PreviewPane)
+      m_profileLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
+      m_sheetLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_again(new Button({})),
+      m_band(new MessageBand(MessageBand::Kind::Quiet)), m_map(m_band->addButton({})),
+      m_parts(new ScopeChips({kLines, kRejects})), m_acts(new ActionBar), m_pane(new PreviewPane)
 {
     build();
     makeTable();
@@ -55,6 +57,8 @@ ImportPanel::ImportPanel(Session* session, QWidget* parent)
     connect(&session->files(), &FileSender::ended, this, &ImportPanel::onSent);
     connect(session, &Session::stateChanged, this, &ImportPanel::showActs);
     connect(m_again, &Button::clicked, this, [this] { start(false); });
+    connect(m_sheet, &QComboBox::activated, this, [this] { start(false); });
+    connect(m_map, &Button::clicked, this, &ImportPanel::mapColumns);
     connect(m_acts, &ActionBar::triggered, this, &ImportPanel::act);
     connect(m_parts, &ScopeChips::scopeChosen, this, [this] {
         makeTable();
@@ -88,9 +92,10 @@ void ImportPanel::build()
     auto* choices = new QHBoxLayout(m_choices);
     choices->setContentsMargins(0, 0, 0, 0);
     choices->setSpacing(px(8));
-    for (const auto& [label, field] : {std::pair(m_providerLabel, m_provider), std::pair(m_profileLabel, m_profile)}) {
+    for (const auto& [label, field] : {std::pair(m_providerLabel, m_provider), std::pair(m_profileLabel, m_profile),
+                                       std::pair(m_sheetLabel, m_sheet)}) {
         label->setBuddy(field);
-        field->setMinimumWidth(px(160));
+        field->setMinimumWidth(px(120));
         choices->addWidget(label);
         choices->addWidget(field);
         choices->addSpacing(px(8));
@@ -111,7 +116,7 @@ void ImportPanel::build()
     column->addWidget(m_raw);
     column->addStretch(0);
     m_acts->add(u"import"_s, {})->setWeight(Button::Weight::Primary);
-    for (const QString& act : {u"release"_s, u"file"_s, u"stop"_s, u"close"_s})
+    for (const QString& act : {u"map"_s, u"release"_s, u"file"_s, u"stop"_s, u"close"_s})
         m_acts->add(act, {});
     column->addWidget(m_acts);
 }
@@ -167,6 +172,7 @@ void ImportPanel::next()
     readChoices();
     m_provider->setCurrentIndex(0);
     m_profile->setCurrentIndex(0);
+    m_sheet->setCurrentIndex(0);
     m_session->files().send(path);
     onProgress({});
     setStage(Stage::Sending);
@@ -275,24 +281,70 @@ void ImportPanel::readChoices()
                    });
 }
 
+// The job may have been started in an earlier session.
+void ImportPanel::showChoices(const ImportJob& job)
+{
+    m_reading = {.providerId = job.providerId, .profile = job.profile, .sheet = job.sheet};
+    if (job.providerId)
+        m_provider->setCurrentIndex(std::max(0, m_provider->findData(qlonglong(*job.providerId))));
+    m_profile->setCurrentIndex(std::max(0, m_profile->findData(job.profile)));
+    while (m_sheet->count() > 1)
+        m_sheet->removeItem(1);
+    const QStringList sheets = job.result.value(u"sheets"_s).toVariant().toStringList();
+    for (const QString& sheet : sheets)
+        m_sheet->addItem(sheet, sheet);
+    m_sheet->setCurrentIndex(std::max(0, m_sheet->findData(job.sheet)));
+}
+
+bool ImportPanel::isSound() const
+{
+    return m_stage == Stage::Looked && m_job.isDone() && !m_job.isImport
+           && m_job.result.value(u"import"_s)[u"state"] == u"imported"_s;
+}
+
+// As far as is known: a refused file has no format.
+bool ImportPanel::isTable() const
+{
+    return m_report.format.isEmpty() || m_report.format == u"csv"_s;
+}
+
+void ImportPanel::mapColumns()
+{
+    const QString sheet = m_job.result.value(u"sheet"_s).toString(m_reading.sheet);
+    const QString profile = m_reading.profile.isEmpty() ? m_report.profile : m_reading.profile;
+    auto* dialog = new MappingDialog(m_session, {m_uploadId, m_name, sheet, profile}, this);
+    connect(dialog, &MappingDialog::saved, this, [this](const QString& name, const QString& chosenSheet) {
+        for (const auto& [box, choice] : {std::pair(m_profile, name), std::pair(m_sheet, chosenSheet)}) {
+            if (!choice.isEmpty() && box->findData(choice) < 0)
+                box->addItem(choice, choice);
+            box->setCurrentIndex(std::max(0, box->findData(choice)));
+        }
+        start(false);
+    });
+    dialog->open();
+}
+
 void ImportPanel::start(bool isImport)
 {
-    Reading reading;
-    if (m_provider->currentIndex() > 0)
-        reading.providerId = m_provider->currentData().toLongLong();
-    reading.profile = m_profile->currentData().toString();
+    if (!isImport) {
+        m_reading = {.profile = m_profile->currentData().toString(), .sheet = m_sheet->currentData().toString()};
+        if (m_provider->currentIndex() > 0)
+            m_reading.providerId = m_provider->currentData().toLongLong();
+    }
     m_band->hide();
     m_job = {};
     m_job.state = u"queued"_s;
-    m_session->acts().submit(startJobAct(isImport, m_uploadId, reading, m_name), this, [this](const ActState& state) {
-        if (!state.isOver())
-            return;
-        if (state.kind == ActState::Kind::Answered && state.answer.value(u"outcome"_s) == u"done"_s)
-            return follow(state.answer.value(u"facts"_s).toObject().value(u"jobId"_s).toString());
-        const ActMessage message = messageOf(state);
-        tell(message.kind, message.sentence, message.whatToDo);
-        setStage(Stage::Looked);
-    });
+    m_session->acts().submit(
+        startJobAct(isImport ? JobKind::Import : JobKind::Preview, m_uploadId, m_reading, m_name), this,
+        [this](const ActState& state) {
+            if (!state.isOver())
+                return;
+            if (state.kind == ActState::Kind::Answered && state.answer.value(u"outcome"_s) == u"done"_s)
+                return follow(state.answer.value(u"facts"_s).toObject().value(u"jobId"_s).toString());
+            const ActMessage message = messageOf(state);
+            tell(message.kind, message.sentence, message.whatToDo);
+            setStage(Stage::Looked);
+        });
     setStage(isImport ? Stage::Importing : Stage::Looking);
 }
 
@@ -348,14 +400,15 @@ void ImportPanel::onPreview(const ImportJob& job)
     const QJsonObject import = job.result.value(u"import"_s).toObject();
     const QString state = import.value(u"state"_s).toString();
     m_report = reportOf(job.result);
-    if (job.result.isEmpty())
+    showChoices(job);
+    if (m_report.profile.isEmpty())
         m_pane->clear();
     else
         m_pane->setReport(m_report, false);
     if (!job.isDone())
         tell(MessageBand::Kind::Failed,
              job.state == u"failed"_s ? tr("The engine could not look at it.")
-                                      : tr("It cannot be taken as it was read."),
+                                      : tr("The file cannot be imported as it was read."),
              reasonWords(job.problem));
     else if (state == u"known_content"_s) {
         m_fileId = import.value(u"fileId"_s).toInteger();
@@ -363,7 +416,7 @@ void ImportPanel::onPreview(const ImportJob& job)
              import.value(u"known"_s).toString());
         return setStage(Stage::Ended);
     } else if (state == u"quarantined"_s)
-        tell(MessageBand::Kind::Failed, tr("The file contradicts itself: no line of it would count."),
+        tell(MessageBand::Kind::Failed, tr("The file did not pass validation. None of its lines would count."),
              reasonWords(m_report.why));
     setStage(Stage::Looked);
 }
@@ -402,6 +455,8 @@ void ImportPanel::showHead()
     m_title->setText(m_name + more);
     m_progressRow->setVisible(isWorking);
     m_choices->setVisible(m_stage == Stage::Looked);
+    m_sheetLabel->setVisible(m_sheet->count() > 2);
+    m_sheet->setVisible(m_sheet->count() > 2);
     if (isWorking && m_stage != Stage::Sending && m_job.id.isEmpty()) {
         m_phase->setText(tr("Asking for an engine"));
         m_progress->setRange(0, 0);
@@ -423,16 +478,19 @@ void ImportPanel::showRows()
 void ImportPanel::showActs()
 {
     const bool isWorking = m_stage == Stage::Sending || m_stage == Stage::Looking || m_stage == Stage::Importing;
-    const QString state = m_job.result.value(u"import"_s).toObject().value(u"state"_s).toString();
-    const bool isSound = m_stage == Stage::Looked && m_job.isDone() && !m_job.isImport && state == u"imported"_s;
+    const bool needsMapping = m_stage == Stage::Looked && !isSound() && isTable();
     const bool waits = m_stage == Stage::Ended && m_job.isImport && m_job.isDone()
                        && m_job.result.value(u"import"_s).toObject().value(u"held"_s).toBool()
                        && !followFacts(m_report.follows).isEmpty();
     const bool connected = m_session->state().reads();
     m_acts->button(u"import"_s)
         ->setText(tr("Import %n lines", nullptr, static_cast<int>(std::min<std::int64_t>(m_report.inserted, INT_MAX))));
-    m_acts->setOffered(u"import"_s, m_stage == Stage::Looked);
-    m_acts->setAllowed(u"import"_s, isSound && connected);
+    m_acts->setOffered(u"import"_s, m_stage == Stage::Looked && !needsMapping);
+    m_acts->setAllowed(u"import"_s, isSound() && connected);
+    m_acts->button(u"map"_s)->setWeight(needsMapping ? Button::Weight::Primary : Button::Weight::Plain);
+    m_acts->setOffered(u"map"_s, m_stage == Stage::Looked && isTable());
+    m_acts->setAllowed(u"map"_s, connected);
+    m_map->setVisible(needsMapping && connected);
     m_acts->setOffered(u"release"_s, waits);
     m_acts->setAllowed(u"release"_s, connected);
     m_acts->setOffered(u"file"_s, m_fileId != 0 && m_stage == Stage::Ended);
@@ -443,9 +501,10 @@ void ImportPanel::showActs()
         ->setText(!m_waiting.isEmpty()       ? tr("Next file")
                   : m_stage == Stage::Looked ? tr("Do not import it")
                                              : tr("Close"));
-    m_acts->setReason(m_stage == Stage::Looked && !isSound
-                          ? tr("Choose another provider or profile, and read it again.")
-                      : !connected && !isWorking ? tr("Not connected: nothing can be done now.")
+    m_acts->setReason(
+        needsMapping ? tr("Map the file's columns, or choose another provider or profile and read it again.")
+        : m_stage == Stage::Looked && !isSound() ? tr("Choose another provider or profile, and read it again.")
+        : !connected && !isWorking               ? tr("Not connected: nothing can be done now.")
                                                  : QString());
 }
 
@@ -453,6 +512,8 @@ void ImportPanel::act(const QString& id)
 {
     if (id == u"import"_s)
         start(true);
+    else if (id == u"map"_s)
+        mapColumns();
     else if (id == u"release"_s)
         Q_EMIT releaseWanted(m_fileId, m_name, m_report.provider);
     else if (id == u"file"_s)
@@ -528,11 +589,15 @@ void ImportPanel::retranslate()
 {
     m_providerLabel->setText(tr("Provider"));
     m_profileLabel->setText(tr("Profile"));
+    m_sheetLabel->setText(tr("Sheet"));
+    m_sheet->setAccessibleName(tr("Sheet"));
+    m_map->setText(tr("Map columns…"));
+    m_acts->button(u"map"_s)->setText(m_map->text());
     m_again->setText(tr("Read it again"));
-    for (QComboBox* box : {m_provider, m_profile}) {
+    for (QComboBox* box : {m_provider, m_profile, m_sheet}) {
         if (box->count() == 0)
             box->addItem({});
-        box->setItemText(0, tr("told from the file"));
+        box->setItemText(0, tr("Detect"));
     }
     m_provider->setAccessibleName(tr("Provider"));
     m_profile->setAccessibleName(tr("Profile"));

@@ -54,6 +54,7 @@ public:
     ActionBar* acts() const { return m_acts; }
     QComboBox* providerField() const { return m_provider; }
     QComboBox* profileField() const { return m_profile; }
+    QComboBox* sheetField() const { return m_sheet; }
     RecordTable* table() const { return m_table; }
     ScopeChips* parts() const { return m_parts; }
     const FileReport& report() const { return m_report; }
@@ -83,6 +84,10 @@ private:
     void onImport(const ImportJob& job);
     void tell(MessageBand::Kind kind, const QString& sentence, const QString& whatToDo);
     void readChoices();
+    void showChoices(const ImportJob& job);
+    bool isSound() const;
+    bool isTable() const;
+    void mapColumns();
     void showHead();
     void showRows();
     void showActs();
@@ -95,6 +100,7 @@ private:
     QStringList m_waiting; // files that come after this one
     QString m_name, m_uploadId;
     ImportJob m_job;
+    Reading m_reading; // of the last preview, so that the import reads the file the same way
     FileReport m_report;
     std::int64_t m_fileId = 0; // that it is, or was before
     quint64 m_request = 0;
@@ -102,10 +108,11 @@ private:
     Label *m_title, *m_phase, *m_raw;
     QProgressBar* m_progress;
     QWidget *m_progressRow, *m_choices, *m_tablePlace;
-    QComboBox *m_provider, *m_profile;
-    Label *m_providerLabel, *m_profileLabel;
+    QComboBox *m_provider, *m_profile, *m_sheet;
+    Label *m_providerLabel, *m_profileLabel, *m_sheetLabel;
     Button* m_again;
     MessageBand* m_band;
+    Button* m_map; // beside the reason for a refusal
     ScopeChips* m_parts;
     PreviewModel* m_model = nullptr;
     RecordTable* m_table = nullptr;

@@ -167,7 +167,9 @@ void drawMenuItem(const QStyleOptionMenuItem* option, QPainter* painter, const Q
 void drawCombo(const QStyleOptionComboBox* option, QPainter* painter, const QWidget* widget)
 {
     const Tokens& t = tokensFor(widget);
-    const ControlLook look = lookOf(option, t, Button::Weight::Plain);
+    ControlLook look = lookOf(option, t, Button::Weight::Plain);
+    if (widget && widget->property(kFieldError).toBool() && !has(option, QStyle::State_HasFocus))
+        look.border = tokensOf(currentTheme()).failed, look.width = px(2);
     drawFrame(*painter, option->rect, look.fill, look.border, look.width);
     const QRect r = option->rect;
     drawIcon(*painter, QRect(r.right() - px(8) - px(14), r.center().y() - px(6), px(14), px(14)), Icon::ChevronDown,
