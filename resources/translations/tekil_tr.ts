@@ -3473,6 +3473,18 @@
         <source>(empty)</source>
         <translation>(boş)</translation>
     </message>
+    <message>
+        <source>A cost is positive</source>
+        <translation>Kesinti pozitif yazılır</translation>
+    </message>
+    <message>
+        <source>A cost is negative</source>
+        <translation>Kesinti negatif yazılır</translation>
+    </message>
+    <message>
+        <source>None: 123456 is 1,234.56</source>
+        <translation>Yok: 123456 = 1.234,56</translation>
+    </message>
 </context>
 <context>
     <name>MappingRules</name>
@@ -3517,10 +3529,6 @@
         <translation>Tutarlarda iki ondalık ayırıcı da kullanılmış. Birini seçin.</translation>
     </message>
     <message>
-        <source>The amounts fit both decimal marks. Choose one.</source>
-        <translation>Tutarlar iki ondalık ayırıcıya da uyuyor. Birini seçin.</translation>
-    </message>
-    <message>
         <source>The dates do not show whether the day or the month comes first. Choose one.</source>
         <translation>Tarihlerden günün mü ayın mı önce geldiği anlaşılmıyor. Birini seçin.</translation>
     </message>
@@ -3539,6 +3547,10 @@
     <message>
         <source>This row holds data. Choose the row with the column names, or add one to the file.</source>
         <translation>Bu satır veri içeriyor. Sütun adlarının olduğu satırı seçin ya da dosyaya ekleyin.</translation>
+    </message>
+    <message>
+        <source>The amounts fit more than one format. Choose one.</source>
+        <translation>Tutarlar birden çok biçime uyuyor. Birini seçin.</translation>
     </message>
 </context>
 <context>
@@ -9156,6 +9168,14 @@
     <message>
         <source>From its column</source>
         <translation>Sütundan alınır</translation>
+    </message>
+    <message>
+        <source>Sign of fees</source>
+        <translation>Komisyonun işareti</translation>
+    </message>
+    <message>
+        <source>Not a workbook</source>
+        <translation>Çalışma kitabı değil</translation>
     </message>
 </context>
 <context>

@@ -208,7 +208,7 @@ private:
     void chooseSign()
     {
         const SurveyColumn* gross = columnOf("gross");
-        const bool isSigned = gross && gross->hasNegatives;
+        const bool isSigned = gross && gross->negatives > 0;
         SurveyColumn* direction = columnOf("direction");
         if (!gross && (columnOf("gross_debit") || columnOf("gross_credit")))
             m_survey.sign = SignRule::DebitCredit;

@@ -38,7 +38,8 @@ struct SurveyColumn {
 
     std::int64_t filled = 0, numbers = 0, dates = 0, times = 0; // cells
     std::int64_t typed = 0; // a workbook's number and date cells, which need no format
-    bool hasNegatives = false, hasFractions = false;
+    std::int64_t negatives = 0, positives = 0;
+    bool hasFractions = false;
     bool fitsPoint = true, fitsComma = true; // as the decimal mark of every number
     bool fitsDayFirst = true, fitsMonthFirst = true; // every date that does not begin with its year
     std::set<std::string> datePatterns; // written day first

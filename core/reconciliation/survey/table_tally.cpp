@@ -60,7 +60,8 @@ void addDate(SurveyColumn& column, const DateShape& date, bool isTyped)
 void addNumber(SurveyColumn& column, const NumberShape& number, bool isTyped)
 {
     ++column.numbers;
-    column.hasNegatives = column.hasNegatives || number.isNegative;
+    if ((number.ifPoint + number.ifComma).find_first_not_of("0.") != std::string::npos)
+        ++(number.isNegative ? column.negatives : column.positives);
     column.hasFractions = column.hasFractions || number.hasMark;
     if (isTyped)
         return;

@@ -157,6 +157,26 @@ private Q_SLOTS:
         QCOMPARE(lines(), "sale 1000 TRY");
     }
 
+    void minorUnitsAndNegativeFeesAreRead()
+    {
+        upload(u"acme.csv"_s,
+               "When,Order,Total,Fee,Net,CCY\n2026-03-05,A-1,1000,-30,970,usd\n2026-03-06,A-1,-400,0,-400,usd\n");
+        openMapping();
+        QVERIFY(bandText().contains(u"amount column"_s));
+        m_dialog->grid()->roleField(2)->choose(u"gross"_s);
+        QCOMPARE(m_dialog->formats()->field(Place::Decimal)->word(), QString());
+        m_dialog->formats()->field(Place::Decimal)->choose(u"minor"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_dialog->band()->sentence(), u"2 lines · 6.00 USD · fee 0.30 USD, net 5.70 USD"_s,
+                                  kWait);
+        m_dialog->formats()->field(Place::FeeSign)->choose(u"positive"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(bandText().contains(u"is not net 9.70"_s), kWait);
+        QVERIFY(!m_dialog->actButton()->isEnabled());
+        m_dialog->formats()->field(Place::FeeSign)->choose(u"negative"_s);
+        m_dialog->nameField()->setText(u"acme"_s);
+        saveAndImport(u"Import 2 lines"_s);
+        QCOMPARE(lines(), "sale 1000 USD, refund -400 USD");
+    }
+
     void aSheetIsChosenAndMapped()
     {
         const std::string rows = textRow({"Day", "Delta"}) + textRow({"2026-03-05", "-4.50"});

@@ -21,23 +21,23 @@ constexpr int kAcross = 3, kLastHeaderRow = 61;
 
 FormatsPanel::FormatsPanel(Mapping& mapping, QWidget* parent)
     : QWidget(parent), m_mapping(mapping), m_grid(new QGridLayout(this)), m_sheet(new ChoiceBox),
-      m_header(new ChoiceBox), m_sheetRow(new FormRow(tr("Sheet"), m_sheet)),
-      m_headerRow(new FormRow(tr("Header row"), m_header))
+      m_header(new ChoiceBox), m_headerRow(new FormRow(tr("Header row"), m_header))
 {
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setHorizontalSpacing(px(12));
     m_grid->setVerticalSpacing(px(8));
     for (int column = 0; column < kAcross; ++column)
         m_grid->setColumnStretch(column, 1);
-    m_grid->addWidget(m_headerRow, 0, 0, 1, 2, Qt::AlignTop);
-    m_grid->addWidget(m_sheetRow, 0, 2, Qt::AlignTop);
-    m_sheetRow->hide();
+    m_grid->addWidget(new FormRow(tr("Sheet"), m_sheet), 0, 0, Qt::AlignTop);
+    m_grid->addWidget(m_headerRow, 0, 1, Qt::AlignTop);
+    m_sheet->setEnabled(false);
+    add(tr("Kind of file"), kindChoices(), &Mapping::kind, {});
     add(tr("Decimal mark"), decimalChoices(), &Mapping::decimal, Place::Decimal);
     add(tr("Date order"), dateOrderChoices(), &Mapping::dateOrder, Place::DateOrder);
     add(tr("Sign of amounts"), signChoices(), &Mapping::sign, Place::Sign);
     add(tr("Currency"), currencyChoices(), &Mapping::currency, Place::Currency);
     add(tr("Time zone"), zoneChoices(), &Mapping::zone, {});
-    add(tr("Kind of file"), kindChoices(), &Mapping::kind, {});
+    add(tr("Sign of fees"), feeSignChoices(), &Mapping::feeSign, Place::FeeSign);
     m_grid->setRowStretch(m_grid->rowCount(), 1);
     connect(m_sheet, &ChoiceBox::chosen, this, [this](const QString& sheet) { Q_EMIT layoutChosen(sheet, 0); });
     connect(m_header, &ChoiceBox::chosen, this,
@@ -50,7 +50,8 @@ void FormatsPanel::add(const QString& label, const QVector<Choice>& choices, QSt
     const int index = static_cast<int>(m_fields.size());
     auto* box = new ChoiceBox(choices);
     m_fields << Field{box, new FormRow(label, box), choice, place};
-    m_grid->addWidget(m_fields.back().row, 1 + index / kAcross, index % kAcross, Qt::AlignTop);
+    const int cell = index + 2; // after the sheet and the header row
+    m_grid->addWidget(m_fields.back().row, cell / kAcross, cell % kAcross, Qt::AlignTop);
     connect(box, &ChoiceBox::chosen, this, [this, index, choice](const QString& word) {
         m_mapping.*choice = word;
         m_fields[index].isChosen = true;
@@ -63,9 +64,10 @@ void FormatsPanel::showLayout()
     QVector<Choice> sheets, rows;
     for (const QString& sheet : std::as_const(m_mapping.sheets))
         sheets << Choice{sheet, sheet};
+    m_sheet->setPlaceholderText(sheets.isEmpty() ? tr("Not a workbook") : m_header->placeholderText());
     m_sheet->setChoices(sheets);
     m_sheet->setWord(m_mapping.sheet);
-    m_sheetRow->setVisible(!sheets.isEmpty());
+    m_sheet->setEnabled(!sheets.isEmpty());
     for (int row = 1; row <= std::min<qsizetype>(m_mapping.grid.size(), kLastHeaderRow); ++row) {
         QStringList cells = m_mapping.grid.at(row - 1);
         cells.removeAll(QString());
@@ -80,7 +82,7 @@ void FormatsPanel::suggest(Place place, const QStringList& fitting)
 {
     const Field& field = *std::ranges::find(m_fields, std::optional(place), &Field::place);
     QString& choice = m_mapping.*field.choice;
-    if (field.isChosen || (m_mapping.baseVersion > 0 && fitting.contains(choice)))
+    if (field.isChosen || (!m_mapping.baseName.isEmpty() && fitting.contains(choice)))
         return;
     choice = fitting.size() == 1 ? fitting.front() : QString();
 }
@@ -89,6 +91,7 @@ void FormatsPanel::followRoles()
 {
     suggest(Place::Decimal, fittingDecimals(m_mapping));
     suggest(Place::DateOrder, fittingDateOrders(m_mapping));
+    suggest(Place::FeeSign, {fittingFeeSign(m_mapping)});
     const bool signFits = std::ranges::none_of(gapsOf(m_mapping),
                                                [](const MappingGap& gap) { return gap.place == Place::Sign; });
     if (m_mapping.baseVersion == 0 || !signFits)
@@ -107,10 +110,11 @@ void FormatsPanel::showState(const QVector<MappingGap>& gaps)
         field.box->setWord(m_mapping.*field.choice);
         mark(field.row, field.place);
     }
+    field(Place::FeeSign)->setEnabled(m_mapping.has(u"fees"_s));
     ChoiceBox* currency = field(Place::Currency);
     const bool hasColumn = m_mapping.has(u"currency"_s);
     currency->setEnabled(!hasColumn);
-    currency->setPlaceholderText(hasColumn ? tr("From its column") : m_sheet->placeholderText());
+    currency->setPlaceholderText(hasColumn ? tr("From its column") : m_header->placeholderText());
     if (hasColumn)
         currency->setWord({});
 }

@@ -47,7 +47,7 @@ private:
     Mapping& m_mapping;
     QGridLayout* m_grid;
     ChoiceBox *m_sheet, *m_header;
-    FormRow *m_sheetRow, *m_headerRow;
+    FormRow* m_headerRow;
     QVector<Field> m_fields;
 };
 

@@ -40,7 +40,9 @@ MappedColumn columnOf(const QJsonValue& json)
     MappedColumn column{json[u"header"].toString(), json[u"name"].toString(), json[u"role"].toString()};
     column.values = listOf(json[u"values"], valueOf);
     column.hasMoreValues = json[u"hasMoreValues"].toBool();
-    column.hasNegatives = json[u"hasNegatives"].toBool();
+    column.hasFractions = json[u"hasFractions"].toBool();
+    column.negatives = json[u"negatives"].toInteger();
+    column.positives = json[u"positives"].toInteger();
     column.hasText = json[u"hasText"].toBool();
     column.fitsPoint = json[u"fitsPoint"].toBool();
     column.fitsComma = json[u"fitsComma"].toBool();
@@ -68,6 +70,8 @@ void chooseFormats(Mapping& mapping)
         mapping.columns, [](const MappedColumn& column) { return isAmountRole(column.role) && column.hasText; });
     if (isSaved && (decimals.size() != 1 || !hasTextAmounts))
         mapping.decimal = mapping.base.value(u"number")[u"decimal"].toString(u"."_s);
+    if (mapping.base.value(u"number")[u"minor_units"].toBool() && (isSaved || decimals.contains(u"minor"_s)))
+        mapping.decimal = u"minor"_s;
     if (orders.size() == 1)
         mapping.dateOrder = orders.front();
     else if (isSaved)
@@ -118,6 +122,7 @@ Mapping mappingOf(const QJsonObject& survey)
     mapping.baseVersion = survey[u"base"][u"version"].toInt();
     mapping.base = survey[u"base"][u"settings"].toObject();
     mapping.zone = suggestedZone(mapping);
+    mapping.feeSign = fittingFeeSign(mapping);
     chooseFormats(mapping);
     return mapping;
 }
@@ -140,8 +145,8 @@ void keepChoices(Mapping& mapping, const Mapping& before)
     }
     if (kept * 2 <= mapping.columns.size())
         return;
-    for (const auto choice :
-         {&Mapping::kind, &Mapping::sign, &Mapping::currency, &Mapping::zone, &Mapping::decimal, &Mapping::dateOrder})
+    for (const auto choice : {&Mapping::kind, &Mapping::sign, &Mapping::currency, &Mapping::zone, &Mapping::decimal,
+                              &Mapping::dateOrder, &Mapping::feeSign})
         if (!(before.*choice).isEmpty() && (choice != &Mapping::currency || mapping.currency.isEmpty()))
             mapping.*choice = before.*choice;
 }
@@ -167,13 +172,15 @@ QString meaningKeyOf(const QString& role)
 
 QStringList fittingDecimals(const Mapping& mapping)
 {
-    QStringList marks{u"."_s, u","_s};
+    QStringList marks{u"."_s, u","_s, u"minor"_s};
     bool hasAmounts = false, hasText = false;
     for (const MappedColumn& column : mapping.columns) {
         if (!isAmountRole(column.role))
             continue;
         hasAmounts = true;
         hasText = hasText || column.hasText;
+        if (column.hasFractions)
+            marks.removeAll(u"minor"_s);
         if (!column.fitsPoint)
             marks.removeAll(u"."_s);
         if (!column.fitsComma)
@@ -199,12 +206,22 @@ QStringList fittingDateOrders(const Mapping& mapping)
     return matters ? orders : QStringList{u"year"_s};
 }
 
+// Most fees are costs; the few with the other sign are returned with refunds.
+QString fittingFeeSign(const Mapping& mapping)
+{
+    qint64 balance = 0;
+    for (const MappedColumn& column : mapping.columns)
+        balance += column.role == u"fees"_s ? column.positives - column.negatives : 0;
+    const bool isKnown = mapping.base[u"columns"].toObject().contains(u"fees");
+    return (isKnown ? mapping.base[u"fee_negated"].toBool() : balance < 0) ? u"negative"_s : u"positive"_s;
+}
+
 QString fittingSign(const Mapping& mapping)
 {
     if (mapping.has(u"gross_debit"_s) || mapping.has(u"gross_credit"_s))
         return u"debit_credit"_s;
     const bool isSigned = std::ranges::any_of(
-        mapping.columns, [](const MappedColumn& column) { return column.role == u"gross"_s && column.hasNegatives; });
+        mapping.columns, [](const MappedColumn& column) { return column.role == u"gross"_s && column.negatives > 0; });
     if (!isSigned && mapping.has(u"direction"_s))
         return u"letter"_s;
     return !isSigned && mapping.has(u"type"_s) ? u"kind"_s : u"signed"_s;

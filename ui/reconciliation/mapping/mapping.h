@@ -18,7 +18,8 @@ struct MappedColumn {
     QString header, name; // name: how a profile refers to it
     QString role;
     QVector<MappedValue> values = {};
-    bool hasMoreValues = false, hasNegatives = false;
+    qint64 negatives = 0, positives = 0; // numbers
+    bool hasMoreValues = false, hasFractions = false;
     bool hasText = true; // false: empty, or only a workbook's number and date cells
     bool fitsPoint = true, fitsComma = true, fitsDayFirst = true, fitsMonthFirst = true;
     QStringList datePatterns = {}, numberFlags = {};
@@ -44,7 +45,8 @@ struct Mapping {
     QVector<MappedRow> titleRows, summaryRows;
 
     QString kind, sign, currency, zone;
-    QString decimal; // "." or ","
+    QString decimal; // ".", "," or "minor" for whole numbers of minor units
+    QString feeSign; // of a cost: positive or negative
     QString dateOrder; // which comes first: day, month or year
 
     // The profile to start from. Its settings are kept where the form has no field for them.
@@ -70,5 +72,6 @@ QString meaningKeyOf(const QString& role);
 QStringList fittingDecimals(const Mapping& mapping);
 QStringList fittingDateOrders(const Mapping& mapping);
 QString fittingSign(const Mapping& mapping);
+QString fittingFeeSign(const Mapping& mapping);
 
 } // namespace tekil::ui::reconciliation

@@ -126,9 +126,16 @@ QVector<Choice> signChoices()
             {u"debit_credit"_s, Text::tr("Debit and credit columns")}};
 }
 
+QVector<Choice> feeSignChoices()
+{
+    return {{u"positive"_s, Text::tr("A cost is positive")}, {u"negative"_s, Text::tr("A cost is negative")}};
+}
+
 QVector<Choice> decimalChoices()
 {
-    return {{u","_s, Text::tr("Comma: 1.234,56")}, {u"."_s, Text::tr("Point: 1,234.56")}};
+    return {{u","_s, Text::tr("Comma: 1.234,56")},
+            {u"."_s, Text::tr("Point: 1,234.56")},
+            {u"minor"_s, Text::tr("None: 123456 is 1,234.56")}};
 }
 
 QVector<Choice> dateOrderChoices()

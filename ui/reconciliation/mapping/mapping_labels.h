@@ -12,6 +12,7 @@ QVector<Choice> titleRowChoices();
 QVector<Choice> summaryRowChoices();
 QVector<Choice> kindChoices();
 QVector<Choice> signChoices();
+QVector<Choice> feeSignChoices();
 QVector<Choice> decimalChoices();
 QVector<Choice> dateOrderChoices();
 QVector<Choice> currencyChoices();

@@ -76,7 +76,7 @@ void checkFormats(const Mapping& mapping, QVector<MappingGap>& gaps)
     if (mapping.decimal.isEmpty())
         gaps << MappingGap{Place::Decimal, fittingDecimals(mapping).isEmpty()
                                                ? Text::tr("The amounts use both decimal marks. Choose one.")
-                                               : Text::tr("The amounts fit both decimal marks. Choose one.")};
+                                               : Text::tr("The amounts fit more than one format. Choose one.")};
     const QStringList orders = fittingDateOrders(mapping);
     if (mapping.dateOrder.isEmpty() || (mapping.dateOrder == u"year"_s && !orders.contains(u"year"_s)))
         gaps << MappingGap{Place::DateOrder, Text::tr("The dates do not show whether the day or the month comes first. "

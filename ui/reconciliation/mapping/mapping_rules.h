@@ -6,7 +6,18 @@
 namespace tekil::ui::reconciliation {
 
 struct MappingGap {
-    enum class Place : std::uint8_t { HeaderRow, Columns, Column, Value, Row, Decimal, DateOrder, Sign, Currency };
+    enum class Place : std::uint8_t {
+        HeaderRow,
+        Columns,
+        Column,
+        Value,
+        Row,
+        Decimal,
+        DateOrder,
+        Sign,
+        FeeSign,
+        Currency
+    };
     Place place = Place::Columns;
     QString message;
     int column = -1;

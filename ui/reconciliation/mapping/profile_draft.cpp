@@ -23,6 +23,11 @@ void append(QJsonObject& table, const QString& key, const QStringList& more)
     table.insert(key, QJsonArray::fromStringList(words));
 }
 
+void setFlag(QJsonObject& table, const QString& key, bool isSet)
+{
+    table.insert(key, isSet ? QJsonValue(true) : QJsonValue::Undefined);
+}
+
 void removeWord(QJsonObject& table, const QStringList& keys, const QString& word)
 {
     const QString unwanted = comparable(word);
@@ -124,6 +129,9 @@ void writeValues(QJsonObject& draft, const Mapping& mapping)
         kinds.insert(u"other", mapping.kind == u"statement"_s ? u"entry"_s : u"sale"_s);
     else if (!other.isEmpty() && mapping.base.value(u"columns").toObject().contains(u"type"))
         kinds.insert(u"other", other);
+    // Without a type column, only its sign shows that a row is no charge.
+    if (!mapping.has(u"type"_s) && mapping.kind != u"statement"_s && !draft.contains(u"reversed_kinds"))
+        draft.insert(u"reversed_kinds", QJsonObject{{u"sale"_s, u"refund"_s}});
     kinds.insert(u"without_gross", withoutGross);
     draft.insert(u"kinds", kinds);
     draft.insert(u"currency_names", currencies);
@@ -132,8 +140,10 @@ void writeValues(QJsonObject& draft, const Mapping& mapping)
 void writeNumbers(QJsonObject& draft, const Mapping& mapping)
 {
     QJsonObject number = draft.value(u"number").toObject();
-    const bool isPoint = mapping.decimal == u"."_s;
-    number.insert(u"decimal", mapping.decimal);
+    const bool isPoint = mapping.decimal != u","_s;
+    number.insert(u"decimal", isPoint ? u"."_s : u","_s);
+    setFlag(number, u"minor_units"_s, mapping.decimal == u"minor"_s);
+    setFlag(draft, u"fee_negated"_s, mapping.feeSign == u"negative"_s);
     number.insert(u"grouping", QJsonArray{isPoint ? u","_s : u"."_s, u" "_s, u"\u00a0"_s, u"'"_s});
     number.remove(u"any_decimal");
     for (const MappedColumn& column : mapping.columns) {
