@@ -104,7 +104,7 @@ tekil_tests(system bench tekil_test_lab)
 tekil_tests(system cache tekil_test_lab tekil_cache)
 tekil_tests(system crash tekil_test_lab)
 tekil_tests(system weather tekil_test_lab)
-tekil_tests(system reconciliation tekil_test_lab tekil_db)
+tekil_tests(system reconciliation tekil_test_lab tekil_db ZLIB::ZLIB)
 # Many scenarios in one function, on machines that may be busy.
 foreach(noun crash weather refunds)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
