@@ -39,9 +39,10 @@ constexpr std::string_view kOtherSubjects = "kart*|card*|3d*|3ds|threed*|secure|
 constexpr std::string_view kFigures = "tutar*|kur|kuru|oran*|tarih*|saat*|karsilig*|*amount*|*rate|*date|*time|"
                                       "*betrag*|*kurs*|*datum*|bakiye*|balance|*saldo*";
 constexpr std::string_view kReversals = "iade*|iptal*|*refund*|*revers*|*cancel*|void*|*storn*|*chargeback*";
-constexpr std::string_view kStatusNames = "*durum*|*sonuc*|cevap*|cevab*|yanit*|hata*|basari*|onaylan*|statu*|onay mi|"
-                                          "*status*|state|*result*|*response*|*outcome*|*error*|*success*|approved|"
-                                          "declin*|fail*|pending|*ergebnis*|zustand|etat|estado|stato|esito";
+constexpr std::string_view kStatusNames
+    = "*durum*|*sonuc*|cevap*|cevab*|yanit*|hata*|basari*|onaylan*|statu*|onay mi|netice*|rc|"
+      "*status*|state|*result*|*response*|*outcome*|*error*|*success*|approved|"
+      "declin*|fail*|pending|*ergebnis*|zustand|etat|estado|stato|esito";
 constexpr std::string_view kDirectionNames = "b a|ba|a b|s h|sh|d c|dc|c d|cd|dr cr|cr dr|drcr|*borc*|*alacak*|yon|"
                                              "yonu|isaret*|giris cikis|soll*|haben*|*debit*|*credit*|*direction*|sign|"
                                              "sens|signo|segno|*cdtdbt*|*vorzeichen*|*richtung*|af bij|in out";
@@ -127,7 +128,8 @@ std::string_view nameOf(Aspect aspect)
 bool isAboutSomethingElse(std::string_view columnName)
 {
     const std::string name = folded(columnName);
-    return mentions(name, kOtherSubjects) && !mentions(name, "islem*|transa*");
+    return mentions(name, kOtherSubjects) && !mentions(name, "islem*|transa*")
+           && !(mentions(name, "kart*|card*") && mentions(name, "cevab*|cevap*|yanit*|sonuc*|*response*|*result*"));
 }
 
 std::optional<Aspect> aspectOfName(std::string_view columnName)
@@ -143,7 +145,7 @@ std::optional<Aspect> aspectOfName(std::string_view columnName)
         return std::nullopt;
     if (mentions(name, kCurrencyNames))
         return Aspect::Currency;
-    if (mentions(name, kStatusNames))
+    if (mentions(name, kStatusNames) || isOneOf(name, "onay|approval|ok|odendi|paid|settled|booked|gebucht"))
         return Aspect::Status;
     if (mentions(name, kDirectionNames) && !mentions(name, "creditor*|debitor*|alacakli*|borclu*|term|*fee*|id"))
         return Aspect::Direction;
@@ -165,6 +167,34 @@ std::optional<Meaning> meaningOfValue(std::string_view cell)
         if (isOneOf(word, words.whole) || mentions(word, words.anywhere))
             return words.meaning;
     return std::nullopt;
+}
+
+bool mentionsFailure(std::string_view text)
+{
+    constexpr std::size_t kMostBytes = 200;
+    static_assert(kMeanings.front().meaning == Meaning::Failed);
+    return mentions(folded(text.substr(0, kMostBytes)), kMeanings.front().anywhere);
+}
+
+std::optional<Currency> currencyOfNumber(std::string_view cell)
+{
+    for (const auto& [number, code] : {std::pair{"949", "TRY"},
+                                       {"840", "USD"},
+                                       {"978", "EUR"},
+                                       {"826", "GBP"},
+                                       {"756", "CHF"},
+                                       {"392", "JPY"},
+                                       {"643", "RUB"}})
+        if (cell == number)
+            return known(code);
+    return std::nullopt;
+}
+
+bool namesForeignAccount(std::string_view text)
+{
+    const std::string words = folded(text);
+    return mentions(words, "fremdwahrungskonto|foreign currency account")
+           || (mentions(words, "doviz|yabanci para") && mentions(words, "hesab*|vadesiz|tevdiat"));
 }
 
 std::optional<Currency> currencyOfValue(std::string_view cell)

@@ -24,6 +24,15 @@ enum class Meaning : std::uint8_t { Booked, Failed, Pending, Debit, Credit, Sale
 // Of a short cell such as "Başarısız" or "Umsatz vorgemerkt". Longer text has no meaning.
 std::optional<Meaning> meaningOfValue(std::string_view cell);
 
+// Whether a longer text, such as a bank's message, has a word for a failure.
+bool mentionsFailure(std::string_view text);
+
+// Of the ISO 4217 number of a common currency: "949".
+std::optional<Currency> currencyOfNumber(std::string_view cell);
+
+// Whether a title speaks of a foreign currency account: "Vadesiz Döviz Hesabı".
+bool namesForeignAccount(std::string_view text);
+
 // Of a cell that is only a currency: "USD", "usd", "TL", "€", "Dolar".
 std::optional<Currency> currencyOfValue(std::string_view cell);
 

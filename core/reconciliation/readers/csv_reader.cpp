@@ -46,6 +46,7 @@ private:
     void takeControl(const CsvRecord& record, const ControlRule& rule);
     void takeBalance(const CsvRecord& record);
     Result<std::optional<Money>> balanceOf(const CsvRecord& record);
+    bool isRemark(const CsvRecord& record) const;
     bool isBareBalance(const CsvRecord& record) const;
     void skip(const CsvRecord& record, std::string why)
     {
@@ -127,6 +128,21 @@ void Table::takeTitle(const CsvRecord& record)
     skip(record, "it stands before the header");
 }
 
+// A sentence without figures, or a label and its value. A single word may be the start of a row that was cut.
+bool Table::isRemark(const CsvRecord& record) const
+{
+    const auto filled = std::ranges::count_if(record.cells, isFilled);
+    const std::string_view text = trimmed(*std::ranges::find_if(record.cells, isFilled));
+    if (filled > 2 || m_profile.kinds.contains(wordOf(text)))
+        return false;
+    if (filled == 1 && !hasDigit(text))
+        return text.find(' ') != std::string_view::npos;
+    const std::size_t colon = text.find(':');
+    const bool isLabel = !hasDigit(text.substr(0, colon)) && (colon != std::string_view::npos || namesTotal(text));
+    return isLabel && m_cells.isDated() && !m_cells.hasDate(record) && !m_totals.hasAmount(record)
+           && isBlank(m_columns.of(Role::Balance, record.cells));
+}
+
 void Table::takeBodyRecord(const CsvRecord& record)
 {
     if (m_columns.isHeader(record.cells))
@@ -138,16 +154,13 @@ void Table::takeBodyRecord(const CsvRecord& record)
     }
     if (!record.wrong.empty())
         return reject(record, record.wrong);
-    // A sentence without figures is a remark; a single word may be the start of a row that was cut.
-    const std::string_view text = trimmed(*std::ranges::find_if(record.cells, isFilled));
-    if (std::ranges::count_if(record.cells, isFilled) == 1 && !hasDigit(text)
-        && text.find(' ') != std::string_view::npos && !m_profile.kinds.contains(wordOf(text))) {
-        m_titles.take(record);
-        return skip(record, "it is a remark");
-    }
     if (m_totals.isTotal(record))
         return takeControl(record,
                            ControlRule{.act = ControlRule::Act::Total, .equals = {}, .prefix = {}, .fields = {}});
+    if (isRemark(record)) {
+        m_titles.take(record);
+        return skip(record, "it is a remark");
+    }
     if (isBareBalance(record))
         return takeBalance(record);
     takeLine(record);

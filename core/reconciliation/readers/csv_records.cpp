@@ -41,6 +41,12 @@ void CsvRecords::scan(std::string_view text)
                 endCell();
                 break;
             }
+            // ="007" is how exports make a spreadsheet keep leading zeros.
+            if (c == '"' && m_quotes && m_cell == "=") {
+                m_cell.clear();
+                m_in = In::Quoted;
+                break;
+            }
             if (c == '"' && m_quotes)
                 m_record.wrong = "a quotation mark stands inside a cell that is not quoted";
             m_cell += c;

@@ -41,6 +41,8 @@ Result<Currency> TableCells::currencyOf(std::string_view text) const
         return Currency::fromCode(named->second);
     if (auto currency = Currency::fromCode(code))
         return currency;
+    if (const auto currency = currencyOfNumber(text))
+        return *currency;
     // "$" and "Dollar" name many currencies.
     if (const auto currency = currencyOfValue(text); currency && code != "$" && code != "DOLLAR")
         return *currency;
@@ -71,6 +73,11 @@ Result<Currency> TableCells::currency(const CsvRecord& record) const
     if (const auto common = fileCurrency())
         return *common;
     return wrong(m_columns.indexOf(Role::Currency, record.cells), "the currency is missing");
+}
+
+bool TableCells::isDated() const
+{
+    return m_columns.has(Role::EventAt) || m_columns.has(Role::BookingDate) || m_columns.has(Role::ValueDate);
 }
 
 bool TableCells::hasDate(const CsvRecord& record) const

@@ -21,6 +21,7 @@ public:
     Result<Currency> currency(const CsvRecord& record) const;
     std::optional<Currency> fileCurrency() const;
     void setFileCurrency(Currency currency) { m_declared = currency; }
+    bool isDated() const; // the table has a column of dates
     bool hasDate(const CsvRecord& record) const;
 
     Error wrong(int column, const std::string& why) const;

@@ -223,9 +223,7 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
 bool TableTotals::isTotal(const CsvRecord& record) const
 {
     // Only the lack of a date shows that such a row is no transaction.
-    const bool isDated = m_columns.has(Role::BookingDate) || m_columns.has(Role::EventAt)
-                         || m_columns.has(Role::ValueDate);
-    if (!isDated || m_profile.asReleased)
+    if (!m_cells.isDated() || m_profile.asReleased)
         return false;
     const auto first = std::ranges::find_if(record.cells,
                                             [](const std::string& cell) { return !trimmed(cell).empty(); });
@@ -234,27 +232,30 @@ bool TableTotals::isTotal(const CsvRecord& record) const
         return true;
     if (m_rows == 0)
         return false;
-    bool hasAmount = false;
     for (int column = 0; column < static_cast<int>(record.cells.size()); ++column) {
         if (isBlank(cellAt(record.cells, column)) || column == m_columns.indexOf(Role::Currency, record.cells))
             continue;
         if (!labelOf(column))
             return false;
-        hasAmount = true;
     }
-    return hasAmount;
+    return hasAmount(record);
+}
+
+bool TableTotals::hasAmount(const CsvRecord& record) const
+{
+    for (int column = 0; column < static_cast<int>(record.cells.size()); ++column)
+        if (labelOf(column) && !isBlank(cellAt(record.cells, column)))
+            return true;
+    return false;
 }
 
 bool TableTotals::hasFigures(const CsvRecord& record) const
 {
-    int filled = 0;
-    for (int column = 0; column < static_cast<int>(record.cells.size()); ++column) {
-        const std::string_view cell = cellAt(record.cells, column);
-        filled += cell.empty() ? 0 : 1;
-        if ((labelOf(column) && !isBlank(cell)) || currencyInText(cell))
-            return true;
-    }
-    return filled > 2 || !record.wrong.empty() || m_cells.hasDate(record);
+    const auto filled = std::ranges::count_if(record.cells,
+                                              [](const std::string& cell) { return !trimmed(cell).empty(); });
+    return filled > 2 || !record.wrong.empty() || hasAmount(record) || m_cells.hasDate(record)
+           || std::ranges::any_of(record.cells,
+                                  [](const std::string& cell) { return currencyInText(cell).has_value(); });
 }
 
 void TableTotals::conclude()

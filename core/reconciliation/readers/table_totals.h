@@ -19,6 +19,7 @@ public:
     void takeTotal(const CsvRecord& record, const ControlRule& rule);
     // A total row that no control rule names: a label such as "Total" and no date, or nothing but amounts.
     bool isTotal(const CsvRecord& record) const;
+    bool hasAmount(const CsvRecord& record) const;
     // Whether a row that cannot be read seems to hold money.
     bool hasFigures(const CsvRecord& record) const;
     void conclude();

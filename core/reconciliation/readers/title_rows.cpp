@@ -51,7 +51,7 @@ void TitleRows::takeLabelled(std::int64_t physicalLine, std::string_view label, 
     if (isRead || aspect == Aspect::Currency) {
         const auto exact = m_cells.currencyOf(value);
         const auto currency = exact ? std::optional(*exact) : currencyInText(value);
-        if (isRead && currency)
+        if (isRead && currency && m_proof.lines() == 0)
             m_cells.setFileCurrency(*currency);
         return add({Aspect::Currency, physicalLine, text, currency});
     }
@@ -69,6 +69,8 @@ void TitleRows::takeText(std::int64_t physicalLine, std::string_view text)
     if (const auto named = currency ? currency
                                     : currencyInText(words.size() == 3 ? upperCase(text) : std::string(text)))
         add({Aspect::Currency, physicalLine, std::string(text), named});
+    else if (namesForeignAccount(text))
+        add({Aspect::Currency, physicalLine, std::string(text), {}, true});
     // "Bekleyen bakiye" labels a figure, and says nothing of the rows.
     if (namesTotal(text))
         return;
@@ -114,7 +116,11 @@ bool TitleRows::matters(const Hint& hint, bool hasDirections) const
     case Aspect::Type: return !m_columns.has(Role::Type) && m_profile.otherKind == LineKind::Sale;
     case Aspect::Currency: break;
     }
-    return !m_columns.has(Role::Currency) && !m_columns.currency() && hint.currency != m_cells.fileCurrency();
+    if (m_columns.has(Role::Currency) || m_columns.currency())
+        return false;
+    if (hint.isForeign)
+        return m_cells.fileCurrency() == m_profile.currency && m_profile.detectFormats;
+    return hint.currency != m_cells.fileCurrency();
 }
 
 void TitleRows::conclude(bool hasDirections) const

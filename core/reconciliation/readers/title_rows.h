@@ -24,6 +24,7 @@ private:
         std::int64_t physicalLine = 0;
         std::string text;
         std::optional<Currency> currency;
+        bool isForeign = false; // it says only that the currency is not the usual one
     };
     void takeLabelled(std::int64_t physicalLine, std::string_view label, std::string_view value);
     void takeText(std::int64_t physicalLine, std::string_view text);

@@ -85,6 +85,9 @@ std::optional<Meaning> UnmappedColumns::meaningIn(Column& column, std::string_vi
         meaning = Meaning::Booked;
     else if (!meaning && kind != m_profile.kinds.end() && kind->second == LineKind::Sale)
         meaning = Meaning::Sale;
+    else if (!meaning && m_profile.hasIgnoreList && m_profile.kind != ReportKind::Statement
+             && value.find(' ') != std::string_view::npos && mentionsFailure(value))
+        meaning = Meaning::Failed;
     if (!isFull)
         column.values.emplace(value.substr(0, kMostValueBytes + 1), meaning);
     return meaning;
@@ -100,7 +103,7 @@ bool UnmappedColumns::contradictsCurrency(const Column& column, std::string_view
     constexpr std::size_t kMostCurrencyBytes = 16;
     if (!isNamed && (value.size() > kMostCurrencyBytes || hasDigit(value)))
         return false;
-    auto currency = currencyOfValue(value);
+    auto currency = hasDigit(value) ? currencyOfNumber(value) : currencyOfValue(value);
     if (const auto alias = m_profile.currencyNames.find(upperCase(value)); alias != m_profile.currencyNames.end())
         currency = Currency::fromCode(alias->second).value();
     // "ALL" and "Top" are currency codes too.
@@ -142,6 +145,8 @@ void UnmappedColumns::takeRow(const CsvRecord& record, const SettlementLine& lin
         const bool isSign = value == "-" && (column.aspect == Aspect::Direction || line.kind == LineKind::Entry);
         if (isSign || !isBlank(value))
             takeValue(column, value, line);
+        else if (column.index >= 0 && column.aspect == Aspect::Status && !column.blank && line.kind == LineKind::Sale)
+            column.blank = Doubt{Aspect::Status, line.physicalLine, std::string(value)};
     }
 }
 
@@ -149,6 +154,12 @@ std::optional<UnmappedColumns::Doubt> UnmappedColumns::verdict(const Column& col
 {
     if (column.sure)
         return column.sure;
+    const auto isBooked = [](const auto& each) { return each.second == Meaning::Booked; };
+    if (column.blank && std::ranges::any_of(column.values, isBooked))
+        return column.blank;
+    const auto isCurrency = [](const auto& each) { return currencyOfNumber(each.first).has_value(); };
+    if (column.values.size() > 1 && !m_columns.has(Role::Currency) && std::ranges::all_of(column.values, isCurrency))
+        return Doubt{Aspect::Currency, column.first.value().physicalLine, column.first.value().value};
     // A stored profile keeps reading files whose rows all have the same unknown type.
     if (column.oddType && (m_profile.hasIgnoreList || column.values.size() > 1))
         return column.oddType;

@@ -34,6 +34,7 @@ private:
         std::optional<Doubt> sure; // a value that disagrees with its row
         std::optional<Doubt> direction; // a debit or credit word that disagrees, under a name that says nothing
         std::optional<Doubt> first; // its first value
+        std::optional<Doubt> blank; // a sale without a value in a column of statuses
         std::optional<Doubt> oddType; // an unknown word in a column of types
         std::map<std::string, std::optional<Meaning>, std::less<>> values; // the first few
     };

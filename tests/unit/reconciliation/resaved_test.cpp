@@ -72,6 +72,10 @@ void ResavedTest::numbersAndLayout_data()
                "İs\u0327lem Tarihi;İs\u0327lem Tipi;Tutar\n"
                "09.03.2026;Satıs\u0327;5,00\n",
                "tr-pos unproved; 1 sale; TRY 5.00 0.00 5.00");
+    summaryRow("a formula for text",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Sipariş No\n"
+               "09.03.2026;=\"Satış\";5,00;=\"007\"\n",
+               "tr-pos unproved; 1 sale; TRY 5.00 0.00 5.00");
     summaryRow("a damaged reference",
                "İşlem Tarihi;İşlem Tipi;Tutar;Sipariş No\n"
                "09.03.2026;Satış;5,00;1,23457E+15\n",

@@ -73,6 +73,12 @@ void TotalsTest::totalIsCheckedOrReported_data()
                      "Toplam;990,00\n",
                "tr-pos unproved; 1 sale; TRY 100.00 2.00 98.00; not checked: \"990,00\" in the total row, column "
                "\"İşlem Tipi\"");
+    summaryRow("a count and a footer",
+               kPos
+                   + "05.03.2026;Satış;100,00;2,00;98,00\n"
+                     "İşlem Adedi;2\n"
+                     "Rapor tarihi: 06.03.2026\n",
+               "tr-pos unproved; 1 sale; TRY 100.00 2.00 98.00; not checked: \"İşlem Adedi: 2\"");
     summaryRow("in a title row", "Toplam Tutar;990,00\n" + kPos + "05.03.2026;Satış;100,00;2,00;98,00\n",
                "tr-pos unproved; 1 sale; TRY 100.00 2.00 98.00; not checked: \"Toplam Tutar: 990,00\"");
     summaryRow("a description that begins like one",

@@ -92,6 +92,30 @@ void UnmappedTest::riskyColumnStopsTheImport_data()
                "05.03.2026;Satış;20,00;840\n",
                "refused: line 3: column \"DVZ\" is not in the profile and may carry the currency (value \"840\"); map "
                "it or ignore it");
+    summaryRow("a flag for approval",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Onay\n"
+               "05.03.2026;Satış;10,00;Onaylandı\n"
+               "05.03.2026;Satış;20,00;Hayır\n",
+               "refused: line 3: column \"Onay\" is not in the profile and may carry the status (value \"Hayır\"); map "
+               "it or ignore it");
+    summaryRow("a long message",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Mesaj\n"
+               "05.03.2026;Satış;10,00;\n"
+               "05.03.2026;Satış;20,00;Kart limiti dolduğu için işlem reddedildi\n",
+               "refused: line 3: column \"Mesaj\" is not in the profile and may carry the status (value \"Kart limiti "
+               "dolduğu için işlem reddedildi\"); map it or ignore it");
+    summaryRow("a missing status",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Kart Cevabı\n"
+               "05.03.2026;Satış;10,00;Onay\n"
+               "05.03.2026;Satış;20,00;\n",
+               "refused: line 3: column \"Kart Cevabı\" is not in the profile and may carry the status (value \"\"); "
+               "map it or ignore it");
+    summaryRow("currency numbers under any name",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Birim\n"
+               "05.03.2026;Satış;10,00;949\n"
+               "05.03.2026;Satış;20,00;840\n",
+               "refused: line 2: column \"Birim\" is not in the profile and may carry the currency (value \"949\"); "
+               "map it or ignore it");
     summaryRow("no name",
                "İşlem Tarihi;İşlem Tipi;Tutar;\n"
                "05.03.2026;Satış;10,00;\n"
@@ -224,6 +248,13 @@ void UnmappedTest::titleRowsCount_data()
                "refused: line 1: preamble value \"Vadesiz USD Hesabı\" may carry the currency; map it or ignore it");
     summaryRow("a currency after an account number", "Hesap;6600145 - EUR\n" + kAccount,
                "refused: line 1: preamble value \"6600145 - EUR\" may carry the currency; map it or ignore it");
+    summaryRow("a foreign account", "Vadesiz Döviz Hesabı\n" + kAccount,
+               "refused: line 1: preamble value \"Vadesiz Döviz Hesabı\" may carry the currency; map it or ignore it");
+    summaryRow("a second currency further down",
+               kAccount
+                   + "Para Birimi: 840\n"
+                     "05.03.2026;;5,00\n",
+               "refused: line 3: preamble value \"Para Birimi: 840\" may carry the currency; map it or ignore it");
     summaryRow("a company name",
                "Euro Gıda A.Ş.\n"
                "TL hesabı\n"
