@@ -61,7 +61,7 @@ std::string SettlementSeed::file(const std::string& name, const std::vector<Sett
         + ", 1, g.k, g.one, g.k, g.n, g.n, g.kind, g.kind, g.yes, g.amount, g.cur, g.nob, g.not_, g.no, g.nob, g.not_, "
           "g.nob, "
           "g.not_, g.op,"
-          " g.not_, g.not_, g.ref, g.not_, g.not_, g.noi, g.noi, g.at, g.not_, g.not_, g.not_)");
+          " g.not_, g.not_, g.ref, g.not_, g.not_, g.noi, g.noi, g.at, g.not_, g.not_, g.not_, g.noi, g.not_::date[])");
     if (isRejected)
         m_database.sql("insert into tekil.settlement_reject values (" + id + ", " + std::to_string(rows.size() + 2)
                        + ", " + std::to_string(rows.size() + 2)
