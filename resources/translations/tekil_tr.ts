@@ -9376,6 +9376,18 @@
         <source>Detect</source>
         <translation>Otomatik</translation>
     </message>
+    <message>
+        <source>Choose the provider of this file.</source>
+        <translation>Bu dosyanın sağlayıcısını seçin.</translation>
+    </message>
+    <message>
+        <source>Choose the sheet to import.</source>
+        <translation>İçe aktarılacak sayfayı seçin.</translation>
+    </message>
+    <message>
+        <source>Choose the profile of this file.</source>
+        <translation>Bu dosyanın profilini seçin.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::MappingDialog</name>

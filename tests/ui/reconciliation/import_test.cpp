@@ -185,6 +185,8 @@ private Q_SLOTS:
         m_console->settlement().end(preview, "refused", {}, "line 1: more than one profile fits its header: name one");
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Looked, kWait);
         QVERIFY(panel()->band()->accessibleDescription().contains(u"more than one profile"_s));
+        QCOMPARE(panel()->band()->sentence(), u"Choose the profile of this file."_s);
+        QCOMPARE(panel()->acts()->button(u"map"_s)->weight(), Button::Weight::Plain);
         QVERIFY(!panel()->acts()->button(u"import"_s)->isEnabled());
         press(u"close"_s);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->band()->sentence(), u"gone.csv cannot be read."_s, kWait);

@@ -14,6 +14,7 @@
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/tekil_style.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -57,7 +58,11 @@ ImportPanel::ImportPanel(Session* session, QWidget* parent)
     connect(&session->files(), &FileSender::ended, this, &ImportPanel::onSent);
     connect(session, &Session::stateChanged, this, &ImportPanel::showActs);
     connect(m_again, &Button::clicked, this, [this] { start(false); });
-    connect(m_sheet, &QComboBox::activated, this, [this] { start(false); });
+    for (QComboBox* box : {m_provider, m_profile, m_sheet})
+        connect(box, &QComboBox::activated, this, [this, box] {
+            m_lastChoice = box;
+            start(false);
+        });
     connect(m_map, &Button::clicked, this, &ImportPanel::mapColumns);
     connect(m_acts, &ActionBar::triggered, this, &ImportPanel::act);
     connect(m_parts, &ScopeChips::scopeChosen, this, [this] {
@@ -197,6 +202,8 @@ void ImportPanel::setStage(Stage stage)
     showHead();
     showRows();
     showActs();
+    if (stage == Stage::Looked && m_lastChoice)
+        std::exchange(m_lastChoice, nullptr)->setFocus();
     Q_EMIT stageChanged();
     Q_EMIT statusChanged();
 }
@@ -308,6 +315,16 @@ bool ImportPanel::isTable() const
     return m_report.format.isEmpty() || m_report.format == u"csv"_s;
 }
 
+// The field that the engine's refusal asks the user to set, if any. Mapping columns would not help then.
+QComboBox* ImportPanel::missingChoice() const
+{
+    if (m_job.problem.startsWith(u"whose file this is"_s))
+        return m_provider;
+    if (m_job.problem.startsWith(u"several sheets can be imported"_s))
+        return m_sheet;
+    return m_job.problem.contains(u"more than one profile fits"_s) ? m_profile : nullptr;
+}
+
 void ImportPanel::mapColumns()
 {
     const QString sheet = m_job.result.value(u"sheet"_s).toString(m_reading.sheet);
@@ -405,7 +422,16 @@ void ImportPanel::onPreview(const ImportJob& job)
         m_pane->clear();
     else
         m_pane->setReport(m_report, false);
-    if (!job.isDone())
+    const QComboBox* missing = missingChoice();
+    for (QComboBox* box : {m_provider, m_profile, m_sheet})
+        box->setProperty(kFieldError, box == missing);
+    if (missing)
+        tell(MessageBand::Kind::Warning,
+             missing == m_provider ? tr("Choose the provider of this file.")
+             : missing == m_sheet  ? tr("Choose the sheet to import.")
+                                   : tr("Choose the profile of this file."),
+             reasonWords(job.problem));
+    else if (!job.isDone())
         tell(MessageBand::Kind::Failed,
              job.state == u"failed"_s ? tr("The engine could not look at it.")
                                       : tr("The file cannot be imported as it was read."),
@@ -478,7 +504,7 @@ void ImportPanel::showRows()
 void ImportPanel::showActs()
 {
     const bool isWorking = m_stage == Stage::Sending || m_stage == Stage::Looking || m_stage == Stage::Importing;
-    const bool needsMapping = m_stage == Stage::Looked && !isSound() && isTable();
+    const bool needsMapping = m_stage == Stage::Looked && !isSound() && isTable() && !missingChoice();
     const bool waits = m_stage == Stage::Ended && m_job.isImport && m_job.isDone()
                        && m_job.result.value(u"import"_s).toObject().value(u"held"_s).toBool()
                        && !followFacts(m_report.follows).isEmpty();

@@ -87,6 +87,7 @@ private:
     void showChoices(const ImportJob& job);
     bool isSound() const;
     bool isTable() const;
+    QComboBox* missingChoice() const;
     void mapColumns();
     void showHead();
     void showRows();
@@ -109,6 +110,7 @@ private:
     QProgressBar* m_progress;
     QWidget *m_progressRow, *m_choices, *m_tablePlace;
     QComboBox *m_provider, *m_profile, *m_sheet;
+    QComboBox* m_lastChoice = nullptr; // hidden while the file is read again, then focused
     Label *m_providerLabel, *m_profileLabel, *m_sheetLabel;
     Button* m_again;
     MessageBand* m_band;
