@@ -54,17 +54,22 @@ void addStops(QWidget* widget, QVector<QWidget*>& stops)
 
 } // namespace
 
-// Whoever has the focus asks its parents, up to here, where Tab goes.
-bool ReadingFrame::focusNextPrevChild(bool next)
+bool focusInReadingOrder(QWidget* frame, bool next)
 {
     QVector<QWidget*> stops;
-    addStops(this, stops);
+    addStops(frame, stops);
     if (stops.isEmpty())
         return false;
-    const qsizetype count = stops.size(), now = stops.indexOf(focusWidget());
+    const qsizetype count = stops.size(), now = stops.indexOf(frame->focusWidget());
     const qsizetype to = now < 0 ? (next ? 0 : count - 1) : (now + (next ? 1 : count - 1)) % count;
     stops.at(to)->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
+}
+
+// Whoever has the focus asks its parents, up to here, where Tab goes.
+bool ReadingFrame::focusNextPrevChild(bool next)
+{
+    return focusInReadingOrder(this, next);
 }
 
 } // namespace tekil::ui

@@ -5,6 +5,9 @@
 
 namespace tekil::ui {
 
+// Moves the focus to the next or previous field of `frame`. False: it has none.
+bool focusInReadingOrder(QWidget* frame, bool next);
+
 class ReadingFrame : public QWidget {
     Q_OBJECT
 public:

@@ -13,6 +13,10 @@
 #include "ui/reconciliation/mapping/values_panel.h"
 #include "ui/widgets/inputs/action_bar.h"
 
+#include <QFile>
+#include <QLineEdit>
+#include <QTemporaryDir>
+
 using namespace tekil;
 using namespace tekil::test;
 using namespace tekil::ui;
@@ -112,6 +116,12 @@ private Q_SLOTS:
         m_dialog->nameField()->setText(u"tr-pos"_s);
         QTest::mouseClick(m_dialog->actButton(), Qt::LeftButton);
         QCOMPARE(m_dialog->focusWidget(), order);
+        QVERIFY(m_console->window()->geometry().contains(m_dialog->geometry()));
+// Tab goes through the roles, the grid and the values.
+        m_dialog->grid()->roleField(0)->setFocus();
+        for (int step = 0; step < 7; ++step)
+            QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Tab);
+        QCOMPARE(m_dialog->focusWidget()->accessibleName(), u"Satış"_s);
 
         // The totals follow each choice.
         order->choose(u"day"_s);

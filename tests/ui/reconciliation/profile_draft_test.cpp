@@ -4,6 +4,10 @@
 #include "ui/reconciliation/mapping/profile_draft.h"
 #include "ui/reconciliation/mapping/toml_writer.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
 using namespace tekil::ui::reconciliation;
 using namespace Qt::Literals::StringLiterals;
 

@@ -9,6 +9,7 @@
 #include "ui/reconciliation/mapping/toml_writer.h"
 #include "ui/reconciliation/mapping/values_panel.h"
 #include "ui/reconciliation/profiles/profile_record.h"
+#include "ui/shell/reading_order.h"
 
 #include <QBoxLayout>
 #include <QLineEdit>
@@ -70,13 +71,15 @@ void MappingDialog::build()
     fields->addWidget(m_nameRow);
     fields->addStretch(1);
 
-    m_values->setMinimumHeight(px(312)); // with room for notes, so that fields stay in place
     m_values->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* lower = new QHBoxLayout;
+    auto* form = new QWidget;
+    form->setMinimumHeight(px(300)); // with room for notes, so that fields stay in place
+    auto* lower = new QHBoxLayout(form);
+    lower->setContentsMargins(0, 0, 0, 0);
     lower->setSpacing(px(32));
     lower->addWidget(m_values, 2);
     lower->addLayout(fields, 3);
-    body()->addLayout(lower);
+    body()->addWidget(form);
     actButton()->setText(tr("Save profile"));
 }
 
@@ -239,6 +242,11 @@ void MappingDialog::showEvent(QShowEvent* event)
     QRect place({}, QSize(px(kWidth), px(kHeight)).boundedTo(room.size() - QSize(px(32), px(32))));
     place.moveCenter(room.center());
     setGeometry(place);
+}
+
+bool MappingDialog::focusNextPrevChild(bool next)
+{
+    return focusInReadingOrder(this, next);
 }
 
 void MappingDialog::done(int result)

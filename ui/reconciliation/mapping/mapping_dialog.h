@@ -41,6 +41,7 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
 
 private:
     enum class Stage : std::uint8_t { Surveying, Incomplete, Previewing, Unreadable, Readable, Saving };

@@ -60,7 +60,6 @@ void MappingGrid::setMapping(const Mapping& mapping)
     m_table->clearSpans();
     const QVector<Choice> choices = roleChoices();
     const QFontMetrics metrics(m_table->font());
-    QWidget* previous = m_table->previousInFocusChain();
     for (int i = 0; i < mapping.columns.size(); ++i) {
         const QString title = columnTitle(mapping.columns.at(i), i);
         auto* box = new ChoiceBox(choices, m_strip);
@@ -68,7 +67,6 @@ void MappingGrid::setMapping(const Mapping& mapping)
         box->setAccessibleName(tr("Role of column %1").arg(title));
         connect(box, &ChoiceBox::chosen, this, [this, i](const QString& role) { Q_EMIT roleChosen(i, role); });
         connect(box, &ChoiceBox::focused, this, [this, i] { reveal(i); });
-        setTabOrder(std::exchange(previous, box), box);
         box->show();
         m_roles << box;
         int width = std::max(metrics.horizontalAdvance(title), metrics.horizontalAdvance(box->currentText()) + px(32));

@@ -149,7 +149,7 @@ QVector<Choice> currencyChoices()
 {
     QVector<Choice> choices;
     for (const Currency& currency : allCurrencies()) {
-        const QString code = QString::fromLatin1(currency.code().data(), 3);
+        const QString code = QString::fromStdString(std::string(currency.code()));
         choices << Choice{code, code};
     }
     return choices;

@@ -44,11 +44,6 @@ void ValuesPanel::rebuild()
         m_rows->addWidget(hint, 0, 0);
     }
     m_rows->setRowStretch(m_rows->rowCount(), 1);
-    QWidget* previous = this;
-    setFocusPolicy(Qt::TabFocus); // the tab order ignores widgets that take no focus
-    for (ChoiceBox* box : std::as_const(m_fields))
-        setTabOrder(std::exchange(previous, box), box);
-    setFocusPolicy(Qt::NoFocus);
     content->show();
 }
 
