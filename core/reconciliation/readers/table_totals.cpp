@@ -225,10 +225,11 @@ bool TableTotals::isTotal(const CsvRecord& record) const
     // Only the lack of a date shows that such a row is no transaction.
     if (!m_cells.isDated() || m_profile.asReleased)
         return false;
-    const auto first = std::ranges::find_if(record.cells,
-                                            [](const std::string& cell) { return !trimmed(cell).empty(); });
-    const bool mayBeLabel = first->size() > 2 && !hasDigit(first->substr(0, 3));
-    if (mayBeLabel && isTotalLabel(*first) && !m_cells.hasDate(record))
+    const auto isDate = [&](Role role) { return hasDigit(m_columns.of(role, record.cells).substr(0, 1)); };
+    if (isDate(Role::EventAt) || isDate(Role::BookingDate) || isDate(Role::ValueDate))
+        return false;
+    if (std::ranges::any_of(record.cells, isTotalLabel)
+        && !m_profile.kinds.contains(wordOf(m_columns.of(Role::Type, record.cells))))
         return true;
     if (m_rows == 0)
         return false;

@@ -54,6 +54,11 @@ void TotalsTest::totalIsCheckedOrReported_data()
                      "Ara Toplam;;200,00\n"
                      "Toplam;;300,00\n",
                "tr-pos proved; 3 sale; TRY 300.00 6.00 294.00");
+    summaryRow("labelled after its figure",
+               "Tutar;İşlem Tipi;İşlem Tarihi\n"
+               "5,00;Satış;05.03.2026\n"
+               "5,00;;Toplam\n",
+               "tr-pos proved; 1 sale; TRY 5.00 0.00 5.00");
     summaryRow("above the rows",
                kPos
                    + "Toplam;;200,00\n"
