@@ -89,7 +89,7 @@ Result<const Profile*> sniffTable(std::string_view head, std::span<const Profile
     // The header alone decides between a statement and a provider's report: a statement's profile reads any row.
     const bool isStatement = std::ranges::max(fits, {}, &Candidate::byHeader).profile->kind == ReportKind::Statement;
     std::erase_if(fits, [&](const Candidate& c) { return (c.profile->kind == ReportKind::Statement) != isStatement; });
-    std::ranges::stable_sort(fits, std::ranges::greater(), &Candidate::byRows);
+    std::ranges::sort(fits, std::ranges::greater(), &Candidate::byRows);
     if (fits.size() > 1 && fits[0].byRows() == fits[1].byRows()) {
         Error error = refusedAt(1, "more than one profile fits its header (" + fits[0].profile->name + ", "
                                        + fits[1].profile->name + "): name one");

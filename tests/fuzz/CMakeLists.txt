@@ -17,7 +17,7 @@ set(fuzz_sources
   core/providers/answer_rules.cpp core/providers/backoff_rules.cpp)
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
-list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|schema27_imports|upload_jobs") # what needs a database
+list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs") # what needs a database
 list(APPEND fuzz_sources ${settlement_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
 
