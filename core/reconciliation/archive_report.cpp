@@ -109,7 +109,10 @@ void addMember(FileReport& archive, const FileReport& member, const ReadingOptio
     archive.proof = weaker(archive.proof, member.proof);
     archive.completeness = weaker(archive.completeness, member.completeness);
     archive.period = joined(archive.period, member.period);
-    Result<void> sound = acceptable(member);
+    // A statement of a day without entries is ordinary among other days.
+    const bool isQuiet = member.lines == 0 && member.rejected == 0 && member.refusal.empty()
+                         && member.proof == ProofState::Unproved;
+    Result<void> sound = isQuiet ? Result<void>() : acceptable(member);
     for (const auto& [currency, sums] : member.sums)
         if (!addSums(archive.sums[currency], sums)) {
             archive.proof = ProofState::Contradicted;

@@ -115,9 +115,10 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     std::string piece;
     if (const auto head = readPiece(content.source, piece, kSniffed); !head)
         return head.error();
-    const auto profile = profileFor(piece, options, report.container);
+    auto profile = profileFor(piece, options, report.container);
     if (!profile)
         return profile.error();
+    profile->sheet = report.sheet;
     report.profile = profile->name;
     report.title = profile->title;
     report.profileVersion = profile->version;

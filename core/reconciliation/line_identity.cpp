@@ -57,15 +57,24 @@ std::string_view referenceOf(const SettlementLine& line, Role role)
     }
 }
 
+std::string_view withoutLeadingZeros(std::string_view reference)
+{
+    const bool isNumber = !reference.empty() && reference.find_first_not_of("0123456789") == std::string_view::npos;
+    return isNumber ? reference.substr(std::min(reference.find_first_not_of('0'), reference.size() - 1)) : reference;
+}
+
 Uuid contentOf(const SettlementLine& line, const Profile& profile)
 {
+    // A spreadsheet drops leading zeros and seconds. Its copy of a row must not count as a second one.
+    const bool isCoarse = profile.format == FileFormat::Csv && profile.key.empty() && !profile.asReleased;
+    constexpr std::int64_t kMinuteUs = 60'000'000;
     Canonical text("line 1");
     text.add(nameOf(line.kind)).add(line.providerType).add(line.state == MoneyState::Booked ? 1 : 0);
     const References& refs = line.refs;
     for (const std::string* each : {&refs.operation, &refs.merchant, &refs.provider, &refs.original, &refs.modification,
                                     &refs.payout, &refs.rrn, &refs.arn, &refs.authCode, &refs.terminal,
                                     &refs.acquirerMerchant, &refs.bank, &refs.endToEnd, &refs.cardBin, &refs.cardLast4})
-        text.add(*each);
+        text.add(isCoarse ? withoutLeadingZeros(*each) : *each);
     // Release 0.1.0 did not read the charges of a camt entry, and its lines must keep their identity.
     const bool isCamtEntry = line.kind == LineKind::Entry && profile.format == FileFormat::Camt;
     text.add(line.gross)
@@ -73,7 +82,9 @@ Uuid contentOf(const SettlementLine& line, const Profile& profile)
         .add(line.net)
         .add(line.instalment)
         .add(line.instalments);
-    text.add(line.eventUs ? std::to_string(*line.eventUs) : "").add(line.bookingDate).add(line.valueDate);
+    text.add(line.eventUs ? std::to_string(*line.eventUs - (isCoarse ? *line.eventUs % kMinuteUs : 0)) : "")
+        .add(line.bookingDate)
+        .add(line.valueDate);
     return text.digest();
 }
 

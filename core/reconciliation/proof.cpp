@@ -193,8 +193,9 @@ void Proof::compare(const DeclaredTotals& declared)
     const std::int64_t rounding = m_rounding * std::max<std::int64_t>(sums.count, 1);
     const std::string of = code.empty() ? "" : " " + code;
     m_counted = m_counted || declared.count.has_value();
-    if (declared.count)
-        checkMinor(declared.physicalLine, "count" + of, *declared.count, code.empty() ? m_lines : sums.count, 0);
+    if (const std::int64_t count = code.empty() ? m_lines : sums.count; declared.count)
+        checkMinor(declared.physicalLine, "count" + of, *declared.count,
+                   *declared.count == count + m_failedRows ? *declared.count : count, 0);
     struct Part {
         const char* what;
         const std::optional<std::int64_t>& declared;

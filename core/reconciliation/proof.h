@@ -79,6 +79,8 @@ public:
     void uncovered(std::int64_t physicalLine, const std::string& what);
     // A rejected record may hold money. Only a declared count that holds without it can prove the file then.
     void lost() { m_lost = true; }
+    // A row that moved no money. A declared count of all rows may include it.
+    void failedRow() { ++m_failedRows; }
     // Sets refusal(), unless it is set.
     void refuse(std::int64_t physicalLine, const std::string& why);
 
@@ -118,7 +120,7 @@ private:
     std::string m_refusal;
     std::optional<Interval> m_period;
     std::optional<Event> m_first, m_last; // of the lines' events
-    std::int64_t m_lines = 0;
+    std::int64_t m_lines = 0, m_failedRows = 0;
     std::map<std::string, std::int64_t> m_remainders; // of net amounts, by currency
     bool m_coversEvents = false, m_lost = false, m_counted = false, m_uncovered = false;
     bool m_ended = false, m_partial = false, m_overflow = false, m_tooManyPayouts = false;

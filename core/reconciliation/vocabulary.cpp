@@ -35,12 +35,14 @@ bool isOneOf(const std::string& text, std::string_view list)
 
 constexpr std::string_view kOtherSubjects = "kart*|card*|3d*|3ds|threed*|secure|avs|cvv|cvc|fraud*|risk|adres*|address|"
                                             "kargo*|shipping|teslimat*|musteri*|customer*|buyer*|payer*|trace|"
-                                            "hesap durumu|account status|funding|kampanya*|fatura*|ulke*|country";
+                                            "hesap durumu|account status|funding|kampanya*|fatura*|ulke*|country|"
+                                            "soyad*|isim|adi|*name|urun*|product*|item|beden|size";
 constexpr std::string_view kFigures = "tutar*|kur|kuru|oran*|tarih*|saat*|karsilig*|*amount*|*rate|*date|*time|"
                                       "*betrag*|*kurs*|*datum*|bakiye*|balance|*saldo*";
 constexpr std::string_view kReversals = "iade*|iptal*|*refund*|*revers*|*cancel*|void*|*storn*|*chargeback*";
 constexpr std::string_view kStatusNames
     = "*durum*|*sonuc*|cevap*|cevab*|yanit*|hata*|basari*|onaylan*|statu*|onay mi|netice*|rc|"
+      "red|ret|donus kod*|*returncode*|return code|"
       "*status*|state|*result*|*response*|*outcome*|*error*|*success*|approved|"
       "declin*|fail*|pending|*ergebnis*|zustand|etat|estado|stato|esito";
 constexpr std::string_view kDirectionNames = "b a|ba|a b|s h|sh|d c|dc|c d|cd|dr cr|cr dr|drcr|*borc*|*alacak*|yon|"
@@ -70,7 +72,8 @@ constexpr std::array kMeanings{
           "rifiutat*|geweigerd|mislukt",
           "red|ret|hata|error|fehler|nok|ko"},
     Words{Meaning::Pending,
-          "bekle*|bekliyor|askida|provizyonda|on provizyon|on otorizasyon|isleniyor|pending|on hold|in progress|"
+          "bekleme*|bekleyen|bekleniyor|bekliyor|askida|provizyonda|on provizyon|on otorizasyon|isleniyor|pending|on "
+          "hold|in progress|"
           "unsettled|uncaptured|not booked|preauth*|pre auth*|vorgemerkt*|vormerk*|ausstehend*|nicht gebucht|"
           "in bearbeitung|en attente|pendiente*|in attesa|in behandeling",
           "provizyon|bloke|blokeli|processing|authorized|authorised|reserved|scheduled|offen|pdng|en cours"},
@@ -129,7 +132,8 @@ bool isAboutSomethingElse(std::string_view columnName)
 {
     const std::string name = folded(columnName);
     return mentions(name, kOtherSubjects) && !mentions(name, "islem*|transa*")
-           && !(mentions(name, "kart*|card*") && mentions(name, "cevab*|cevap*|yanit*|sonuc*|*response*|*result*"));
+           && !(mentions(name, "kart*|card*")
+                && mentions(name, "durum*|cevab*|cevap*|yanit*|sonuc*|*status*|*response*|*result*"));
 }
 
 std::optional<Aspect> aspectOfName(std::string_view columnName)
@@ -217,7 +221,8 @@ std::optional<Currency> currencyInText(std::string_view text)
         while (end < text.size() && isLetter(text[end]))
             ++end;
         const std::string word(text.substr(at, end - at));
-        if (word == "TL" || isOneOf(word, kCommonCodes))
+        if (word == "TL" || isOneOf(word, kCommonCodes)
+            || (word.size() == 3 && isOneOf(upperCase(word), "USD|EUR|GBP|CHF")))
             return currencyOfValue(word);
         at = end + 1;
     }
@@ -226,19 +231,54 @@ std::optional<Currency> currencyInText(std::string_view text)
             return currencyOfValue(symbol);
     // "Euro" is also part of company names, so a word counts only beside a word for an account.
     const std::string words = folded(text);
-    if (mentions(words, "hesab*|hesap*|vadesiz|account|konto"))
-        for (const auto& [code, names] : kCurrencyWords)
-            if (mentions(words, names))
+    if (!mentions(words, "hesab*|hesap*|vadesiz|account|konto"))
+        return std::nullopt;
+    for (const auto& [code, names] : kCurrencyWords)
+        for (std::string_view left = names; !left.empty();) {
+            const std::string name(left.substr(0, left.find('|')));
+            left.remove_prefix(std::min(left.size(), name.size() + 1));
+            if (mentions(words,
+                         name + " hesab*|" + name + " hesap*|" + name + " account|" + name + " konto|vadesiz " + name))
                 return known(code);
+        }
     return std::nullopt;
 }
 
-bool isTotalLabel(std::string_view cell)
+std::optional<TotalLabel> totalLabelOf(std::string_view cell, bool isDatedRow)
 {
+    constexpr std::size_t kMostBytes = 48, kMostDatedBytes = 20;
+    if (cell.size() > (isDatedRow ? kMostDatedBytes : kMostBytes) || (isDatedRow && hasDigit(cell)))
+        return std::nullopt;
     const std::string label = folded(cell);
-    const std::string first = label.substr(0, label.find(' '));
-    return mentions(first, "toplam*|total*|subtotal|sum|*summe*|gesamt*")
-           || mentions(label, "genel toplam*|ara toplam*|gun toplam*|gunluk toplam*|grand total");
+    // A dated row may be a payment to a company named Total.
+    if (isDatedRow
+            ? !isOneOf(label, "toplam|genel toplam|ara toplam|gun toplami|gunluk toplam|gun sonu toplami|grand total|"
+                              "subtotal|daily total|summe|gesamtsumme|zwischensumme|tagessumme")
+            : !mentions(label, "toplam*|total*|subtotal|sum|*summe*|gesamt*"))
+        return std::nullopt;
+    if (mentions(label, "satis*|iade*|iptal*|alacak*|borc*|giris*|cikis*|adet|adedi|sayi*|komisyon*|net|sale*|refund*|"
+                        "debit*|credit*|count|fee*|soll|haben|anzahl"))
+        return TotalLabel::Partial;
+    return mentions(label, "genel|grand|gesamt*") ? TotalLabel::Grand : TotalLabel::Plain;
+}
+
+bool isBalanceLabel(std::string_view cell)
+{
+    constexpr std::size_t kMostBytes = 64;
+    if (cell.size() > kMostBytes)
+        return false;
+    const std::string label = folded(cell);
+    return mentions(label, "bakiye*|*saldo*|balance|kontostand")
+           && mentions(label,
+                       "devreden bakiye*|devir bakiye*|onceki bakiye|acilis bakiye*|kapanis bakiye*|basi bakiye*|"
+                       "sonu bakiye*|anfangssaldo|endsaldo|saldovortrag|kontostand|opening balance|"
+                       "closing balance|beginning balance|balance carried forward|"
+                       "balance brought forward|saldo inicial|saldo final");
+}
+
+bool mentionsCarryOver(std::string_view cell)
+{
+    return mentions(folded(cell), "devir|devreden|ubertrag|brought forward|carried forward");
 }
 
 bool namesTotal(std::string_view label)

@@ -1,5 +1,5 @@
-// What a column name or a cell may mean, in the languages of common bank exports. A hint only: it can stop an import or
-// suggest a mapping, and never decides how a row is read.
+// What a column name or a cell may mean, in the languages of common bank exports. A hint can stop an import, mark a
+// total or balance row, or suggest a mapping. It never sets a status, sign or type.
 #pragma once
 
 #include "core/base/currency.h"
@@ -39,8 +39,15 @@ std::optional<Currency> currencyOfValue(std::string_view cell);
 // Of a common currency's code or symbol anywhere in a text: "Vadesiz USD Hesabı", "Betrag (€)".
 std::optional<Currency> currencyInText(std::string_view text);
 
-// Whether a cell begins as the label of a total row does: "Genel Toplam", "Total EUR", "Summe".
-bool isTotalLabel(std::string_view cell);
+// Plain may be a subtotal ("Toplam"), Grand is of the whole file, and Partial is a count or of some rows ("İade
+// Toplamı").
+enum class TotalLabel : std::uint8_t { Plain, Grand, Partial };
+std::optional<TotalLabel> totalLabelOf(std::string_view cell, bool isDatedRow);
+
+// "Devreden Bakiye", "Kontostand am 31.03.2026".
+bool isBalanceLabel(std::string_view cell);
+// "Devir" describes an opening balance, but also a transfer.
+bool mentionsCarryOver(std::string_view cell);
 
 // Whether a label announces a sum, a count or a balance.
 bool namesTotal(std::string_view label);

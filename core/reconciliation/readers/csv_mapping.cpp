@@ -117,7 +117,7 @@ Result<void> CsvMapping::readKind(const CsvRecord& record, SettlementLine& line)
 
 Result<void> CsvMapping::readKindAndAmounts(const CsvRecord& record, SettlementLine& line)
 {
-    const auto known = readKind(record, line);
+    auto known = readKind(record, line);
     if (!known && !m_profile.kindWithoutGross)
         return known;
     if (auto read = m_amounts.read(record, line); !read)

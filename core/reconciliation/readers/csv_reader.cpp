@@ -48,6 +48,8 @@ private:
     Result<std::optional<Money>> balanceOf(const CsvRecord& record);
     bool isRemark(const CsvRecord& record) const;
     bool isBareBalance(const CsvRecord& record) const;
+    bool isLabelledBalance(const CsvRecord& record);
+    bool movesNoMoney(const CsvRecord& record);
     void skip(const CsvRecord& record, std::string why)
     {
         m_sink.skipped({record.number, record.physicalLine, std::move(why)});
@@ -70,7 +72,7 @@ private:
     TableTotals m_totals;
     UnmappedColumns m_unmapped;
     TitleRows m_titles;
-    RunningBalance m_balance;
+    RunningBalance m_balance, m_balanceWithPending; // some banks count pending rows, and some do not
     std::int64_t m_headerLine, m_last = 0;
     bool m_hasEnd = false, m_hasDebit = false;
 };
@@ -112,6 +114,9 @@ Result<void> Table::takeHeader(const CsvRecord& record)
     if (!record.wrong.empty() || !m_columns.fits(m_profile, record.cells))
         return refusedAt(record.physicalLine, "this header lacks " + namesOf(m_profile, m_columns.missing(m_profile)));
     m_unmapped.takeHeader(record.physicalLine);
+    // A sheet's name is a title too. Whoever mapped the columns has seen it.
+    if (m_profile.typedCells && m_profile.detectFormats)
+        m_titles.takeText(record.physicalLine, m_profile.sheet);
     skip(record, "it is the header");
     return {};
 }
@@ -161,7 +166,7 @@ void Table::takeBodyRecord(const CsvRecord& record)
         m_titles.take(record);
         return skip(record, "it is a remark");
     }
-    if (isBareBalance(record))
+    if (isBareBalance(record) || isLabelledBalance(record))
         return takeBalance(record);
     takeLine(record);
 }
@@ -175,10 +180,7 @@ bool Table::matches(const ControlRule& rule, const CsvRecord& record)
         if (std::ranges::none_of(record.cells,
                                  [&](const std::string& cell) { return !hasDigit(cell) && isEqual(cell); }))
             return false;
-        // A row with an amount and another balance is a transfer that only has such a description.
-        const auto amount = m_mapping.amountOf(record);
-        const auto balance = balanceOf(record);
-        return !amount || amount->minor() == 0 || !balance || !*balance || **balance == *amount;
+        return movesNoMoney(record);
     }
     const std::string_view cell = rule.cell < 0 ? std::string_view(*std::ranges::find_if(record.cells, isFilled))
                                                 : cellAt(record.cells, rule.cell);
@@ -224,16 +226,39 @@ bool Table::isBareBalance(const CsvRecord& record) const
                                   [&](Role role) { return isBlank(m_columns.of(role, record.cells)); });
 }
 
+// A row with an amount and another balance is a transfer that only has a balance's description.
+bool Table::movesNoMoney(const CsvRecord& record)
+{
+    const auto amount = m_mapping.amountOf(record);
+    const auto balance = balanceOf(record);
+    return !amount || amount->minor() == 0 || !balance || !*balance || **balance == *amount;
+}
+
+// An opening or closing balance in a statement's amount column.
+bool Table::isLabelledBalance(const CsvRecord& record)
+{
+    if (m_profile.kind != ReportKind::Statement || m_profile.asReleased)
+        return false;
+    const bool hasBalance = !isBlank(m_columns.of(Role::Balance, record.cells));
+    const bool isLabelled = std::ranges::any_of(record.cells, [&](const std::string& cell) {
+        return cell.size() > 4 && !hasDigit(cell.substr(0, 1))
+               && (isBalanceLabel(cell) || (hasBalance && mentionsCarryOver(cell)));
+    });
+    return isLabelled && movesNoMoney(record);
+}
+
 void Table::takeBalance(const CsvRecord& record)
 {
     const auto balance = balanceOf(record);
     if (!balance)
         return reject(record, balance.error().detail);
     const auto amount = *balance ? **balance : m_mapping.amountOf(record);
-    if (amount)
+    if (amount) {
         m_balance.add(record.physicalLine, 0, *amount);
-    else
+        m_balanceWithPending.add(record.physicalLine, 0, *amount);
+    } else {
         m_proof.unchecked(record.physicalLine, "a balance outside the amount columns");
+    }
     skip(record, "it is a balance");
 }
 
@@ -247,6 +272,7 @@ Result<void> Table::accept(const CsvRecord& record, const SettlementLine& line)
     const std::int64_t amount = moneyOf(line).value().minor();
     if (line.state == MoneyState::Booked)
         m_balance.add(record.physicalLine, amount, *balance);
+    m_balanceWithPending.add(record.physicalLine, amount, *balance);
     m_hasDebit = m_hasDebit || amount < 0;
     m_unmapped.takeRow(record, line);
     if (line.kind == LineKind::Sale && !m_profile.oneOf.empty()
@@ -279,8 +305,10 @@ void Table::takeLine(const CsvRecord& record)
     if (outcome.hasAmounts)
         m_totals.addRow(record.physicalLine, m_mapping.amounts(),
                         outcome.line && outcome.line->state == MoneyState::Booked);
-    if (!outcome.line)
+    if (!outcome.line) {
+        m_proof.failedRow();
         return skip(record, outcome.skipped);
+    }
     m_proof.add(*outcome.line);
     m_sink.line(std::move(*outcome.line));
 }
@@ -289,12 +317,14 @@ Result<void> Table::finish()
 {
     if (auto finished = m_records.finish(); !finished)
         return finished;
+    const RunningBalance& balance = !m_balance.holds() && m_balanceWithPending.holds() ? m_balanceWithPending
+                                                                                       : m_balance;
     const bool hasDirections = m_profile.sign == SignRule::DebitCredit || m_profile.sign == SignRule::Letter
-                               || (m_profile.sign == SignRule::Signed && m_hasDebit) || m_balance.holds();
+                               || (m_profile.sign == SignRule::Signed && m_hasDebit) || balance.holds();
     m_titles.conclude(hasDirections);
     m_unmapped.conclude(m_proof, hasDirections);
     m_cells.conclude(m_proof);
-    m_balance.conclude(m_proof);
+    balance.conclude(m_proof);
     m_totals.conclude();
     if (m_profile.needsEnd && !m_hasEnd)
         m_proof.partial(m_last, "the file has no end: it was cut, or is a part of one");

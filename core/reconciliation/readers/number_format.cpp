@@ -81,13 +81,18 @@ Result<Money> NumberFormat::read(std::string_view text, bool isTyped, Currency c
     const auto by = [&](const NumberRules& rules) {
         return remainder ? readRounded(text, rules, currency, remainder) : readMoney(text, rules, currency);
     };
-    if (isTyped)
-        return by(m_typed);
-    if (m_checksCurrency) {
+    if (m_checksCurrency || isTyped) {
         const auto bare = withoutCurrency(text, currency);
         if (!bare)
             return bare.error();
         text = *bare;
+    }
+    if (isTyped) {
+        auto amount = by(m_typed);
+        if (amount || !amount.error().detail.ends_with("than the currency has"))
+            return amount;
+        return Error{amount.error().code,
+                     amount.error().detail + "; the cell's format may hide them, so round it in the workbook"};
     }
     if (m_use == Use::Undecided && text.find_first_of(".,") != std::string_view::npos)
         decide(text, currency, place);

@@ -87,6 +87,11 @@ Result<void> TableTotals::takeNamedFields(const CsvRecord& record, const Control
     DeclaredTotals totals;
     totals.physicalLine = record.physicalLine;
     totals.currency = m_cells.fileCurrency();
+    // PayPal's transaction detail report has only a count where its settlement report has a currency and sums.
+    const int currencyColumn = rule.fields[static_cast<std::size_t>(Field::Currency)].index;
+    if (!m_profile.headerRecord.empty() && readCount(cellAt(record.cells, currencyColumn))
+        && isBlank(cellAt(record.cells, currencyColumn + 1)))
+        return {};
     if (const int column = columnOf(Field::Currency); column >= 0) {
         const auto currency = m_cells.currencyOf(cellAt(record.cells, column));
         if (!currency)
@@ -155,7 +160,7 @@ bool TableTotals::compare(const Total& total, bool isFinal)
     const Key key{std::string(currency.code()), total.column};
     const std::int64_t declared = total.declared.minor(), rounding = m_profile.roundingMinor * m_rows;
     const auto sumsIn = [&](const std::map<Key, Sums>& sums) { return sums.contains(key) ? sums.at(key) : Sums{}; };
-    const Sums whole = sumsIn(m_sums), part = isFinal ? whole : sumsIn(m_sinceTotal);
+    const Sums whole = sumsIn(m_sums), part = isFinal || total.isGrand ? whole : sumsIn(m_sinceTotal);
     std::optional<std::int64_t> agreed;
     for (const Sums& sums : {whole, part})
         for (const std::int64_t sum : sums)
@@ -179,6 +184,9 @@ bool TableTotals::compare(const Total& total, bool isFinal)
 // The figures under the amount columns.
 Result<void> TableTotals::takeColumns(const CsvRecord& record, std::set<int>& used)
 {
+    const auto label = totalLabelIn(record);
+    if (label == TotalLabel::Partial)
+        return {};
     const auto currency = currencyOfTotal(record);
     for (int column = 0; currency && column < static_cast<int>(record.cells.size()); ++column) {
         if (used.contains(column) || !labelOf(column) || !hasDigit(cellAt(record.cells, column)))
@@ -189,7 +197,8 @@ Result<void> TableTotals::takeColumns(const CsvRecord& record, std::set<int>& us
             return amount.error();
         used.insert(column);
         m_hasColumnTotal = true;
-        if (const Total total{record.physicalLine, column, *amount}; !compare(total, m_open.size() >= kMostTotals))
+        if (const Total total{record.physicalLine, column, *amount, label == TotalLabel::Grand};
+            !compare(total, m_open.size() >= kMostTotals))
             m_open.push_back(total);
     }
     if (currency)
@@ -209,7 +218,9 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
         return m_proof.contradict(record.physicalLine, "a total cannot be read: " + read.error().detail);
     for (int column = 0; column < static_cast<int>(record.cells.size()); ++column) {
         const std::string_view cell = cellAt(record.cells, column);
-        if (used.contains(column) || !hasDigit(cell))
+        const bool isDay = column == m_columns.indexOf(Role::BookingDate, record.cells)
+                           || column == m_columns.indexOf(Role::EventAt, record.cells);
+        if (used.contains(column) || !hasDigit(cell) || (isDay && isUnderHeader && m_cells.hasDate(record)))
             continue;
         if (!isUnderHeader)
             return m_proof.unchecked(record.physicalLine,
@@ -220,16 +231,28 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
     }
 }
 
+std::optional<TotalLabel> TableTotals::totalLabelIn(const CsvRecord& record) const
+{
+    const auto isDate = [&](Role role) {
+        const std::string_view cell = m_columns.of(role, record.cells);
+        return hasDigit(cell.substr(0, 1)) || (hasDigit(cell) && !totalLabelOf(cell, false));
+    };
+    const bool hasType = m_profile.kinds.contains(wordOf(m_columns.of(Role::Type, record.cells)));
+    const bool isDated = isDate(Role::EventAt) || isDate(Role::BookingDate) || isDate(Role::ValueDate);
+    if (isDated && (hasType || !isBlank(m_columns.of(Role::Balance, record.cells))))
+        return std::nullopt;
+    for (const std::string& cell : record.cells)
+        if (const auto label = totalLabelOf(trimmed(cell), isDated))
+            return hasType ? TotalLabel::Partial : label;
+    return std::nullopt;
+}
+
 bool TableTotals::isTotal(const CsvRecord& record) const
 {
-    // Only the lack of a date shows that such a row is no transaction.
+    // Without a column of dates, nothing shows that such a row is no transaction.
     if (!m_cells.isDated() || m_profile.asReleased)
         return false;
-    const auto isDate = [&](Role role) { return hasDigit(m_columns.of(role, record.cells).substr(0, 1)); };
-    if (isDate(Role::EventAt) || isDate(Role::BookingDate) || isDate(Role::ValueDate))
-        return false;
-    if (std::ranges::any_of(record.cells, isTotalLabel)
-        && !m_profile.kinds.contains(wordOf(m_columns.of(Role::Type, record.cells))))
+    if (totalLabelIn(record))
         return true;
     if (m_rows == 0)
         return false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/reconciliation/readers/row_amounts.h"
+#include "core/reconciliation/vocabulary.h"
 
 #include <map>
 #include <set>
@@ -17,7 +18,7 @@ public:
     // A payout's amount that each of its rows repeats.
     Result<void> addPayoutAmount(const CsvRecord& record, const SettlementLine& line);
     void takeTotal(const CsvRecord& record, const ControlRule& rule);
-    // A total row that no control rule names: a label such as "Total" and no date, or nothing but amounts.
+    // A total row that no control rule names: it has a label such as "Toplam", or nothing but amounts.
     bool isTotal(const CsvRecord& record) const;
     bool hasAmount(const CsvRecord& record) const;
     // Whether a row that cannot be read seems to hold money.
@@ -32,6 +33,7 @@ private:
         std::int64_t physicalLine = 0;
         int column = -1;
         Money declared;
+        bool isGrand = false; // it cannot be a subtotal
     };
     struct Payout {
         std::int64_t physicalLine = 0, declared = 0, moved = 0, remainder = 0;
@@ -40,6 +42,7 @@ private:
 
     Result<void> takeNamedFields(const CsvRecord& record, const ControlRule& rule, std::set<int>& used);
     Result<void> takeColumns(const CsvRecord& record, std::set<int>& used);
+    std::optional<TotalLabel> totalLabelIn(const CsvRecord& record) const;
     std::optional<Currency> currencyOfTotal(const CsvRecord& record) const;
     const char* labelOf(int column) const; // null: no amount column
     bool compare(const Total& total, bool isFinal);

@@ -72,7 +72,9 @@ void TitleRows::takeText(std::int64_t physicalLine, std::string_view text)
     else if (namesForeignAccount(text))
         add({Aspect::Currency, physicalLine, std::string(text), {}, true});
     // "Bekleyen bakiye" labels a figure, and says nothing of the rows.
-    if (namesTotal(text))
+    // A long sentence is a disclaimer.
+    constexpr std::ptrdiff_t kMostWords = 7;
+    if (namesTotal(text) || (m_proof.lines() > 0 && std::ranges::count(words, ' ') >= kMostWords))
         return;
     if (const auto aspect = aspectOf(meaningOfValue(text)))
         return add({*aspect, physicalLine, std::string(text), {}});
@@ -85,15 +87,35 @@ void TitleRows::takeText(std::int64_t physicalLine, std::string_view text)
     }
 }
 
+// An entry of the ignore list that names a column, or is in a shipped profile, does not hide a title row.
+bool TitleRows::isIgnored(std::string_view label) const
+{
+    const std::string name = wordOf(label);
+    return !m_profile.detectFormats && m_columns.indexOf(name) < 0 && ignores(m_profile, name);
+}
+
+// A row of labels may have its values in the next row.
+void TitleRows::takeValueBelow(const CsvRecord& record)
+{
+    if (m_labelCell >= 0 && m_cells.currencyOf(cellAt(record.cells, m_labelCell))) {
+        std::erase_if(m_hints, [&](const Hint& hint) { return hint.physicalLine == m_labelLine && !hint.currency; });
+        takeLabelled(record.physicalLine, m_label, cellAt(record.cells, m_labelCell));
+    }
+    const auto label = std::ranges::find_if(
+        record.cells, [](const std::string& cell) { return aspectOfName(cell) == Aspect::Currency; });
+    m_labelCell = label == record.cells.end() ? -1 : static_cast<int>(label - record.cells.begin());
+    m_label = cellAt(record.cells, m_labelCell);
+    m_labelLine = record.physicalLine;
+}
+
 void TitleRows::take(const CsvRecord& record)
 {
     const std::vector<std::string_view> parts = partsOf(record);
-    if (parts.empty() || ignores(m_profile, wordOf(parts.front())))
+    const auto first = std::ranges::find_if(record.cells,
+                                            [](const std::string& cell) { return !trimmed(cell).empty(); });
+    if (parts.empty() || isIgnored(parts.front()) || isIgnored(*first))
         return;
-    const std::string whole = wordOf(
-        *std::ranges::find_if(record.cells, [](const std::string& cell) { return !trimmed(cell).empty(); }));
-    if (ignores(m_profile, whole))
-        return;
+    takeValueBelow(record);
     for (std::size_t i = 0; i < parts.size(); ++i) {
         const std::string_view next = i + 1 < parts.size() ? parts[i + 1] : std::string_view();
         if (namesTotal(parts[i]) && (hasDigit(next) || hasDigit(parts[i])))

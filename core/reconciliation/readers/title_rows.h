@@ -15,6 +15,7 @@ public:
     }
 
     void take(const CsvRecord& record);
+    void takeText(std::int64_t physicalLine, std::string_view text);
     // Refuses the file for a value that no column overrides. hasDirections: as for UnmappedColumns.
     void conclude(bool hasDirections) const;
 
@@ -27,7 +28,8 @@ private:
         bool isForeign = false; // it says only that the currency is not the usual one
     };
     void takeLabelled(std::int64_t physicalLine, std::string_view label, std::string_view value);
-    void takeText(std::int64_t physicalLine, std::string_view text);
+    bool isIgnored(std::string_view label) const;
+    void takeValueBelow(const CsvRecord& record);
     void add(Hint hint);
     bool matters(const Hint& hint, bool hasDirections) const;
 
@@ -36,6 +38,9 @@ private:
     TableCells& m_cells;
     Proof& m_proof;
     std::vector<Hint> m_hints;
+    std::string m_label; // a currency label in the last row, with its place
+    int m_labelCell = -1;
+    std::int64_t m_labelLine = 0;
 };
 
 } // namespace tekil::reconciliation

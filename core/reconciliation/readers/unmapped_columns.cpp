@@ -22,8 +22,14 @@ bool saysNo(std::string_view value)
            || word == "false" || word == "nein";
 }
 
+bool saysCancelled(std::string_view value)
+{
+    const std::string word = folded(value);
+    return word == "iptal edildi" || word == "storniert" || word == "cancelled" || word == "canceled";
+}
+
 // The aspect in which a word disagrees with how its row was read.
-std::optional<Aspect> contradiction(Meaning meaning, const SettlementLine& line)
+std::optional<Aspect> contradiction(Meaning meaning, const SettlementLine& line, bool isStatus)
 {
     const std::int64_t moved = (line.net ? line.net : line.gross).value().minor();
     const bool isSale = line.kind == LineKind::Sale, isEntry = line.kind == LineKind::Entry;
@@ -33,7 +39,8 @@ std::optional<Aspect> contradiction(Meaning meaning, const SettlementLine& line)
     case Meaning::Pending: return when(line.state == MoneyState::Booked, Aspect::Status);
     case Meaning::Debit: return when(moved > 0, Aspect::Direction);
     case Meaning::Credit: return when(moved < 0, Aspect::Direction);
-    case Meaning::Void: return isSale ? Aspect::Type : when(isEntry && moved > 0, Aspect::Status);
+    // A bank credit that cancels a fee is real money.
+    case Meaning::Void: return isSale ? Aspect::Type : when(isEntry && moved > 0 && isStatus, Aspect::Status);
     case Meaning::Refund:
     case Meaning::Chargeback:
     case Meaning::Fee: return when(isSale, Aspect::Type);
@@ -64,6 +71,7 @@ void UnmappedColumns::takeHeader(std::int64_t physicalLine)
                 column.aspect = aspectOfName(name);
                 column.isUnknown = indexes == &m_columns.unknown();
                 column.isUnrelated = isAboutSomethingElse(name);
+                column.isOriginal = folded(name).starts_with("ori") || folded(name).starts_with("fremd");
             }
         }
     }
@@ -96,8 +104,9 @@ std::optional<Meaning> UnmappedColumns::meaningIn(Column& column, std::string_vi
 bool UnmappedColumns::contradictsCurrency(const Column& column, std::string_view value,
                                           const SettlementLine& line) const
 {
-    // A stored profile that reads a currency column has made its choice among several.
-    if (m_columns.has(Role::Currency) && !m_profile.hasIgnoreList)
+    // A stored profile that reads a currency column has made its choice among several, and an original currency
+    // beside the booked one changes nothing.
+    if (m_columns.has(Role::Currency) && (!m_profile.hasIgnoreList || column.isOriginal))
         return false;
     const bool isNamed = column.aspect == Aspect::Currency;
     constexpr std::size_t kMostCurrencyBytes = 16;
@@ -119,13 +128,21 @@ void UnmappedColumns::takeValue(Column& column, std::string_view value, const Se
             slot = Doubt{aspect, line.physicalLine, std::string(value.substr(0, 2 * kMostValueBytes))};
     };
     doubt(column.first, Aspect::Direction);
-    if (column.isUnrelated || column.sure)
+    if (column.sure)
         return;
     if (contradictsCurrency(column, value, line))
         return doubt(column.sure, Aspect::Currency);
     const auto meaning = meaningIn(column, value);
+    if (column.isUnrelated) {
+        if (meaning == Meaning::Failed)
+            doubt(column.sure, Aspect::Status);
+        return;
+    }
+    if (line.kind == LineKind::Sale && meaning != Meaning::Booked && value != "00")
+        doubt(column.notBooked, Aspect::Status);
     const bool isDirection = meaning == Meaning::Debit || meaning == Meaning::Credit;
-    if (const auto aspect = meaning ? contradiction(*meaning, line) : std::nullopt)
+    const bool isStatus = column.aspect == Aspect::Status || (meaning == Meaning::Void && saysCancelled(value));
+    if (const auto aspect = meaning ? contradiction(*meaning, line, isStatus) : std::nullopt)
         doubt(isDirection && column.aspect != Aspect::Direction ? column.direction : column.sure, *aspect);
     const bool isExplained = meaning && (!isDirection || column.aspect != Aspect::Status);
     if (isExplained || !column.aspect)
@@ -157,6 +174,12 @@ std::optional<UnmappedColumns::Doubt> UnmappedColumns::verdict(const Column& col
     const auto isBooked = [](const auto& each) { return each.second == Meaning::Booked; };
     if (column.blank && std::ranges::any_of(column.values, isBooked))
         return column.blank;
+    // Where some sales are approved or have the code 00, any other value may be a decline.
+    const bool hasCodes = column.values.contains("00")
+                          && std::ranges::all_of(column.values, [](const auto& each) { return each.first.size() <= 3; })
+                          && !folded(column.name).starts_with("taksit");
+    if (column.notBooked && m_profile.hasIgnoreList && (hasCodes || std::ranges::any_of(column.values, isBooked)))
+        return column.notBooked;
     const auto isCurrency = [](const auto& each) { return currencyOfNumber(each.first).has_value(); };
     if (column.values.size() > 1 && !m_columns.has(Role::Currency) && std::ranges::all_of(column.values, isCurrency))
         return Doubt{Aspect::Currency, column.first.value().physicalLine, column.first.value().value};
@@ -166,15 +189,19 @@ std::optional<UnmappedColumns::Doubt> UnmappedColumns::verdict(const Column& col
     if (hasDirections)
         return std::nullopt;
     const bool isPair = column.values.size() == 2;
-    // One letter or a dash means a direction only in a column that has little else.
+    // One letter or a dash means a direction only beside its opposite, or alone in a statement.
+    const bool isAllDirections = std::ranges::all_of(column.values, [](const auto& each) {
+        return each.second == Meaning::Debit || each.second == Meaning::Credit;
+    });
+    const bool isStatement = m_profile.kind == ReportKind::Statement;
     if (column.direction
-        && (column.direction->value.size() > 1 || isPair
-            || (column.values.size() == 1 && column.direction->value != "-")))
+        && (column.direction->value.size() > 1 || (isPair && (isAllDirections || isStatement))
+            || (isStatement && column.values.size() == 1 && column.direction->value != "-")))
         return column.direction;
     // In a statement whose amounts are all positive, two short codes are debit and credit in some language.
     const bool isShort = std::ranges::all_of(
         column.values, [](const auto& each) { return each.first.size() <= 2 && !hasDigit(each.first); });
-    if (m_profile.kind == ReportKind::Statement && m_profile.hasIgnoreList && isPair && isShort && !column.aspect)
+    if (isStatement && m_profile.hasIgnoreList && !column.isUnrelated && isPair && isShort && !column.aspect)
         return column.first;
     return std::nullopt;
 }

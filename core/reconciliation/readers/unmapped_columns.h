@@ -30,11 +30,12 @@ private:
         std::string name;
         std::int64_t headerLine = 0;
         std::optional<Aspect> aspect; // by its name
-        bool isUnknown = false, isUnrelated = false;
+        bool isUnknown = false, isUnrelated = false, isOriginal = false;
         std::optional<Doubt> sure; // a value that disagrees with its row
         std::optional<Doubt> direction; // a debit or credit word that disagrees, under a name that says nothing
         std::optional<Doubt> first; // its first value
         std::optional<Doubt> blank; // a sale without a value in a column of statuses
+        std::optional<Doubt> notBooked; // a sale whose value is no word for success
         std::optional<Doubt> oddType; // an unknown word in a column of types
         std::map<std::string, std::optional<Meaning>, std::less<>> values; // the first few
     };

@@ -16,17 +16,10 @@ namespace {
 constexpr std::size_t kMostLabels = 20, kMostPatterns = 12;
 
 // Such rows often have a date, and the label where a transaction has its description.
-constexpr std::array<std::string_view, 14> kBalanceLabels{
-    "opening balance", "closing balance",  "balance brought forward", "balance carried forward", "devreden bakiye",
-    "devir",           "acilis bakiyesi",  "kapanis bakiyesi",        "onceki bakiye",           "anfangssaldo",
-    "endsaldo",        "alter kontostand", "neuer kontostand",        "beginning balance"};
-
-bool isBalanceLabel(const std::string& cell)
+bool isBalanceCell(const std::string& cell)
 {
-    constexpr std::size_t kLongest = 30;
     const std::string_view text = trimmed(cell);
-    return !text.empty() && text.size() < kLongest && text.front() > '9'
-           && std::ranges::find(kBalanceLabels, folded(text)) != kBalanceLabels.end();
+    return !text.empty() && !hasDigit(text.substr(0, 1)) && (isBalanceLabel(text) || folded(text) == "devir");
 }
 
 // The reader recognizes these without a rule.
@@ -63,14 +56,14 @@ void addNumber(SurveyColumn& column, const NumberShape& number, bool isTyped)
     if ((number.ifPoint + number.ifComma).find_first_not_of("0.") != std::string::npos)
         ++(number.isNegative ? column.negatives : column.positives);
     column.hasFractions = column.hasFractions || number.hasMark;
+    if (!number.currency.empty())
+        column.currencies.insert(number.currency);
     if (isTyped)
         return;
     column.fitsPoint = column.fitsPoint && !number.ifPoint.empty();
     column.fitsComma = column.fitsComma && !number.ifComma.empty();
     if (!number.flag.empty())
         column.numberFlags.emplace(number.flag);
-    if (!number.currency.empty())
-        column.currencies.insert(number.currency);
 }
 
 void addShape(SurveyColumn& column, std::string_view cell, bool isTyped)
@@ -159,7 +152,7 @@ bool TableTally::takeSummary(const CsvRecord& record, std::string_view first)
 {
     SurveyLabel row;
     const auto& cells = record.cells;
-    if (const auto balance = std::ranges::find_if(cells, isBalanceLabel); balance != cells.end()) {
+    if (const auto balance = std::ranges::find_if(cells, isBalanceCell); balance != cells.end()) {
         row.label = shortened(*balance);
 
         row.use = "balance";

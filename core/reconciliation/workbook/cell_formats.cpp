@@ -1,5 +1,7 @@
 #include "core/reconciliation/workbook/cell_formats.h"
 
+#include "core/reconciliation/vocabulary.h"
+
 #include <algorithm>
 #include <map>
 
@@ -42,6 +44,15 @@ std::string placeholdersOf(std::string_view code)
     return out;
 }
 
+// Of "TL", [$€-407] or [$USD]. A bare dollar sign is left out: it stands for many currencies, and for locales.
+std::optional<Currency> currencyOfFormat(std::string_view code)
+{
+    std::string text(code.substr(0, code.find(';')));
+    const bool isUsDollar = text.find("[$$-409]") != std::string::npos;
+    std::erase_if(text, [](char c) { return c == '$' || c == '\\'; });
+    return currencyInText(isUsDollar ? "USD" : text);
+}
+
 } // namespace
 
 CellFormat formatOfCode(std::string_view code)
@@ -53,7 +64,7 @@ CellFormat formatOfCode(std::string_view code)
         letters.erase(fraction + 1, letters.find_first_not_of('0', fraction + 2) - fraction - 1);
     const auto has = [&letters](const char* any) { return letters.find_first_of(any) != std::string::npos; };
     if (has("0#?")) // a number, even if an unquoted "USD" follows
-        return {};
+        return {.currency = currencyOfFormat(code)};
     const bool hasTime = has("hs");
     return {.hasDate = has("yd") || (has("m") && !hasTime), .hasTime = hasTime};
 }

@@ -1,6 +1,7 @@
 // The number formats of a workbook's cell styles, reduced to the parts that change a value's meaning.
 #pragma once
 
+#include "core/base/currency.h"
 #include "core/reconciliation/workbook/xml_part.h"
 
 #include <vector>
@@ -10,6 +11,7 @@ namespace tekil::reconciliation {
 struct CellFormat {
     bool hasDate = false, hasTime = false;
     std::uint8_t zeros = 0; // the width of a format of only zeros, such as 000000
+    std::optional<Currency> currency = {}; // that a number is shown in
 };
 
 CellFormat formatOfCode(std::string_view code); // "dd.mm.yyyy"

@@ -133,7 +133,7 @@ std::optional<std::string> numberCellText(std::string_view stored, const CellFor
     if (format.hasDate || format.hasTime)
         if (auto moment = serialText(value, format, system))
             return moment;
-    return decimalText(value, format.zeros);
+    return decimalText(value, format.zeros) + (format.currency ? " " + std::string(format.currency->code()) : "");
 }
 
 std::optional<std::string> dateCellText(std::string_view stored, const CellFormat& format)

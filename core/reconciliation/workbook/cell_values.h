@@ -9,6 +9,7 @@ enum class DateSystem : std::uint8_t { From1900, From1904 };
 
 // A plain decimal, rounded to Excel's 15 significant digits and to 8 decimal places, which removes the binary noise
 // of formulas. From 16 integer digits on, digits were lost, and the result has an exponent: 8.83621440091725E+15.
+// A currency format adds its code: 85 USD.
 // A date or time format gives 2026-03-09, 2026-03-09 09:05:00 or 09:05:00. Empty if `stored` is not a number.
 std::optional<std::string> numberCellText(std::string_view stored, const CellFormat& format, DateSystem system);
 

@@ -1,14 +1,12 @@
 // A file that a spreadsheet saved again gives the same result, or a message that names the cause.
+#include "core/reconciliation/line_identity.h"
 #include "tests/support/test_main.h"
+#include "tests/support/workbook_bytes.h"
 #include "tests/unit/reconciliation/table_summary.h"
 
 #include <QTest>
 
 using namespace tekil::test;
-
-namespace {
-
-} // namespace
 
 class ResavedTest : public QObject {
     Q_OBJECT
@@ -17,6 +15,9 @@ private Q_SLOTS:
     void numbersAndLayout_data();
     void numbersAndLayout() { compareSummary(); }
     void anotherDateDecidesTheOrder();
+    void aCopyHasTheSameLines();
+    void aWorkbookShowsItsCurrency();
+    void aQuietDayDoesNotStopAnArchive();
 };
 
 void ResavedTest::numbersAndLayout_data()
@@ -93,6 +94,43 @@ void ResavedTest::numbersAndLayout_data()
                "txn_1,3/14/2026,eur,5,0,5,charge,ch_1\n",
                "refused: line 3: column \"created_utc\": \"3/14/2026\" is ambiguous: its day and month are not in the "
                "order of the dates above it");
+}
+
+void ResavedTest::aCopyHasTheSameLines()
+{
+    using namespace tekil::reconciliation;
+    const auto keyOf = [](const std::string& row) {
+        const MemoryFile file("İşlem Tarihi;İşlem Tipi;Provizyon No;Tutar\n" + row);
+        const auto report = readFile(file.fd(), {.limits = {}}).value();
+        return LineIdentities(*shippedProfile(report.profile), 1).next(report.firstLines.at(0)).key.text();
+    };
+    const std::string original = keyOf("09.03.2026 10:05:23;Satış;004512;500,00");
+    QCOMPARE(keyOf("9.03.2026 10:05;Satış;4512;500"), original);
+    QVERIFY(keyOf("09.03.2026 10:06:00;Satış;004512;500,00") != original);
+    QVERIFY(keyOf("09.03.2026 10:05:23;Satış;045120;500,00") != original);
+}
+
+void ResavedTest::aWorkbookShowsItsCurrency()
+{
+    const auto summary = [](const std::string& sheet, const std::string& format) {
+        const std::string rows = textRow({"Tarih", "Borç", "Alacak"})
+                                 + "<row><c t='d'><v>2026-03-09</v></c><c/><c s='0'><v>85.5</v></c></row>";
+        const std::string styles = "<numFmts><numFmt numFmtId='164' formatCode='" + format
+                                   + "'/></numFmts><cellXfs><xf numFmtId='164'/></cellXfs>";
+        return summaryOfBytes(storedZip(workbookParts({{sheet, rows}}, {}, styles)));
+    };
+    QCOMPARE(summary("Mart", "#,##0.00 [$₺-41F]"),
+             QStringLiteral("tr-account unproved; 1 entry; TRY 85.50 0.00 85.50"));
+    QVERIFY(summary("Mart", "#,##0.00 [$USD]").endsWith(QStringLiteral("is in USD, but the row's currency is TRY")));
+    QVERIFY(summary("USD Hesabı", "0.00").contains(QStringLiteral("may carry the currency")));
+}
+
+void ResavedTest::aQuietDayDoesNotStopAnArchive()
+{
+    const std::string header = "Tarih;Borç;Alacak\n";
+    QCOMPARE(summaryOfBytes(storedZip({{"1.csv", header + "09.03.2026;;1,00\n"}, {"2.csv", header}})),
+             QStringLiteral("tr-account unproved; 1 entry; TRY 1.00 0.00 1.00"));
+    QVERIFY(summaryOfBytes(storedZip({{"1.csv", header}, {"2.csv", header}})).startsWith(QStringLiteral("refused")));
 }
 
 void ResavedTest::anotherDateDecidesTheOrder()

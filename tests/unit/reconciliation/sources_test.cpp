@@ -50,6 +50,14 @@ void SourcesTest::providers_data()
                      "SB,B,T0006,,CR,100,EUR,,,P\n"
                      "FF\n",
                "paypal-stl unproved; 1 sale; 1 provisional; EUR 1.00 0.00 1.00");
+    summaryRow("PayPal: a reversed sale, and a count with a denied row",
+               kPayPal
+                   + "SB,A,T0006,,CR,900,EUR,,,V\n"
+                     "SB,B,T0006,,CR,100,EUR,,,D\n"
+                     "RF,2\n"
+                     "RC,2\n"
+                     "FF\n",
+               "paypal-stl proved; 1 sale; EUR 9.00 0.00 9.00; not checked: the figures of record \"RF\"");
     summaryRow("Checkout.com: costs without a gross amount",
                kCheckout
                    + "Charge,p1,EUR,B,10,-1,9\n"

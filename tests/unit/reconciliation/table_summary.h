@@ -8,7 +8,7 @@
 namespace tekil::test {
 
 // "tr-pos unproved; 2 sale; TRY 350.00 7.00 343.00; unknown column: Şube", or "refused: " and the cause.
-inline QString summaryOf(const QString& text, const QString& toml = {})
+inline QString summaryOfBytes(const std::string& bytes, const QString& toml = {})
 {
     using namespace reconciliation;
     std::optional<Profile> profile;
@@ -18,7 +18,7 @@ inline QString summaryOf(const QString& text, const QString& toml = {})
             return QString::fromStdString(read.error().detail);
         profile = *read;
     }
-    const MemoryFile file(text.toStdString());
+    const MemoryFile file(bytes);
     const auto report = readFile(file.fd(), {.profile = profile ? &*profile : nullptr, .limits = {}});
     const auto sound = report ? acceptable(*report) : report.error();
     if (!sound)
@@ -58,7 +58,7 @@ inline void compareSummary()
     QFETCH(const QString, text);
     QFETCH(const QString, expected);
     QFETCH(const QString, toml);
-    QCOMPARE(summaryOf(text, toml), expected);
+    QCOMPARE(summaryOfBytes(text.toStdString(), toml), expected);
 }
 
 } // namespace tekil::test

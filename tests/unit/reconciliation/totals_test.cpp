@@ -59,6 +59,25 @@ void TotalsTest::totalIsCheckedOrReported_data()
                "5,00;Satış;05.03.2026\n"
                "5,00;;Toplam\n",
                "tr-pos proved; 1 sale; TRY 5.00 0.00 5.00");
+    summaryRow("a grand total that is only a subtotal",
+               kPos
+                   + "05.03.2026;Satış;100,00;2,00;98,00\n"
+                     "Ara Toplam;;100,00\n"
+                     "05.03.2026;Satış;100,00;2,00;98,00\n"
+                     "Genel Toplam;;100,00\n",
+               "refused: line 5: column \"Tutar\": total gross TRY: the file says 100.00, its lines say 200.00");
+    summaryRow("of one type",
+               kPos
+                   + "05.03.2026;Satış;100,00;2,00;98,00\n"
+                     "05.03.2026;İade;50,00;1,00;49,00\n"
+                     "İade Toplamı;;50,00\n",
+               "tr-pos unproved; 1 refund; 1 sale; TRY 50.00 1.00 49.00; not checked: \"50,00\" in the total row, "
+               "column \"Tutar\"");
+    summaryRow("with a date",
+               kAccount
+                   + "05.03.2026;Total;;10,00;\n"
+                     "05.03.2026;Gün Toplamı;;10,00;\n",
+               "tr-account proved; 1 entry; TRY 10.00 0.00 10.00");
     summaryRow("above the rows",
                kPos
                    + "Toplam;;200,00\n"
@@ -100,6 +119,19 @@ void TotalsTest::balancesAreChecked_data()
                    + "05.03.2026;Devir;;100,00;100,00\n"
                      "05.03.2026;POS;;10,00;110,00\n",
                "tr-account proved; 1 entry; TRY 10.00 0.00 10.00");
+    summaryRow("with a longer label",
+               kAccount
+                   + "01.03.2026;Önceki Aydan Devreden Bakiye;;100,00;100,00\n"
+                     "05.03.2026;POS;;10,00;110,00\n",
+               "tr-account proved; 1 entry; TRY 10.00 0.00 10.00");
+    summaryRow("a transfer without a balance", kAccount + "05.03.2026;Devir;;5,00;\n",
+               "tr-account unproved; 1 entry; TRY 5.00 0.00 5.00");
+    summaryRow("with pending rows",
+               "Tarih;Tutar;Bakiye;Durum\n"
+               "05.03.2026;10,00;10,00;\n"
+               "05.03.2026;-4,00;6,00;Provizyonda\n"
+               "05.03.2026;1,00;7,00;\n",
+               "tr-account-signed proved; 3 entry; 1 provisional; TRY 7.00 0.00 7.00");
     summaryRow("a transfer of that name",
                kAccount
                    + "05.03.2026;POS;;10,00;110,00\n"

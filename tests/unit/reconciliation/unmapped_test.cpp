@@ -116,6 +116,36 @@ void UnmappedTest::riskyColumnStopsTheImport_data()
                "05.03.2026;Satış;20,00;840\n",
                "refused: line 2: column \"Birim\" is not in the profile and may carry the currency (value \"949\"); "
                "map it or ignore it");
+    summaryRow("a failure under a name for the card",
+               "İşlem Tarihi;İşlem Tipi;Tutar;3D Sonucu\n"
+               "05.03.2026;Satış;10,00;Başarılı\n"
+               "05.03.2026;Satış;20,00;Başarısız\n",
+               "refused: line 3: column \"3D Sonucu\" is not in the profile and may carry the status (value "
+               "\"Başarısız\"); map it or ignore it");
+    summaryRow("a currency under a name for the invoice",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Fatura Dövizi\n"
+               "05.03.2026;Satış;10,00;TL\n"
+               "05.03.2026;Satış;20,00;USD\n",
+               "refused: line 3: column \"Fatura Dövizi\" is not in the profile and may carry the currency (value "
+               "\"USD\"); map it or ignore it");
+    summaryRow("a reason for a decline",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Red Nedeni\n"
+               "05.03.2026;Satış;10,00;\n"
+               "05.03.2026;Satış;20,00;Kayıp kart\n",
+               "refused: line 3: column \"Red Nedeni\" is not in the profile and may carry the status (value \"Kayıp "
+               "kart\"); map it or ignore it");
+    summaryRow("another code beside 00",
+               "İşlem Tarihi;İşlem Tipi;Tutar;X\n"
+               "05.03.2026;Satış;10,00;00\n"
+               "05.03.2026;Satış;20,00;51\n",
+               "refused: line 3: column \"X\" is not in the profile and may carry the status (value \"51\"); map it or "
+               "ignore it");
+    summaryRow("any text beside an approval",
+               "İşlem Tarihi;İşlem Tipi;Tutar;X\n"
+               "05.03.2026;Satış;10,00;Onaylandı\n"
+               "05.03.2026;Satış;20,00;Bankanızı arayın\n",
+               "refused: line 3: column \"X\" is not in the profile and may carry the status (value \"Bankanızı "
+               "arayın\"); map it or ignore it");
     summaryRow("no name",
                "İşlem Tarihi;İşlem Tipi;Tutar;\n"
                "05.03.2026;Satış;10,00;\n"
@@ -173,6 +203,21 @@ void UnmappedTest::harmlessColumnIsReported_data()
                "05.03.2026;Satış;10,00;Debit\n"
                "05.03.2026;Satış;20,00;Credit\n",
                "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Kart Türü");
+    summaryRow("a name",
+               "İşlem Tarihi;İşlem Tipi;Tutar;Müşteri\n"
+               "05.03.2026;Satış;10,00;Ayşe Bekler\n"
+               "05.03.2026;Satış;20,00;S\n",
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Müşteri");
+    summaryRow("a cancelled fee",
+               "Buchungstag;Betrag;Währung;Text\n"
+               "05.03.2026;10,00;EUR;Storno\n"
+               "05.03.2026;20,00;EUR;Masraf iptali\n",
+               "statement-csv unproved; 2 entry; EUR 30.00 0.00 30.00; unknown column: Text");
+    summaryRow("an original currency",
+               "Buchungstag;Betrag;Währung;Originalwährung\n"
+               "05.03.2026;10,00;EUR;USD\n"
+               "05.03.2026;20,00;EUR;EUR\n",
+               "statement-csv unproved; 2 entry; EUR 30.00 0.00 30.00; unknown column: Originalwährung");
     summaryRow("an exchange rate",
                "İşlem Tarihi;İşlem Tipi;Tutar;Döviz Kuru\n"
                "05.03.2026;Satış;10,00;1,00\n"
@@ -255,6 +300,17 @@ void UnmappedTest::titleRowsCount_data()
                    + "Para Birimi: 840\n"
                      "05.03.2026;;5,00\n",
                "refused: line 3: preamble value \"Para Birimi: 840\" may carry the currency; map it or ignore it");
+    summaryRow("a currency after an ignored name", "Şube;Moda;Döviz Cinsi;USD\n" + kAccount,
+               "tr-account unproved; 1 entry; USD 10.00 0.00 10.00");
+    summaryRow("a currency below its label",
+               "Hesap No;Döviz Cinsi;Şube\n"
+               "123;EUR;Moda\n"
+                   + kAccount,
+               "tr-account unproved; 1 entry; EUR 10.00 0.00 10.00");
+    summaryRow("a disclaimer",
+               "Euro Gıda Hesap Hareketleri\n" + kSales
+                   + "Bu belge bilgi amaçlıdır. Hatalı işlemler için şubenize başvurun.\n",
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00");
     summaryRow("a company name",
                "Euro Gıda A.Ş.\n"
                "TL hesabı\n"
