@@ -118,6 +118,7 @@ private Q_SLOTS:
         QCOMPARE(m_dialog->focusWidget(), order);
         QVERIFY(m_console->window()->geometry().contains(m_dialog->geometry()));
 // Tab goes through the roles, the grid and the values.
+        QTRY_VERIFY_WITH_TIMEOUT(code->isVisible(), kWait); // Qt shows a new field from its event loop
         m_dialog->grid()->roleField(0)->setFocus();
         for (int step = 0; step < 7; ++step)
             QTest::keyClick(m_dialog->focusWidget(), Qt::Key_Tab);
