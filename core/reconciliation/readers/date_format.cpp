@@ -40,6 +40,9 @@ bool hasOpenOrder(std::string_view text)
 DateFormat::DateFormat(const Profile& profile, bool resaved)
     : m_profile(profile), m_resaved(resaved), m_patterns(profile.dates)
 {
+    // A source that always writes an offset has no times without one. Such a cell was cut.
+    if (std::ranges::all_of(profile.dates, [](const std::string& each) { return each.ends_with('Z'); }))
+        return;
     for (const std::string& pattern : profile.dates)
         if (const std::string date = pattern.substr(0, pattern.find_first_of(" TH"));
             date.find("dd") != std::string::npos && date.find("MM") != std::string::npos
@@ -91,8 +94,7 @@ Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellP
 
 Result<CivilTime> DateFormat::read(std::string_view text, const CellPlace& place)
 {
-    auto time = m_profile.detectFormats && hasOpenOrder(text) ? readEitherOrder(text, place)
-                                                              : readClock(text, m_patterns);
+    auto time = !m_dayFirst.empty() && hasOpenOrder(text) ? readEitherOrder(text, place) : readClock(text, m_patterns);
     if (time || !time.error().detail.ends_with("valid date") || m_profile.dates.empty())
         return time;
     return Error{time.error().code, time.error().detail + " in the format " + m_profile.dates.front()};

@@ -175,6 +175,11 @@ void TotalsTest::firstCauseIsNamed_data()
     summaryRow("a row above the header",
                "05.03.2026;Satış;100,00;2,00;98,00\n" + kPos + "05.03.2026;Satış;100,00;2,00;98,00\n",
                "refused: line 1: a data row stands before the header");
+    summaryRow("a time cut before its offset",
+               "type,provider_reference,operation_id,amount,currency,booked_at\n"
+               "charge,B1,op,1.00,TRY,2026-03-05T14:07:09",
+               "refused: line 2: column \"booked_at\": \"2026-03-05T14:07:09\" is not a valid date in the format "
+               "yyyy-MM-ddTHH:mm:ssFZ");
     summaryRow("a negative sale", kPos + "05.03.2026;Satış;-100,00;;\n",
                "refused: line 2: column \"Tutar\": \"-100,00\" is negative, but the row is a sale");
     summaryRow("debits with and without a minus",
