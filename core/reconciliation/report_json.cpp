@@ -2,6 +2,7 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/reconciliation/file_reading.h"
+#include "core/reconciliation/json_list.h"
 
 namespace tekil::reconciliation {
 
@@ -125,15 +126,6 @@ std::string countsJson(const std::map<std::string, std::int64_t>& counts)
     for (const auto& [name, count] : counts)
         json.number(shown(name), count);
     return json.take();
-}
-
-template <class List, class Write>
-std::string listJson(const List& list, Write write)
-{
-    std::string out = "[";
-    for (const auto& item : list)
-        out += (out.size() > 1 ? "," : "") + write(item);
-    return out + "]";
 }
 
 } // namespace

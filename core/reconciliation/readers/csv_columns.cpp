@@ -51,6 +51,11 @@ std::string_view cellAt(const std::vector<std::string>& cells, int index)
     return trimmed(cells[static_cast<std::size_t>(index)]);
 }
 
+bool isFilled(const std::string& cell)
+{
+    return !trimmed(cell).empty();
+}
+
 bool isBlank(std::string_view cell)
 {
     return cell.empty() || cell == "-" || cell == "--" || cell == "\xE2\x80\x93" || cell == "\xE2\x80\x94";

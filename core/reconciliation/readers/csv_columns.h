@@ -51,6 +51,7 @@ private:
 std::vector<std::string> foldedCells(const std::vector<std::string>& cells);
 std::string_view cellAt(const std::vector<std::string>& cells, int index);
 
+bool isFilled(const std::string& cell); // with more than blanks
 // Empty, or a dash that stands for no value.
 bool isBlank(std::string_view cell);
 

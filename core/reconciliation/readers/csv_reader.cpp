@@ -14,11 +14,6 @@ namespace tekil::reconciliation {
 
 namespace {
 
-bool isFilled(const std::string& cell)
-{
-    return !trimmed(cell).empty();
-}
-
 // A table whose separator and header are known.
 class Table {
 public:

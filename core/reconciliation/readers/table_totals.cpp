@@ -275,8 +275,7 @@ bool TableTotals::hasAmount(const CsvRecord& record) const
 
 bool TableTotals::hasFigures(const CsvRecord& record) const
 {
-    const auto filled = std::ranges::count_if(record.cells,
-                                              [](const std::string& cell) { return !trimmed(cell).empty(); });
+    const auto filled = std::ranges::count_if(record.cells, isFilled);
     return filled > 2 || !record.wrong.empty() || hasAmount(record) || m_cells.hasDate(record)
            || std::ranges::any_of(record.cells,
                                   [](const std::string& cell) { return currencyInText(cell).has_value(); });

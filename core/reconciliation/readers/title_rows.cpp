@@ -111,8 +111,7 @@ void TitleRows::takeValueBelow(const CsvRecord& record)
 void TitleRows::take(const CsvRecord& record)
 {
     const std::vector<std::string_view> parts = partsOf(record);
-    const auto first = std::ranges::find_if(record.cells,
-                                            [](const std::string& cell) { return !trimmed(cell).empty(); });
+    const auto first = std::ranges::find_if(record.cells, isFilled);
     if (parts.empty() || isIgnored(parts.front()) || isIgnored(*first))
         return;
     takeValueBelow(record);

@@ -1,5 +1,6 @@
 // A survey as JSON, for ui/reconciliation/mapping.
 #include "core/base/json.h"
+#include "core/reconciliation/json_list.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/survey/survey.h"
 
@@ -10,15 +11,6 @@
 namespace tekil::reconciliation {
 
 namespace {
-
-template <class List, class Write>
-std::string listJson(const List& list, Write write)
-{
-    std::string out = "[";
-    for (const auto& item : list)
-        out += (out.size() > 1 ? "," : "") + write(item);
-    return out + "]";
-}
 
 template <class List>
 std::string textsJson(const List& texts)

@@ -25,7 +25,6 @@ bool isBalanceCell(const std::string& cell)
 // The reader recognizes these without a rule.
 bool isRemarkOrBareTotal(const std::vector<std::string>& cells, std::string_view first)
 {
-    const auto isFilled = [](const std::string& cell) { return !trimmed(cell).empty(); };
     if (std::ranges::count_if(cells, isFilled) == 1 && !hasDigit(first))
         return first.find(' ') != std::string_view::npos;
     return std::ranges::all_of(cells, [&](const std::string& cell) {
@@ -107,7 +106,7 @@ void TableTally::add(const CsvRecord& record)
         for (std::size_t i = 0; i < std::min(record.cells.size(), kMostSurveyColumns); ++i)
             row.push_back(shortened(record.cells[i]));
     }
-    const auto first = std::ranges::find_if(record.cells, [](const auto& cell) { return !trimmed(cell).empty(); });
+    const auto first = std::ranges::find_if(record.cells, isFilled);
     if (record.number <= m_survey.headerRow || first == record.cells.end() || isHeader(record)
         || isRemarkOrBareTotal(record.cells, trimmed(*first)) || isControlOfBase(record, trimmed(*first))
         || takeSummary(record, trimmed(*first)))
@@ -161,7 +160,7 @@ bool TableTally::takeSummary(const CsvRecord& record, std::string_view first)
         row.label = shortened(first.substr(0, digit));
         row.isPrefix = digit != std::string_view::npos || first.size() > kMostSurveyCellBytes;
         const std::string word = folded(row.label);
-        const auto filled = std::ranges::count_if(cells, [](const auto& cell) { return !trimmed(cell).empty(); });
+        const auto filled = std::ranges::count_if(cells, isFilled);
         const auto isDate = [](const std::string& cell) { return dateShapeOf(trimmed(cell)).has_value(); };
         if (word.empty() || (filled > 1 && (!namesTotal(row.label) || std::ranges::any_of(cells, isDate))))
             return false;
