@@ -240,10 +240,19 @@ private:
     }
 
     // A column that may change what a row does is never ignored by default.
+    // The reader stops on these values under any name, so only the user may ignore their column.
+    static bool mayStopAnImport(const SurveyColumn& column)
+    {
+        return std::ranges::any_of(column.values, [&](const SurveyValue& value) {
+            const bool isCode = column.values.size() > 1 && (value.text == "00" || currencyOfNumber(value.text));
+            return isCode || value.status == "refused" || !value.currency.empty() || mentionsFailure(value.text);
+        });
+    }
+
     void ignoreTheRest()
     {
         for (SurveyColumn& column : m_columns)
-            if (column.role.empty()
+            if (column.role.empty() && !mayStopAnImport(column)
                 && (column.filled == 0 || isAboutSomethingElse(column.header)
                     || (!hasMeanings(column) && !aspectOfName(column.header))))
                 column.role = "ignore";

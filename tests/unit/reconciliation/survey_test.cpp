@@ -68,6 +68,15 @@ private Q_SLOTS:
         QCOMPARE(survey.summaryRows.at(0).label + " " + survey.summaryRows.at(0).use, "Dönem Toplamı total"s);
     }
 
+    void aColumnThatMayStopAnImportIsNotIgnored()
+    {
+        const Survey survey = surveyOf(
+            "İşlem Tarihi;İşlem Tipi;Tutar;Kart Tipi;3D Sonucu;Fatura Dövizi;X;Y\n"
+            "09.03.2026;Satış;1,00;Debit;Başarılı;TL;00;\n"
+            "09.03.2026;Satış;2,00;Credit;Başarısız;USD;51;Bu işlem banka tarafından reddedildi\n");
+        QCOMPARE(rolesOf(survey), "event_at type gross ignore ? ? ? ?"s);
+    }
+
     void germanStatementInAnOldCharset()
     {
         const Survey survey = surveyOf("Buchung;Wertstellung;Empf\xE4nger;Verwendungszweck;Umsatz in EUR;S/H\r\n"
