@@ -159,6 +159,9 @@ QPainterPath pagePath(Icon icon)
     case Icon::Metrics:
         return join(
             {polyline({{2.2, 2}, {2.2, 13.8}, {14, 13.8}}), polyline({{4.6, 10.4}, {7.2, 7}, {9.4, 9}, {13.4, 4}})});
+    case Icon::Reports:
+        return join({box(3, 1.8, 10, 12.4), polyline({{5.6, 11.4}, {5.6, 8.6}}), polyline({{8, 11.4}, {8, 5}}),
+                     polyline({{10.4, 11.4}, {10.4, 7}})});
     case Icon::Audit:
         return join({box(3, 1.8, 10, 12.4), polyline({{5.6, 5.2}, {10.4, 5.2}}), polyline({{5.6, 8}, {10.4, 8}}),
                      polyline({{5.6, 10.8}, {8.4, 10.8}})});

@@ -42,6 +42,7 @@ enum class Icon : std::uint8_t {
     Messages,
     Engines,
     Metrics,
+    Reports,
     Audit,
     Setup,
     Settings,
