@@ -12,18 +12,18 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n ended lately</source>
-        <comment>reservations</comment>
-        <translation>
-            <numerusform>%n ended lately</numerusform>
-            <numerusform>%n ended lately</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 entries</source>
         <translation>
             <numerusform>%1 entry</numerusform>
             <numerusform>%1 entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recently ended</source>
+        <comment>reservations</comment>
+        <translation>
+            <numerusform>%n recently ended</numerusform>
+            <numerusform>%n recently ended</numerusform>
         </translation>
     </message>
 </context>
@@ -37,13 +37,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Needs %n deciders; another person follows</source>
-        <translation>
-            <numerusform>Needs %n decider</numerusform>
-            <numerusform>Needs %n deciders; another person follows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n other requests for this payment</source>
         <translation>
             <numerusform>%n other request for this payment</numerusform>
@@ -51,10 +44,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 asked for %n within a day</source>
+        <source>%1 made %n requests in 24 hours</source>
         <translation>
-            <numerusform>%1 asked for %n within a day</numerusform>
-            <numerusform>%1 asked for %n within a day</numerusform>
+            <numerusform>%1 made %n request in 24 hours</numerusform>
+            <numerusform>%1 made %n requests in 24 hours</numerusform>
         </translation>
     </message>
 </context>
@@ -65,13 +58,6 @@
         <translation>
             <numerusform>%n critical case</numerusform>
             <numerusform>%n critical cases</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cases to look at</source>
-        <translation>
-            <numerusform>%n case to look at</numerusform>
-            <numerusform>%n cases to look at</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -88,21 +74,28 @@
             <numerusform>%n payments</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n cases to review</source>
+        <translation>
+            <numerusform>%n case to review</numerusform>
+            <numerusform>%n cases to review</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>DeskStanding</name>
     <message numerus="yes">
-        <source>sent %n times</source>
+        <source>%n attempts</source>
         <translation>
-            <numerusform>sent once</numerusform>
-            <numerusform>sent %n times</numerusform>
+            <numerusform>%n attempt</numerusform>
+            <numerusform>%n attempts</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>asked %n times</source>
+        <source>%n status inquiries</source>
         <translation>
-            <numerusform>asked once</numerusform>
-            <numerusform>asked %n times</numerusform>
+            <numerusform>%n status inquiry</numerusform>
+            <numerusform>%n status inquiries</numerusform>
         </translation>
     </message>
 </context>
@@ -119,41 +112,6 @@
 <context>
     <name>FileWords</name>
     <message numerus="yes">
-        <source>unknown payments complete</source>
-        <translation>
-            <numerusform>unknown payment completes</numerusform>
-            <numerusform>unknown payments complete</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>unknown payments fail as not charged</source>
-        <translation>
-            <numerusform>unknown payment fails as not charged</numerusform>
-            <numerusform>unknown payments fail as not charged</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>unknown refunds complete</source>
-        <translation>
-            <numerusform>unknown refund completes</numerusform>
-            <numerusform>unknown refunds complete</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>wait: something is still under way</source>
-        <translation>
-            <numerusform>waits: something is still under way</numerusform>
-            <numerusform>wait: something is still under way</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>are asked for at the provider first</source>
-        <translation>
-            <numerusform>is asked for at the provider first</numerusform>
-            <numerusform>are asked for at the provider first</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>cases: %1</source>
         <comment>of which kind</comment>
         <translation>
@@ -166,6 +124,41 @@
         <translation>
             <numerusform>%n line</numerusform>
             <numerusform>%n lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown payments are completed</source>
+        <translation>
+            <numerusform>Unknown payments are completed</numerusform>
+            <numerusform>Unknown payments are completed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown payments fail as not charged</source>
+        <translation>
+            <numerusform>Unknown payments fail as not charged</numerusform>
+            <numerusform>Unknown payments fail as not charged</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown refunds are completed</source>
+        <translation>
+            <numerusform>Unknown refunds are completed</numerusform>
+            <numerusform>Unknown refunds are completed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>deferred: a call is still in flight</source>
+        <translation>
+            <numerusform>deferred: a call is still in flight</numerusform>
+            <numerusform>deferred: a call is still in flight</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>get a status inquiry first</source>
+        <translation>
+            <numerusform>get a status inquiry first</numerusform>
+            <numerusform>get a status inquiry first</numerusform>
         </translation>
     </message>
 </context>
@@ -192,62 +185,62 @@
 <context>
     <name>Standing</name>
     <message numerus="yes">
-        <source>It takes no new payments; %n are still on their way.</source>
+        <source>It accepts no new payments; %n are still in flight.</source>
         <translation>
-            <numerusform>It takes no new payments; %n is still on its way.</numerusform>
-            <numerusform>It takes no new payments; %n are still on their way.</numerusform>
+            <numerusform>It accepts no new payments; %n is still in flight.</numerusform>
+            <numerusform>It accepts no new payments; %n are still in flight.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Recovering %n payments after an unclean end.</source>
+        <source>Recovering %n payments after an unclean shutdown.</source>
         <translation>
-            <numerusform>Recovering %n payment after an unclean end.</numerusform>
-            <numerusform>Recovering %n payments after an unclean end.</numerusform>
+            <numerusform>Recovering %n payment after an unclean shutdown.</numerusform>
+            <numerusform>Recovering %n payments after an unclean shutdown.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>UnknownWork</name>
     <message numerus="yes">
-        <source>%n taken.</source>
+        <source>%n assigned to you.</source>
         <translation>
-            <numerusform>%n taken.</numerusform>
-            <numerusform>%n taken.</numerusform>
+            <numerusform>%n assigned to you.</numerusform>
+            <numerusform>%n assigned to you.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n given back.</source>
+        <source>%n unassigned.</source>
         <translation>
-            <numerusform>%n given back.</numerusform>
-            <numerusform>%n given back.</numerusform>
+            <numerusform>%n unassigned.</numerusform>
+            <numerusform>%n unassigned.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n handed over.</source>
+        <source>%n reassigned.</source>
         <translation>
-            <numerusform>%n handed over.</numerusform>
-            <numerusform>%n handed over.</numerusform>
+            <numerusform>%n reassigned.</numerusform>
+            <numerusform>%n reassigned.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The note stands at %n payments.</source>
+        <source>Note added to %n payments.</source>
         <translation>
-            <numerusform>The note stands at %n payment.</numerusform>
-            <numerusform>The note stands at %n payments.</numerusform>
+            <numerusform>Note added.</numerusform>
+            <numerusform>Note added to %n payments.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n are asked about next.</source>
+        <source>%n queued since %1: no running engine has the recovery role.</source>
         <translation>
-            <numerusform>%n is asked about next.</numerusform>
-            <numerusform>%n are asked about next.</numerusform>
+            <numerusform>%n queued since %1: no running engine has the recovery role.</numerusform>
+            <numerusform>%n queued since %1: no running engine has the recovery role.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n queued since %1: no engine runs that asks providers.</source>
+        <source>%n status inquiries queued.</source>
         <translation>
-            <numerusform>%n queued since %1: no engine runs that asks providers.</numerusform>
-            <numerusform>%n queued since %1: no engine runs that asks providers.</numerusform>
+            <numerusform>%n status inquiry queued.</numerusform>
+            <numerusform>%n status inquiries queued.</numerusform>
         </translation>
     </message>
 </context>
@@ -262,11 +255,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n answered</source>
+        <source>%n acknowledged or snoozed</source>
         <comment>alarms</comment>
         <translation>
-            <numerusform>%n answered</numerusform>
-            <numerusform>%n answered</numerusform>
+            <numerusform>%n acknowledged or snoozed</numerusform>
+            <numerusform>%n acknowledged or snoozed</numerusform>
         </translation>
     </message>
 </context>
@@ -284,27 +277,27 @@
 <context>
     <name>tekil::ui::Desk</name>
     <message numerus="yes">
-        <source>%n payments are on their way.</source>
+        <source>%n payments are in flight.</source>
         <translation>
-            <numerusform>%n payment is on its way.</numerusform>
-            <numerusform>%n payments are on their way.</numerusform>
+            <numerusform>%n payment is in flight.</numerusform>
+            <numerusform>%n payments are in flight.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n requests came in the last minute.</source>
+        <source>%n requests were received in the last minute.</source>
         <translation>
-            <numerusform>%n request came in the last minute.</numerusform>
-            <numerusform>%n requests came in the last minute.</numerusform>
+            <numerusform>%n request was received in the last minute.</numerusform>
+            <numerusform>%n requests were received in the last minute.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::FindResults</name>
     <message numerus="yes">
-        <source>%n found</source>
+        <source>%n results</source>
         <translation>
-            <numerusform>%n found</numerusform>
-            <numerusform>%n found</numerusform>
+            <numerusform>%n result</numerusform>
+            <numerusform>%n results</numerusform>
         </translation>
     </message>
 </context>
@@ -322,31 +315,31 @@
 <context>
     <name>tekil::ui::NewsBand</name>
     <message numerus="yes">
-        <source>Dismiss, %n more</source>
+        <source>Dismiss (%n more)</source>
         <translation>
-            <numerusform>Dismiss, %n more</numerusform>
-            <numerusform>Dismiss, %n more</numerusform>
+            <numerusform>Dismiss (%n more)</numerusform>
+            <numerusform>Dismiss (%n more)</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::Rail</name>
     <message numerus="yes">
-        <source>%1, %n waiting</source>
+        <source>%1, %n pending</source>
         <translation>
-            <numerusform>%1, %n waiting</numerusform>
-            <numerusform>%1, %n waiting</numerusform>
+            <numerusform>%1, %n pending</numerusform>
+            <numerusform>%1, %n pending</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::RecordTable</name>
     <message numerus="yes">
-        <source>%n new, show</source>
+        <source>Show %n new</source>
         <comment>rows that arrived above</comment>
         <translation>
-            <numerusform>%n new, show</numerusform>
-            <numerusform>%n new, show</numerusform>
+            <numerusform>Show %n new</numerusform>
+            <numerusform>Show %n new</numerusform>
         </translation>
     </message>
 </context>
@@ -370,59 +363,59 @@
 <context>
     <name>tekil::ui::Timeline</name>
     <message numerus="yes">
-        <source>%1 idle, %n events folded</source>
+        <source>%1 idle, %n events collapsed</source>
         <comment>how long, how many</comment>
         <translation>
-            <numerusform>%1 idle, %n event folded</numerusform>
-            <numerusform>%1 idle, %n events folded</numerusform>
+            <numerusform>%1 idle, %n event collapsed</numerusform>
+            <numerusform>%1 idle, %n events collapsed</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::actions::ApprovalsPage</name>
     <message numerus="yes">
-        <source>The last %n, newest first.</source>
+        <source>Latest %n, newest first.</source>
         <translation>
-            <numerusform>The last one.</numerusform>
-            <numerusform>The last %n, newest first.</numerusform>
+            <numerusform>Latest request.</numerusform>
+            <numerusform>Latest %n, newest first.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n for you</source>
+        <source>%n to approve</source>
         <translation>
-            <numerusform>%n for you</numerusform>
-            <numerusform>%n for you</numerusform>
+            <numerusform>%n to approve</numerusform>
+            <numerusform>%n to approve</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n wait</source>
+        <source>%n pending</source>
         <translation>
-            <numerusform>%n waits</numerusform>
-            <numerusform>%n wait</numerusform>
+            <numerusform>%n pending</numerusform>
+            <numerusform>%n pending</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of yours</source>
+        <source>%n of yours open</source>
         <translation>
-            <numerusform>%n of yours</numerusform>
-            <numerusform>%n of yours</numerusform>
+            <numerusform>%n of yours open</numerusform>
+            <numerusform>%n of yours open</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
     <message numerus="yes">
-        <source>%1 has %n decimals.</source>
+        <source>%1 has %n decimal places.</source>
         <translation>
-            <numerusform>%1 has %n decimal.</numerusform>
-            <numerusform>%1 has %n decimals.</numerusform>
+            <numerusform>%1 has %n decimal place.</numerusform>
+            <numerusform>%1 has %n decimal places.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 has %n decimals; write %2 if that is what you mean.</source>
+        <source>%1 has %n decimal places. Did you mean %2?</source>
         <translation>
-            <numerusform>%1 has %n decimal; write %2 if that is what you mean.</numerusform>
-            <numerusform>%1 has %n decimals; write %2 if that is what you mean.</numerusform>
+            <numerusform>%1 has %n decimal place. Did you mean %2?</numerusform>
+            <numerusform>%1 has %n decimal places. Did you mean %2?</numerusform>
         </translation>
     </message>
 </context>
@@ -449,10 +442,10 @@
 <context>
     <name>tekil::ui::overview::OverviewPage</name>
     <message numerus="yes">
-        <source>%n engines run</source>
+        <source>%n engines running</source>
         <translation>
-            <numerusform>%n engine runs</numerusform>
-            <numerusform>%n engines run</numerusform>
+            <numerusform>%n engine running</numerusform>
+            <numerusform>%n engines running</numerusform>
         </translation>
     </message>
 </context>
@@ -469,32 +462,25 @@
 <context>
     <name>tekil::ui::reconciliation::CasesPanel</name>
     <message numerus="yes">
-        <source>%n cases, exact</source>
+        <source>%n cases in total</source>
         <translation>
-            <numerusform>%n case, exact</numerusform>
-            <numerusform>%n cases, exact</numerusform>
+            <numerusform>%n case in total</numerusform>
+            <numerusform>%n cases in total</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::FilesPanel</name>
     <message numerus="yes">
-        <source>%n files, exact</source>
+        <source>%n files in total</source>
         <translation>
-            <numerusform>%n file, exact</numerusform>
-            <numerusform>%n files, exact</numerusform>
+            <numerusform>%n file in total</numerusform>
+            <numerusform>%n files in total</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ImportPanel</name>
-    <message numerus="yes">
-        <source>%n more to come</source>
-        <translation>
-            <numerusform>%n more to come</numerusform>
-            <numerusform>%n more to come</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Import %n lines</source>
         <translation>
@@ -502,14 +488,21 @@
             <numerusform>Import %n lines</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n more files queued</source>
+        <translation>
+            <numerusform>%n more file queued</numerusform>
+            <numerusform>%n more files queued</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::PayoutsPanel</name>
     <message numerus="yes">
-        <source>%n payouts, exact</source>
+        <source>%n payouts in total</source>
         <translation>
-            <numerusform>%n payout, exact</numerusform>
-            <numerusform>%n payouts, exact</numerusform>
+            <numerusform>%n payout in total</numerusform>
+            <numerusform>%n payouts in total</numerusform>
         </translation>
     </message>
 </context>
@@ -526,10 +519,10 @@
 <context>
     <name>tekil::ui::reconciliation::ProposalsPanel</name>
     <message numerus="yes">
-        <source>%n proposals</source>
+        <source>%n suggestions</source>
         <translation>
-            <numerusform>%n proposal</numerusform>
-            <numerusform>%n proposals</numerusform>
+            <numerusform>%n suggestion</numerusform>
+            <numerusform>%n suggestions</numerusform>
         </translation>
     </message>
 </context>
@@ -543,39 +536,32 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n cases wait</source>
+        <source>%n open cases</source>
         <translation>
-            <numerusform>%n case waits</numerusform>
-            <numerusform>%n cases wait</numerusform>
+            <numerusform>%n open case</numerusform>
+            <numerusform>%n open cases</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::recovery::CauseList</name>
     <message numerus="yes">
-        <source>%n payments, one cause</source>
+        <source>%n payments, same cause</source>
         <translation>
-            <numerusform>%n payment, one cause</numerusform>
-            <numerusform>%n payments, one cause</numerusform>
+            <numerusform>%n payment, same cause</numerusform>
+            <numerusform>%n payments, same cause</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n payments, each needs its own look</source>
+        <source>%n payments to review individually</source>
         <translation>
-            <numerusform>%n payment, it needs its own look</numerusform>
-            <numerusform>%n payments, each needs its own look</numerusform>
+            <numerusform>%n payment to review individually</numerusform>
+            <numerusform>%n payments to review individually</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::recovery::PaymentsPanel</name>
-    <message numerus="yes">
-        <source>%n of one cause</source>
-        <translation>
-            <numerusform>%n of one cause</numerusform>
-            <numerusform>%n of one cause</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n selected</source>
         <translation>
@@ -591,10 +577,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n payments, exact</source>
+        <source>%n with the same cause</source>
         <translation>
-            <numerusform>%n payment, exact</numerusform>
-            <numerusform>%n payments, exact</numerusform>
+            <numerusform>%n with the same cause</numerusform>
+            <numerusform>%n with the same cause</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments in total</source>
+        <translation>
+            <numerusform>%n payment in total</numerusform>
+            <numerusform>%n payments in total</numerusform>
         </translation>
     </message>
 </context>
@@ -611,10 +604,10 @@
 <context>
     <name>tekil::ui::recovery::UnknownPage</name>
     <message numerus="yes">
-        <source>%n payments wait for proof</source>
+        <source>%n payments awaiting an outcome</source>
         <translation>
-            <numerusform>%n payment waits for proof</numerusform>
-            <numerusform>%n payments wait for proof</numerusform>
+            <numerusform>%n payment awaiting an outcome</numerusform>
+            <numerusform>%n payments awaiting an outcome</numerusform>
         </translation>
     </message>
 </context>

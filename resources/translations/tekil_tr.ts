@@ -5,7 +5,7 @@
     <name>AccountColumns</name>
     <message>
         <source>Owner</source>
-        <translation>Sahibi</translation>
+        <translation>Hesap sahibi</translation>
     </message>
     <message>
         <source>Reserved</source>
@@ -51,24 +51,12 @@
         <translation>tahsilat</translation>
     </message>
     <message>
-        <source>reversal</source>
-        <translation>ters kayıt</translation>
-    </message>
-    <message>
-        <source>plain account, may be overdrawn</source>
-        <translation>yalın hesap, eksiye düşebilir</translation>
-    </message>
-    <message>
-        <source>plain account, may not be overdrawn</source>
-        <translation>yalın hesap, eksiye düşemez</translation>
-    </message>
-    <message>
         <source>none active</source>
         <translation>aktif bloke yok</translation>
     </message>
     <message>
         <source>more than %1 active, %2</source>
-        <translation>%1 adetten çok aktif, %2</translation>
+        <translation>%1 adetten fazla aktif, %2</translation>
     </message>
     <message numerus="yes">
         <source>%n active, %1</source>
@@ -77,84 +65,17 @@
             <numerusform>%n aktif, %1</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n ended lately</source>
-        <comment>reservations</comment>
-        <translation>
-            <numerusform>son biten %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>proof only: payment is %1</source>
-        <translation>yalnız kanıtla: ödeme %1</translation>
-    </message>
-    <message>
-        <source>payment is %1</source>
-        <translation>ödeme %1</translation>
-    </message>
     <message>
         <source>completed %1</source>
         <translation>tamamlandı %1</translation>
     </message>
     <message>
         <source>released %1</source>
-        <translation>serbest bırakıldı %1</translation>
-    </message>
-    <message>
-        <source>Running balance equals the stored balance %1</source>
-        <translation>Yürüyen bakiye saklanan bakiyeye eşit: %1</translation>
-    </message>
-    <message>
-        <source>The books do not balance here: the stored balance %1 is not what the entries say</source>
-        <translation>Defterler burada tutmuyor: saklanan bakiye %1 kayıtların dediği değil</translation>
-    </message>
-    <message>
-        <source>The stored balance %1 is not what the entries say: %2</source>
-        <translation>Saklanan bakiye %1, kayıtların dediği %2</translation>
-    </message>
-    <message>
-        <source>The entries are being added up anew</source>
-        <translation>Kayıtlar yeniden toplanıyor</translation>
-    </message>
-    <message>
-        <source>Not checked now: no engine has added up its entries lately</source>
-        <translation>Şu an denetlenmedi: kayıtlarını son zamanda toplayan motor yok</translation>
-    </message>
-    <message>
-        <source>“%1” is not a field; there are account, owner, kind, currency and state.</source>
-        <translation>“%1” bir alan değil; account, owner, kind, currency ve state vardır.</translation>
-    </message>
-    <message>
-        <source>“%1:” wants a value after the colon.</source>
-        <translation>“%1:” iki noktadan sonra bir değer ister.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an account; write 101 or 101..199.</source>
-        <translation>“%1” bir hesap değil; 101 ya da 101..199 yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a kind: customer, merchant or system.</source>
-        <translation>“%1” bir tür değil: müşteri, işyeri ya da sistem.</translation>
+        <translation>kaldırıldı %1</translation>
     </message>
     <message>
         <source>“%1” is not a currency.</source>
-        <translation>“%1” bir para birimi değil.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a state: open or closed.</source>
-        <translation>“%1” bir durum değil: açık ya da kapalı.</translation>
-    </message>
-    <message>
-        <source>“%1” says again what another word says.</source>
-        <translation>“%1” başka bir sözcüğün dediğini yineliyor.</translation>
-    </message>
-    <message>
-        <source>Write a day, or a day and a time: 2026-03-04 14:00.</source>
-        <translation>Bir gün ya da gün ve saat yazın: 04.03.2026 14:00.</translation>
-    </message>
-    <message>
-        <source>This has not come yet.</source>
-        <translation>Bu daha gelmedi.</translation>
+        <translation>“%1” geçerli bir para birimi değil.</translation>
     </message>
     <message>
         <source>failed %1: %2</source>
@@ -163,31 +84,19 @@
     </message>
     <message>
         <source>resolution</source>
-        <translation>çözüm</translation>
+        <translation>sonuçlandırma</translation>
     </message>
     <message>
         <source>transfer</source>
-        <translation>aktarım</translation>
+        <translation>virman</translation>
     </message>
     <message>
         <source>write-off</source>
-        <translation>zarar yazma</translation>
-    </message>
-    <message>
-        <source>sharded in %1, may not be overdrawn</source>
-        <translation>%1 parçalı, eksiye düşemez</translation>
-    </message>
-    <message>
-        <source>append-only, all credits folded</source>
-        <translation>yalnız eklenen, tüm alacaklar katlandı</translation>
+        <translation>zarar kaydı</translation>
     </message>
     <message>
         <source>closed since %1</source>
-        <translation>%1 tarihinden beri kapalı</translation>
-    </message>
-    <message>
-        <source>refund is %1</source>
-        <translation>iade %1</translation>
+        <translation>kapanış %1</translation>
     </message>
     <message>
         <source>refunded %1</source>
@@ -196,7 +105,7 @@
     <message>
         <source>hot, %1 postings</source>
         <comment>how many a second</comment>
-        <translation>sıcak, %1 kayıt</translation>
+        <translation>yoğun hesap, %1 kayıt</translation>
     </message>
     <message>
         <source>clearing</source>
@@ -208,22 +117,13 @@
     </message>
     <message>
         <source>losses</source>
-        <translation>zararlar</translation>
-    </message>
-    <message>
-        <source>append-only, %1 of it not folded in yet</source>
-        <translation>yalnız eklenen, bunun %1 kadarı henüz katlanmadı</translation>
+        <translation>zarar</translation>
     </message>
     <message numerus="yes">
         <source>%1 entries</source>
         <translation>
             <numerusform>%1 kayıt</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 checked %2</source>
-        <comment>entries, and when</comment>
-        <translation>%1 denetlendi %2</translation>
     </message>
     <message>
         <source>adjustment</source>
@@ -237,485 +137,145 @@
         <source>failed refund</source>
         <translation>başarısız iade</translation>
     </message>
+    <message>
+        <source>%1 shards, no overdraft</source>
+        <translation>%1 parçalı, eksi bakiyeye kapalı</translation>
+    </message>
+    <message>
+        <source>append-only, all credits consolidated</source>
+        <translation>eklemeli, tüm alacaklar bakiyeye işlendi</translation>
+    </message>
+    <message>
+        <source>append-only, %1 not yet consolidated</source>
+        <translation>eklemeli, %1 henüz bakiyeye işlenmedi</translation>
+    </message>
+    <message>
+        <source>standard account, overdraft allowed</source>
+        <translation>standart hesap, eksi bakiyeye açık</translation>
+    </message>
+    <message>
+        <source>standard account, no overdraft</source>
+        <translation>standart hesap, eksi bakiyeye kapalı</translation>
+    </message>
+    <message>
+        <source>refund</source>
+        <translation>iade</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n recently ended</source>
+        <comment>reservations</comment>
+        <translation>
+            <numerusform>yakın zamanda kapanan %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refund %1</source>
+        <translation>iade %1</translation>
+    </message>
+    <message>
+        <source>awaiting outcome: payment %1</source>
+        <translation>sonuç bekleniyor: ödeme %1</translation>
+    </message>
+    <message>
+        <source>payment %1</source>
+        <translation>ödeme %1</translation>
+    </message>
+    <message>
+        <source>Running balance matches the stored balance %1</source>
+        <translation>Yürüyen bakiye kayıtlı bakiyeyle tutuyor: %1</translation>
+    </message>
+    <message>
+        <source>Out of balance: the stored balance %1 does not match the entries</source>
+        <translation>Bakiye farkı: kayıtlı bakiye (%1) hareketlerle tutmuyor</translation>
+    </message>
+    <message>
+        <source>The stored balance %1 does not match the sum of entries, %2</source>
+        <translation>Kayıtlı bakiye %1, hareket toplamı ise %2</translation>
+    </message>
+    <message>
+        <source>Recalculating the balance</source>
+        <translation>Bakiye yeniden hesaplanıyor</translation>
+    </message>
+    <message>
+        <source>Not checked: no engine has verified this account recently</source>
+        <translation>Kontrol edilmedi: bu hesabı yakın zamanda doğrulayan motor yok</translation>
+    </message>
+    <message>
+        <source>%1 checked at %2</source>
+        <comment>entries, and when</comment>
+        <translation>%1 kontrol edildi (%2)</translation>
+    </message>
+    <message>
+        <source>“%1” is not a field. Use account, owner, kind, currency or state.</source>
+        <translation>“%1” geçerli bir alan değil. account, owner, kind, currency veya state kullanın.</translation>
+    </message>
+    <message>
+        <source>“%1:” needs a value.</source>
+        <translation>“%1:” için bir değer girin.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an account number. Use 101 or 101..199.</source>
+        <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an account kind. Use customer, merchant or system.</source>
+        <translation>“%1” geçerli bir hesap türü değil. müşteri, işyeri veya sistem yazın.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a status. Use open or closed.</source>
+        <translation>“%1” geçerli bir durum değil. açık veya kapalı yazın.</translation>
+    </message>
+    <message>
+        <source>“%1” repeats an earlier filter term.</source>
+        <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
+    </message>
+    <message>
+        <source>Enter a date, with an optional time: 2026-03-04 14:00.</source>
+        <translation>Tarih veya tarih ve saat girin: 04.03.2026 14:00.</translation>
+    </message>
+    <message>
+        <source>This date is in the future.</source>
+        <translation>İleri bir tarih girilemez.</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
-    <message>
-        <source>It came without an id of its own.</source>
-        <translation>Kendi kimliği olmadan geldi.</translation>
-    </message>
-    <message>
-        <source>This is an error of the program: report it.</source>
-        <translation>Bu bir program hatasıdır: bildirin.</translation>
-    </message>
-    <message>
-        <source>Its id was used for something else.</source>
-        <translation>Kimliği başka bir şey için kullanılmış.</translation>
-    </message>
-    <message>
-        <source>Your login is no person of this database.</source>
-        <translation>Kullanıcınız bu veritabanının bir kişisi değil.</translation>
-    </message>
-    <message>
-        <source>Ask an admin to make one.</source>
-        <translation>Bir yöneticiden tanımlamasını isteyin.</translation>
-    </message>
     <message>
         <source>Your login is disabled.</source>
         <translation>Kullanıcınız devre dışı.</translation>
     </message>
     <message>
         <source>Ask an admin to enable it.</source>
-        <translation>Bir yöneticiden etkinleştirmesini isteyin.</translation>
-    </message>
-    <message>
-        <source>Your role may not do that.</source>
-        <translation>Rolünüz bunu yapamaz.</translation>
-    </message>
-    <message>
-        <source>Ask a person whose role may.</source>
-        <translation>Rolü uygun bir kişiden isteyin.</translation>
-    </message>
-    <message>
-        <source>The database does not know this kind of act.</source>
-        <translation>Veritabanı bu işlem türünü tanımıyor.</translation>
-    </message>
-    <message>
-        <source>Update the older one of console and database.</source>
-        <translation>Konsol ile veritabanından eski olanı güncelleyin.</translation>
-    </message>
-    <message>
-        <source>This kind of act is not available here yet.</source>
-        <translation>Bu işlem türü burada henüz kullanılamıyor.</translation>
+        <translation>Etkinleştirilmesi için yöneticinize başvurun.</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>Hiçbir şey değiştirilmedi.</translation>
-    </message>
-    <message>
-        <source>What it is about is not there.</source>
-        <translation>Konusu burada yok.</translation>
-    </message>
-    <message>
-        <source>Read the record again with F5.</source>
-        <translation>Kaydı F5 ile yeniden okuyun.</translation>
-    </message>
-    <message>
-        <source>There is no such request.</source>
-        <translation>Böyle bir talep yok.</translation>
-    </message>
-    <message>
-        <source>Read the list again with F5.</source>
-        <translation>Listeyi F5 ile yeniden okuyun.</translation>
-    </message>
-    <message>
-        <source>Its state does not allow that any more.</source>
-        <translation>Durumu buna artık izin vermiyor.</translation>
-    </message>
-    <message>
-        <source>Look at its state: what was asked for may have happened already.</source>
-        <translation>Durumuna bakın: talep edilen zaten olmuş olabilir.</translation>
-    </message>
-    <message>
-        <source>It is so already.</source>
-        <translation>Zaten öyle.</translation>
-    </message>
-    <message>
-        <source>There is nothing to do.</source>
-        <translation>Yapılacak bir şey yok.</translation>
-    </message>
-    <message>
-        <source>This change cannot be made.</source>
-        <translation>Bu değişiklik yapılamaz.</translation>
-    </message>
-    <message>
-        <source>Look at what the value may be.</source>
-        <translation>Değerin ne olabileceğine bakın.</translation>
-    </message>
-    <message>
-        <source>The amount does not fit this act.</source>
-        <translation>Tutar bu işleme uymuyor.</translation>
-    </message>
-    <message>
-        <source>Write another amount.</source>
-        <translation>Başka bir tutar yazın.</translation>
-    </message>
-    <message>
-        <source>The amount is more than is left.</source>
-        <translation>Tutar kalandan fazla.</translation>
-    </message>
-    <message>
-        <source>Write what is left, or less.</source>
-        <translation>Kalanı ya da daha azını yazın.</translation>
-    </message>
-    <message>
-        <source>The account it is taken from has too little.</source>
-        <translation>Alınacağı hesapta yeterli para yok.</translation>
-    </message>
-    <message>
-        <source>Ask for less, or wait until money has come in.</source>
-        <translation>Daha azını talep edin ya da para gelene kadar bekleyin.</translation>
-    </message>
-    <message>
-        <source>A request to the provider may still be under way.</source>
-        <translation>Sağlayıcıya giden bir istek hâlâ yolda olabilir.</translation>
-    </message>
-    <message>
-        <source>Wait some minutes until it cannot be, and ask again.</source>
-        <translation>Olamayacağı ana kadar birkaç dakika bekleyip yeniden talep edin.</translation>
-    </message>
-    <message>
-        <source>The reason is none for this act.</source>
-        <translation>Gerekçe bu işlem için geçerli değil.</translation>
-    </message>
-    <message>
-        <source>Choose another reason.</source>
-        <translation>Başka bir gerekçe seçin.</translation>
-    </message>
-    <message>
-        <source>A text is missing.</source>
-        <translation>Bir metin eksik.</translation>
-    </message>
-    <message>
-        <source>Write some words for the other person.</source>
-        <translation>Diğer kişi için birkaç söz yazın.</translation>
-    </message>
-    <message>
-        <source>The text is too long, or has signs that cannot be shown.</source>
-        <translation>Metin çok uzun ya da gösterilemeyen işaretler içeriyor.</translation>
-    </message>
-    <message>
-        <source>Make it shorter.</source>
-        <translation>Kısaltın.</translation>
-    </message>
-    <message>
-        <source>This act needs evidence.</source>
-        <translation>Bu işlem kanıt ister.</translation>
-    </message>
-    <message>
-        <source>Say what proves it, or attach a file.</source>
-        <translation>Neyin kanıtladığını yazın ya da dosya ekleyin.</translation>
-    </message>
-    <message>
-        <source>The evidence could not be read.</source>
-        <translation>Kanıt okunamadı.</translation>
-    </message>
-    <message>
-        <source>Attach it anew.</source>
-        <translation>Yeniden ekleyin.</translation>
-    </message>
-    <message>
-        <source>The file is not there.</source>
-        <translation>Dosya burada yok.</translation>
-    </message>
-    <message>
-        <source>The file is no PDF, PNG or CSV of at most 10 MiB.</source>
-        <translation>Dosya en çok 10 MiB&apos;lik bir PDF, PNG ya da CSV değil.</translation>
+        <translation>Değişiklik yapılmadı.</translation>
     </message>
     <message>
         <source>Attach another file.</source>
         <translation>Başka bir dosya ekleyin.</translation>
     </message>
     <message>
-        <source>It has changed since you looked at it.</source>
-        <translation>Siz baktıktan sonra değişti.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Look at what it is now, then decide again.</source>
-        <translation>Hiçbir şey değiştirilmedi. Şimdiki hâline bakıp yeniden karar verin.</translation>
-    </message>
-    <message>
-        <source>The same was asked for already, and is not over.</source>
-        <translation>Aynısı zaten talep edilmiş ve bitmemiş.</translation>
-    </message>
-    <message>
-        <source>Follow that request under Approvals.</source>
-        <translation>O talebi Onaylar sayfasında izleyin.</translation>
-    </message>
-    <message>
-        <source>The database does not know this decision.</source>
-        <translation>Veritabanı bu kararı tanımıyor.</translation>
-    </message>
-    <message>
-        <source>You made this request; another person must decide.</source>
-        <translation>Bu talebi siz yaptınız; başka biri karar vermeli.</translation>
-    </message>
-    <message>
-        <source>You can withdraw it.</source>
-        <translation>Geri çekebilirsiniz.</translation>
-    </message>
-    <message>
-        <source>It is about you; another person must decide.</source>
-        <translation>Sizinle ilgili; başka biri karar vermeli.</translation>
-    </message>
-    <message>
-        <source>Leave it to another decider.</source>
-        <translation>Başka bir karar verene bırakın.</translation>
-    </message>
-    <message>
-        <source>You have decided this already.</source>
-        <translation>Buna zaten karar verdiniz.</translation>
-    </message>
-    <message>
-        <source>Another decider must follow.</source>
-        <translation>Bir karar veren daha gerekir.</translation>
-    </message>
-    <message>
-        <source>It does not wait for a decision any more.</source>
-        <translation>Artık karar beklemiyor.</translation>
-    </message>
-    <message>
-        <source>Look at what became of it.</source>
-        <translation>Ne olduğuna bakın.</translation>
-    </message>
-    <message>
-        <source>It has expired. Nothing has moved.</source>
-        <translation>Süresi doldu. Para hareketi olmadı.</translation>
-    </message>
-    <message>
-        <source>Whoever still wants it asks again.</source>
-        <translation>Hâlâ isteyen yeniden talep eder.</translation>
-    </message>
-    <message>
-        <source>The request has changed since you looked at it.</source>
-        <translation>Talep siz baktıktan sonra değişti.</translation>
-    </message>
-    <message>
-        <source>Look at it again, then decide.</source>
-        <translation>Yeniden bakın, sonra karar verin.</translation>
-    </message>
-    <message>
-        <source>What you saw is not what was asked for.</source>
-        <translation>Gördüğünüz, talep edilen değil.</translation>
-    </message>
-    <message>
-        <source>Read it again with F5, then decide.</source>
-        <translation>F5 ile yeniden okuyun, sonra karar verin.</translation>
-    </message>
-    <message>
-        <source>The amount is above what your role may approve.</source>
-        <translation>Tutar rolünüzün onaylayabileceğinin üzerinde.</translation>
-    </message>
-    <message>
-        <source>Leave it to a person with a higher limit.</source>
-        <translation>Sınırı daha yüksek bir kişiye bırakın.</translation>
-    </message>
-    <message>
-        <source>Whoever asked is disabled, or may not ask any more.</source>
-        <translation>Talep eden devre dışı ya da artık talep edemez.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved. Another person must ask for it.</source>
-        <translation>Para hareketi olmadı. Başka biri talep etmeli.</translation>
-    </message>
-    <message>
-        <source>Somebody who approved is disabled, or may not decide any more.</source>
-        <translation>Onaylayanlardan biri devre dışı ya da artık karar veremez.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved. It must be asked for again.</source>
-        <translation>Para hareketi olmadı. Yeniden talep edilmeli.</translation>
-    </message>
-    <message>
-        <source>Somebody else asked for it.</source>
-        <translation>Bunu başka biri talep etti.</translation>
-    </message>
-    <message>
-        <source>Only they can withdraw it.</source>
-        <translation>Yalnızca o geri çekebilir.</translation>
-    </message>
-    <message>
-        <source>Somebody else works on it.</source>
-        <translation>Üzerinde başka biri çalışıyor.</translation>
-    </message>
-    <message>
-        <source>Ask them to hand it over.</source>
-        <translation>Devretmesini isteyin.</translation>
-    </message>
-    <message>
-        <source>It is not with you.</source>
-        <translation>Sizde değil.</translation>
-    </message>
-    <message>
-        <source>Take it first.</source>
-        <translation>Önce üstlenin.</translation>
-    </message>
-    <message>
-        <source>There is no such person who may work on it.</source>
-        <translation>Üzerinde çalışabilecek böyle bir kişi yok.</translation>
-    </message>
-    <message>
-        <source>Choose another person.</source>
-        <translation>Başka bir kişi seçin.</translation>
-    </message>
-    <message>
-        <source>This provider cannot be asked.</source>
-        <translation>Bu sağlayıcıya sorulamaz.</translation>
-    </message>
-    <message>
-        <source>Its settlement file or two people with evidence end it.</source>
-        <translation>Mutabakat dosyası ya da kanıtlı iki kişi sonuçlandırır.</translation>
-    </message>
-    <message>
-        <source>It was asked a moment ago.</source>
-        <translation>Az önce soruldu.</translation>
-    </message>
-    <message>
-        <source>Wait a little for its answer.</source>
-        <translation>Yanıtı için biraz bekleyin.</translation>
-    </message>
-    <message>
-        <source>An alarm is shelved for a minute to eight hours.</source>
-        <translation>Bir alarm bir dakika ile sekiz saat arası ertelenir.</translation>
-    </message>
-    <message>
-        <source>Choose an end within eight hours.</source>
-        <translation>Sekiz saat içinde bir bitiş seçin.</translation>
-    </message>
-    <message>
-        <source>The books refused it.</source>
-        <translation>Defter bunu kabul etmedi.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved. Look at the account it is about.</source>
-        <translation>Para hareketi olmadı. İlgili hesaba bakın.</translation>
-    </message>
-    <message>
-        <source>The provider declined it.</source>
-        <translation>Sağlayıcı reddetti.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved. Ask the provider why.</source>
-        <translation>Para hareketi olmadı. Nedenini sağlayıcıya sorun.</translation>
-    </message>
-    <message>
-        <source>This content was imported before.</source>
-        <translation>Bu içerik daha önce içe aktarıldı.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. Look at that file.</source>
-        <translation>Hiçbir şey değişmedi. O dosyaya bakın.</translation>
-    </message>
-    <message>
         <source>The file is larger than 128 MiB.</source>
-        <translation>Dosya 128 MiB&apos;den büyük.</translation>
-    </message>
-    <message>
-        <source>Pack it with gzip or zip, or put it into the provider&apos;s folder.</source>
-        <translation>Dosyayı gzip ya da zip ile sıkıştırın ya da sağlayıcının klasörüne koyun.</translation>
-    </message>
-    <message>
-        <source>What was sent is not in its form.</source>
-        <translation>Gönderilen, beklenen biçimde değil.</translation>
-    </message>
-    <message>
-        <source>Give the file a shorter name, or report it as an error of the program.</source>
-        <translation>Dosyaya daha kısa bir ad verin ya da program hatası olarak bildirin.</translation>
-    </message>
-    <message>
-        <source>Parts of the file did not arrive.</source>
-        <translation>Dosyanın bazı parçaları ulaşmadı.</translation>
-    </message>
-    <message>
-        <source>Send it again: only what is missing is sent.</source>
-        <translation>Yeniden gönderin: yalnızca eksik olan gönderilir.</translation>
-    </message>
-    <message>
-        <source>What arrived is not the file that was announced.</source>
-        <translation>Ulaşan, bildirilen dosya değil.</translation>
-    </message>
-    <message>
-        <source>The file may have changed meanwhile. Send it again.</source>
-        <translation>Dosya bu arada değişmiş olabilir. Yeniden gönderin.</translation>
-    </message>
-    <message>
-        <source>You have too much open already.</source>
-        <translation>Zaten çok fazla açık işiniz var.</translation>
-    </message>
-    <message>
-        <source>End something first, or wait until it has ended.</source>
-        <translation>Önce bir şeyi sonlandırın ya da bitmesini bekleyin.</translation>
-    </message>
-    <message>
-        <source>The name has signs that it may not have.</source>
-        <translation>Adda bulunmaması gereken işaretler var.</translation>
-    </message>
-    <message>
-        <source>Write 1 to 63 of a-z, 0-9 and -, with a letter or a digit first.</source>
-        <translation>a-z, 0-9 ve - işaretlerinden 1 ile 63 arası yazın; ilki harf ya da rakam olsun.</translation>
-    </message>
-    <message>
-        <source>A profile that is shipped has this name.</source>
-        <translation>Programla gelen bir profil bu adı taşıyor.</translation>
-    </message>
-    <message>
-        <source>Choose another name.</source>
-        <translation>Başka bir ad seçin.</translation>
-    </message>
-    <message>
-        <source>You brought the file; another person must decide.</source>
-        <translation>Dosyayı siz getirdiniz; başka biri karar vermeli.</translation>
+        <translation>Dosya 128 MiB sınırını aşıyor.</translation>
     </message>
     <message>
         <source>Done: %1.</source>
         <comment>what was done</comment>
-        <translation>Yapıldı: %1.</translation>
-    </message>
-    <message>
-        <source>The amount needs one more decider.</source>
-        <translation>Tutar bir karar veren daha ister.</translation>
-    </message>
-    <message>
-        <source>It was refused: %1.</source>
-        <translation>Kabul edilmedi: %1.</translation>
+        <translation>Tamamlandı: %1.</translation>
     </message>
     <message>
         <source>Sending: %1.</source>
         <translation>Gönderiliyor: %1.</translation>
     </message>
     <message>
-        <source>Outcome not known, checking: %1.</source>
-        <translation>Sonuç bilinmiyor, soruluyor: %1.</translation>
-    </message>
-    <message>
-        <source>It was sent at %1. It is not sent again.</source>
-        <translation>%1 saatinde gönderildi. Yeniden gönderilmez.</translation>
-    </message>
-    <message>
         <source>Not sent: %1.</source>
         <translation>Gönderilmedi: %1.</translation>
     </message>
     <message>
-        <source>There was no connection. Nothing was done.</source>
-        <translation>Bağlantı yoktu. Hiçbir şey yapılmadı.</translation>
-    </message>
-    <message>
-        <source>It did not arrive: %1.</source>
-        <translation>Ulaşmadı: %1.</translation>
-    </message>
-    <message>
-        <source>It was sent at %1, and nothing was done. Do it again if it is wanted.</source>
-        <translation>%1 saatinde gönderildi ve hiçbir şey yapılmadı. İsteniyorsa yeniden yapın.</translation>
-    </message>
-    <message>
-        <source>It was sent at %1, and nothing was done. It may be sent again.</source>
-        <translation>%1 saatinde gönderildi ve hiçbir şey yapılmadı. Yeniden gönderilebilir.</translation>
-    </message>
-    <message>
-        <source>Something else worked on it just now.</source>
-        <translation>Şu anda başka bir işlem üzerinde çalışıyordu.</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Try again.</source>
-        <translation>Hiçbir şey değiştirilmedi. Yeniden deneyin.</translation>
-    </message>
-    <message>
-        <source>The database could not do it.</source>
-        <translation>Veritabanı bunu yapamadı.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. It said: %1</source>
-        <translation>Hiçbir şey değiştirilmedi. Şunu söyledi: %1</translation>
+        <translation>Değişiklik yapılmadı. Yeniden deneyin.</translation>
     </message>
     <message>
         <source>support</source>
@@ -736,23 +296,6 @@
     <message>
         <source>admin</source>
         <translation>yönetici</translation>
-    </message>
-    <message>
-        <source>Your role (%1) does not decide; finance does.</source>
-        <translation>Rolünüz (%1) karar vermez; finans verir.</translation>
-    </message>
-    <message>
-        <source>Your role (%1) only reads; operations and finance act.</source>
-        <translation>Rolünüz (%1) yalnızca okur; operasyon ve finans işlem yapar.</translation>
-    </message>
-    <message>
-        <source>%1 works on it.</source>
-        <comment>a person</comment>
-        <translation>Üzerinde %1 çalışıyor.</translation>
-    </message>
-    <message>
-        <source>Ask %1 to hand it over.</source>
-        <translation>%1 kişisinden devretmesini isteyin.</translation>
     </message>
     <message>
         <source>The operator is not bound to its database login.</source>
@@ -778,25 +321,469 @@
         <source>Apply or reject that file first.</source>
         <translation>Önce o dosyayı uygulayın veya reddedin.</translation>
     </message>
+    <message>
+        <source>The action has no ID.</source>
+        <translation>İşlemin kimliği yok.</translation>
+    </message>
+    <message>
+        <source>This is a bug in Tekil. Please report it.</source>
+        <translation>Bu bir yazılım hatasıdır. Lütfen bildirin.</translation>
+    </message>
+    <message>
+        <source>The action&apos;s ID was already used for another action.</source>
+        <translation>Bu işlem kimliği başka bir işlemde kullanılmış.</translation>
+    </message>
+    <message>
+        <source>Your login is not an operator in this database.</source>
+        <translation>Kullanıcınız bu veritabanında operatör olarak tanımlı değil.</translation>
+    </message>
+    <message>
+        <source>Ask an admin to add you.</source>
+        <translation>Tanımlama için yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>Your role does not allow this action.</source>
+        <translation>Bu işlem için yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Ask an operator with the required role.</source>
+        <translation>Yetkili bir operatöre başvurun.</translation>
+    </message>
+    <message>
+        <source>The database does not support this action.</source>
+        <translation>Veritabanı bu işlemi desteklemiyor.</translation>
+    </message>
+    <message>
+        <source>Upgrade the console or the database, whichever is older.</source>
+        <translation>Konsol ve veritabanından sürümü eski olanı güncelleyin.</translation>
+    </message>
+    <message>
+        <source>This action is not available yet.</source>
+        <translation>Bu işlem henüz kullanılamıyor.</translation>
+    </message>
+    <message>
+        <source>Record not found.</source>
+        <translation>Kayıt bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Press F5 to refresh the record.</source>
+        <translation>Kaydı F5 ile yenileyin.</translation>
+    </message>
+    <message>
+        <source>Request not found.</source>
+        <translation>Talep bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Press F5 to refresh the list.</source>
+        <translation>Listeyi F5 ile yenileyin.</translation>
+    </message>
+    <message>
+        <source>The record&apos;s status no longer allows this action.</source>
+        <translation>Kaydın durumu artık bu işleme uygun değil.</translation>
+    </message>
+    <message>
+        <source>Check its status: the action may already be complete.</source>
+        <translation>Durumunu kontrol edin; işlem daha önce yapılmış olabilir.</translation>
+    </message>
+    <message>
+        <source>This change is already in effect.</source>
+        <translation>Bu değişiklik zaten geçerli.</translation>
+    </message>
+    <message>
+        <source>No action is needed.</source>
+        <translation>İşlem yapmanız gerekmiyor.</translation>
+    </message>
+    <message>
+        <source>This change is not valid.</source>
+        <translation>Değişiklik geçersiz.</translation>
+    </message>
+    <message>
+        <source>Check the allowed values.</source>
+        <translation>İzin verilen değerleri kontrol edin.</translation>
+    </message>
+    <message>
+        <source>The amount is not valid for this action.</source>
+        <translation>Tutar bu işlem için geçersiz.</translation>
+    </message>
+    <message>
+        <source>Enter a different amount.</source>
+        <translation>Farklı bir tutar girin.</translation>
+    </message>
+    <message>
+        <source>The amount exceeds the remaining amount.</source>
+        <translation>Tutar, kalan tutarı aşıyor.</translation>
+    </message>
+    <message>
+        <source>Enter the remaining amount or less.</source>
+        <translation>En çok kalan tutar kadar girin.</translation>
+    </message>
+    <message>
+        <source>The source account has insufficient funds.</source>
+        <translation>Kaynak hesabın bakiyesi yetersiz.</translation>
+    </message>
+    <message>
+        <source>Request a smaller amount, or wait until the account is funded.</source>
+        <translation>Daha düşük bir tutar talep edin veya hesaba para girmesini bekleyin.</translation>
+    </message>
+    <message>
+        <source>A call to the provider may still be in flight.</source>
+        <translation>Sağlayıcıya gönderilen istek hâlâ işlemde olabilir.</translation>
+    </message>
+    <message>
+        <source>Wait a few minutes for its send deadline to pass, then try again.</source>
+        <translation>Gönderim süresinin dolması için birkaç dakika bekleyip yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>The reason is not valid for this action.</source>
+        <translation>Gerekçe bu işlem için geçerli değil.</translation>
+    </message>
+    <message>
+        <source>Select a different reason.</source>
+        <translation>Başka bir gerekçe seçin.</translation>
+    </message>
+    <message>
+        <source>A comment is required.</source>
+        <translation>Açıklama zorunludur.</translation>
+    </message>
+    <message>
+        <source>Enter a comment and try again.</source>
+        <translation>Açıklama girip yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>The text is too long or contains control characters.</source>
+        <translation>Metin çok uzun veya geçersiz karakter içeriyor.</translation>
+    </message>
+    <message>
+        <source>Shorten or retype the text.</source>
+        <translation>Metni kısaltın veya yeniden yazın.</translation>
+    </message>
+    <message>
+        <source>This action requires evidence.</source>
+        <translation>Bu işlem için kanıt zorunludur.</translation>
+    </message>
+    <message>
+        <source>Describe the evidence or attach a file.</source>
+        <translation>Kanıtı açıklayın veya dosya ekleyin.</translation>
+    </message>
+    <message>
+        <source>The evidence is not valid.</source>
+        <translation>Kanıt geçersiz.</translation>
+    </message>
+    <message>
+        <source>Attach it again.</source>
+        <translation>Yeniden ekleyin.</translation>
+    </message>
+    <message>
+        <source>File not found.</source>
+        <translation>Dosya bulunamadı.</translation>
+    </message>
+    <message>
+        <source>The file must be a PDF, PNG or CSV of at most 10 MiB.</source>
+        <translation>Dosya PDF, PNG veya CSV olmalı ve 10 MiB sınırını aşmamalıdır.</translation>
+    </message>
+    <message>
+        <source>The record has changed since you opened it.</source>
+        <translation>Kayıt siz açtıktan sonra değişti.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Review the record and try again.</source>
+        <translation>Değişiklik yapılmadı. Kaydı inceleyip yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>A request for this action is already open.</source>
+        <translation>Bu işlem için zaten açık bir talep var.</translation>
+    </message>
+    <message>
+        <source>Find it on the Approvals page.</source>
+        <translation>Talebi Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The database does not support this decision.</source>
+        <translation>Veritabanı bu kararı desteklemiyor.</translation>
+    </message>
+    <message>
+        <source>You cannot approve your own request.</source>
+        <translation>Kendi talebinizi onaylayamazsınız.</translation>
+    </message>
+    <message>
+        <source>Wait for an approver, or withdraw it.</source>
+        <translation>Onaycıyı bekleyin veya talebi geri çekin.</translation>
+    </message>
+    <message>
+        <source>You cannot approve a request about yourself.</source>
+        <translation>Kendinizle ilgili bir talebi onaylayamazsınız.</translation>
+    </message>
+    <message>
+        <source>Ask another approver.</source>
+        <translation>Başka bir onaycıya başvurun.</translation>
+    </message>
+    <message>
+        <source>You have already reviewed this request.</source>
+        <translation>Bu talep için daha önce karar verdiniz.</translation>
+    </message>
+    <message>
+        <source>Another approver is required.</source>
+        <translation>Başka bir onaycının onayı gerekiyor.</translation>
+    </message>
+    <message>
+        <source>This request is no longer pending.</source>
+        <translation>Talep artık onay beklemiyor.</translation>
+    </message>
+    <message>
+        <source>Check its current status.</source>
+        <translation>Güncel durumunu kontrol edin.</translation>
+    </message>
+    <message>
+        <source>This request has expired. No money was moved.</source>
+        <translation>Talebin süresi doldu. Para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>Submit a new request.</source>
+        <translation>Yeni bir talep oluşturun.</translation>
+    </message>
+    <message>
+        <source>The request has changed since you opened it.</source>
+        <translation>Talep siz açtıktan sonra değişti.</translation>
+    </message>
+    <message>
+        <source>Review it again before you decide.</source>
+        <translation>Karar vermeden önce yeniden inceleyin.</translation>
+    </message>
+    <message>
+        <source>The preview you saw differs from the request.</source>
+        <translation>Gördüğünüz önizleme taleple uyuşmuyor.</translation>
+    </message>
+    <message>
+        <source>Press F5 to refresh, then review it again.</source>
+        <translation>F5 ile yenileyip yeniden inceleyin.</translation>
+    </message>
+    <message>
+        <source>The amount exceeds your approval limit.</source>
+        <translation>Tutar onay limitinizi aşıyor.</translation>
+    </message>
+    <message>
+        <source>Ask an approver with a higher limit.</source>
+        <translation>Limiti daha yüksek bir onaycıya başvurun.</translation>
+    </message>
+    <message>
+        <source>The requester is disabled or no longer has permission.</source>
+        <translation>Talep eden devre dışı veya artık yetkili değil.</translation>
+    </message>
+    <message>
+        <source>No money was moved. Another operator must submit a new request.</source>
+        <translation>Para hareketi olmadı. Başka bir operatör yeni talep oluşturmalı.</translation>
+    </message>
+    <message>
+        <source>An approver is disabled or no longer has permission.</source>
+        <translation>Onaycılardan biri devre dışı veya artık yetkili değil.</translation>
+    </message>
+    <message>
+        <source>No money was moved. Submit a new request.</source>
+        <translation>Para hareketi olmadı. Yeni bir talep oluşturun.</translation>
+    </message>
+    <message>
+        <source>This request belongs to another operator.</source>
+        <translation>Bu talep başka bir operatöre ait.</translation>
+    </message>
+    <message>
+        <source>Only the requester can withdraw it.</source>
+        <translation>Yalnızca talep eden geri çekebilir.</translation>
+    </message>
+    <message>
+        <source>Assigned to another operator.</source>
+        <translation>Başka bir operatöre atanmış.</translation>
+    </message>
+    <message>
+        <source>Ask the assignee to reassign it.</source>
+        <translation>Sorumludan size atamasını isteyin.</translation>
+    </message>
+    <message>
+        <source>Not assigned to you.</source>
+        <translation>Size atanmamış.</translation>
+    </message>
+    <message>
+        <source>Assign it to yourself first.</source>
+        <translation>Önce üzerinize alın.</translation>
+    </message>
+    <message>
+        <source>This operator cannot be the assignee.</source>
+        <translation>Bu operatöre atama yapılamaz.</translation>
+    </message>
+    <message>
+        <source>Select another operator.</source>
+        <translation>Başka bir operatör seçin.</translation>
+    </message>
+    <message>
+        <source>This provider has no status inquiry.</source>
+        <translation>Bu sağlayıcı durum sorgusunu desteklemiyor.</translation>
+    </message>
+    <message>
+        <source>Import its settlement file, or request a manual resolution with evidence.</source>
+        <translation>Mutabakat dosyasını içe aktarın veya kanıt ekleyerek manuel sonuçlandırma talep edin.</translation>
+    </message>
+    <message>
+        <source>A status inquiry was just sent.</source>
+        <translation>Az önce durum sorgusu gönderildi.</translation>
+    </message>
+    <message>
+        <source>Wait for the response.</source>
+        <translation>Yanıtı bekleyin.</translation>
+    </message>
+    <message>
+        <source>An alarm can be snoozed for one minute to eight hours.</source>
+        <translation>Alarm en az bir dakika, en çok sekiz saat ertelenebilir.</translation>
+    </message>
+    <message>
+        <source>Select a duration in that range.</source>
+        <translation>Bu aralıkta bir süre seçin.</translation>
+    </message>
+    <message>
+        <source>The ledger rejected the entries.</source>
+        <translation>Kayıtlar muhasebeleştirilemedi.</translation>
+    </message>
+    <message>
+        <source>No money was moved. Check the account.</source>
+        <translation>Para hareketi olmadı. İlgili hesabı kontrol edin.</translation>
+    </message>
+    <message>
+        <source>The provider declined the request.</source>
+        <translation>Sağlayıcı işlemi reddetti.</translation>
+    </message>
+    <message>
+        <source>No money was moved. Contact the provider for the reason.</source>
+        <translation>Para hareketi olmadı. Nedeni için sağlayıcıyla görüşün.</translation>
+    </message>
+    <message>
+        <source>This file has already been imported.</source>
+        <translation>Bu dosya daha önce içe aktarılmış.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Open the earlier import.</source>
+        <translation>Değişiklik yapılmadı. Önceki aktarımı inceleyin.</translation>
+    </message>
+    <message>
+        <source>Compress it with gzip or zip, or put it in the provider&apos;s watched folder.</source>
+        <translation>Dosyayı gzip veya zip ile sıkıştırın ya da sağlayıcının izlenen klasörüne koyun.</translation>
+    </message>
+    <message>
+        <source>The upload is not valid.</source>
+        <translation>Yükleme geçersiz.</translation>
+    </message>
+    <message>
+        <source>Shorten the file name. If that does not help, report a bug.</source>
+        <translation>Dosya adını kısaltın. Sorun sürerse hata bildirin.</translation>
+    </message>
+    <message>
+        <source>The upload is incomplete.</source>
+        <translation>Yükleme tamamlanmadı.</translation>
+    </message>
+    <message>
+        <source>Upload the file again. Only the missing parts are sent.</source>
+        <translation>Dosyayı yeniden yükleyin. Yalnızca eksik parçalar gönderilir.</translation>
+    </message>
+    <message>
+        <source>The uploaded file does not match its checksum.</source>
+        <translation>Yüklenen dosyanın özet değeri tutmuyor.</translation>
+    </message>
+    <message>
+        <source>The file may have changed during the upload. Upload it again.</source>
+        <translation>Dosya yükleme sırasında değişmiş olabilir. Yeniden yükleyin.</translation>
+    </message>
+    <message>
+        <source>You have too many open items.</source>
+        <translation>Açık işlem sınırına ulaştınız.</translation>
+    </message>
+    <message>
+        <source>Finish or cancel one, then try again.</source>
+        <translation>Birini tamamlayıp veya iptal edip yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>The name is not valid.</source>
+        <translation>Ad geçersiz.</translation>
+    </message>
+    <message>
+        <source>Use 1 to 63 characters from a-z, 0-9 and -, starting with a letter or digit.</source>
+        <translation>a-z, 0-9 ve - karakterleriyle 1–63 karakterlik bir ad girin. Ad, harf veya rakamla başlamalıdır.</translation>
+    </message>
+    <message>
+        <source>A built-in profile has this name.</source>
+        <translation>Bu ad hazır bir profile ait.</translation>
+    </message>
+    <message>
+        <source>Enter a different name.</source>
+        <translation>Farklı bir ad girin.</translation>
+    </message>
+    <message>
+        <source>You cannot approve a file that you uploaded.</source>
+        <translation>Kendi yüklediğiniz dosyayı onaylayamazsınız.</translation>
+    </message>
+    <message>
+        <source>This amount needs one more approver.</source>
+        <translation>Bu tutar için bir onay daha gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Assigned to %1.</source>
+        <comment>a person</comment>
+        <translation>Sorumlusu %1.</translation>
+    </message>
+    <message>
+        <source>Ask %1 to reassign it.</source>
+        <translation>Size ataması için %1 ile görüşün.</translation>
+    </message>
+    <message>
+        <source>The action was refused: %1.</source>
+        <translation>İşlem reddedildi: %1.</translation>
+    </message>
+    <message>
+        <source>Outcome unknown, checking: %1.</source>
+        <translation>Sonuç belirsiz, kontrol ediliyor: %1.</translation>
+    </message>
+    <message>
+        <source>Sent at %1. It will not be resent automatically.</source>
+        <translation>Gönderim: %1. Otomatik olarak yeniden gönderilmez.</translation>
+    </message>
+    <message>
+        <source>There was no connection. Nothing was changed.</source>
+        <translation>Bağlantı kurulamadı. Değişiklik yapılmadı.</translation>
+    </message>
+    <message>
+        <source>Not received by the database: %1.</source>
+        <translation>Veritabanına ulaşmadı: %1.</translation>
+    </message>
+    <message>
+        <source>Sent at %1. Nothing was changed. Repeat the action if needed.</source>
+        <translation>Gönderim: %1. Değişiklik yapılmadı. Gerekirse işlemi tekrarlayın.</translation>
+    </message>
+    <message>
+        <source>Sent at %1. Nothing was changed. It is safe to resend.</source>
+        <translation>Gönderim: %1. Değişiklik yapılmadı. Yeniden gönderebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The record is locked by another action.</source>
+        <translation>Kayıt başka bir işlem tarafından kullanılıyor.</translation>
+    </message>
+    <message>
+        <source>The action failed in the database.</source>
+        <translation>İşlem veritabanında başarısız oldu.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Details: %1</source>
+        <translation>Değişiklik yapılmadı. Ayrıntı: %1</translation>
+    </message>
+    <message>
+        <source>Your role (%1) cannot approve requests. The finance role is required.</source>
+        <translation>Rolünüzün (%1) onay yetkisi yok. Finans rolü gerekir.</translation>
+    </message>
+    <message>
+        <source>Your role (%1) is read-only here. The operations or finance role is required.</source>
+        <translation>Rolünüzün (%1) burada işlem yetkisi yok. Operasyon veya finans rolü gerekir.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
     <message>
-        <source>Match by hand</source>
-        <translation>Elle eşleştir</translation>
-    </message>
-    <message>
-        <source>Take the %1 that came to the bank account as the payout of %2.</source>
-        <comment>an amount, a case</comment>
-        <translation>Banka hesabına gelen %1, %2 için beklenen para sayılır.</translation>
-    </message>
-    <message>
-        <source>Take the charge of %1 at %2 that case %3 is about as that of invoice %4.</source>
-        <translation>%3 numaralı vakadaki %1 tutarlı %2 tahsilatı, %4 faturasınınki sayılsın.</translation>
-    </message>
-    <message>
         <source>Match to a deposit…</source>
-        <translation>Yatırmayla eşleştir…</translation>
+        <translation>Hesaba girişle eşleştir…</translation>
     </message>
     <message>
         <source>Match to a payment…</source>
@@ -804,115 +791,11 @@
     </message>
     <message>
         <source>Request a match</source>
-        <translation>Eşleştirme iste</translation>
-    </message>
-    <message>
-        <source>%1 at %2 belongs to %3.</source>
-        <comment>an amount, a provider, a reference</comment>
-        <translation>%2, %1: karşılığı %3.</translation>
+        <translation>Eşleştirme talebi</translation>
     </message>
     <message>
         <source>Request match of %1</source>
-        <translation>%1 eşleştirmesini iste</translation>
-    </message>
-    <message>
-        <source>Charge given back</source>
-        <translation>Geri verilen tahsilat</translation>
-    </message>
-    <message>
-        <source>Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.</source>
-        <translation>%2 numaralı vakanın konusu olan %1 tutarındaki tahsilat, sağlayıcısı geri vermiş sayılır. Kayıt yazılmaz.</translation>
-    </message>
-    <message>
-        <source>It was given back…</source>
-        <translation>Geri verildi…</translation>
-    </message>
-    <message>
-        <source>Request: the charge was given back</source>
-        <translation>Talep: tahsilat geri verildi</translation>
-    </message>
-    <message>
-        <source>%1 has given back the charge that this case is about. No payment here is changed.</source>
-        <translation>%1, bu vakanın konusu olan tahsilatı geri verdi. Buradaki hiçbir ödeme değişmez.</translation>
-    </message>
-    <message>
-        <source>Request: it was given back</source>
-        <translation>Talep et: geri verildi</translation>
-    </message>
-    <message>
-        <source>Resolve as charged</source>
-        <translation>Tahsil edildi olarak sonuçlandır</translation>
-    </message>
-    <message>
-        <source>Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).</source>
-        <translation>%1 numaralı fatura %2 tarafında tahsil edilmiş sayılır: %3, %4 hesabından %5 tahsilat (%6) hesabına geçer.</translation>
-    </message>
-    <message>
-        <source>%1 as charged, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>tahsil edildi: %1, %2</translation>
-    </message>
-    <message>
-        <source>Resolve as charged…</source>
-        <translation>Tahsil edildi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>Request: it was charged</source>
-        <translation>Talep: tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Request: %1 was charged</source>
-        <translation>Talep et: %1 tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Resolve as not charged</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır</translation>
-    </message>
-    <message>
-        <source>Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.</source>
-        <translation>%1 numaralı fatura %2 tarafında tahsil edilmemiş sayılır: ödeme başarısız olur ve %4 hesabındaki %3 serbest kalır.</translation>
-    </message>
-    <message>
-        <source>%1 as not charged, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>tahsil edilmedi: %1, %2</translation>
-    </message>
-    <message>
-        <source>Resolve as not charged…</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>Request: it was not charged</source>
-        <translation>Talep: tahsil edilmedi</translation>
-    </message>
-    <message>
-        <source>Request: %1 was not charged</source>
-        <translation>Talep et: %1 tahsil edilmedi</translation>
-    </message>
-    <message>
-        <source>Reversal</source>
-        <translation>Ters kayıt</translation>
-    </message>
-    <message>
-        <source>Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.</source>
-        <translation>%2 numaralı faturanın %1 tutarı %3 üzerinden iade edilir ve %4 tahsilat (%5) hesabından %6 hesabına geri alınır.</translation>
-    </message>
-    <message>
-        <source>reversal of %1, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>ters kayıt: %1, %2</translation>
-    </message>
-    <message>
-        <source>Reverse the payment…</source>
-        <translation>Ödemeyi ters kaydet…</translation>
-    </message>
-    <message>
-        <source>Request reversal</source>
-        <translation>Ters kayıt talebi</translation>
-    </message>
-    <message>
-        <source>Request reversal of %1</source>
-        <translation>%1 ters kaydını talep et</translation>
+        <translation>%1 için eşleştirme talep et</translation>
     </message>
     <message>
         <source>Refund %1 of invoice %2, sent to %3.</source>
@@ -939,40 +822,16 @@
         <translation>%2 faturasının %1 tutarındaki iadesi, %3 tarafından yapılmamış sayılacak. Tutar yeniden iade edilebilir.</translation>
     </message>
     <message>
-        <source>Book the difference</source>
-        <translation>Farkı muhasebeleştir</translation>
-    </message>
-    <message>
         <source>Post %1 for case %2, so that the ledger matches the provider. The provider is not called.</source>
         <translation>Defterin sağlayıcıyla tutması için %2 numaralı vakaya %1 kaydedilecek. Sağlayıcıya istek gönderilmez.</translation>
-    </message>
-    <message>
-        <source>Book the difference…</source>
-        <translation>Farkı muhasebeleştir…</translation>
     </message>
     <message>
         <source>The entries below make the ledger match %1. The provider is not called.</source>
         <translation>Aşağıdaki kayıtlar defteri %1 ile eşitler. Sağlayıcıya istek gönderilmez.</translation>
     </message>
     <message>
-        <source>%1 at %2: this money will not come.</source>
-        <translation>%2, %1: bu para gelmeyecek.</translation>
-    </message>
-    <message>
-        <source>%1 at %2 was written off, and was charged after all: it is no loss.</source>
-        <translation>%2: %1 zarar yazılmıştı, oysa tahsil edilmiş; zarar değil.</translation>
-    </message>
-    <message>
-        <source>%1 at %2 came beyond what was expected. It makes up for what was written off of it; the rest is owed to somebody yet unknown.</source>
-        <translation>%2: beklenenden %1 fazla geldi. Önce zarar yazılan kısmı kapatır; kalanı henüz bilinmeyen birine borçtur.</translation>
-    </message>
-    <message>
         <source>Write-off</source>
-        <translation>Zarar yazma</translation>
-    </message>
-    <message>
-        <source>Take the write-off back…</source>
-        <translation>Zarar kaydını geri al…</translation>
+        <translation>Zarar kaydı</translation>
     </message>
     <message>
         <source>Write off…</source>
@@ -980,104 +839,217 @@
     </message>
     <message>
         <source>Request a write-off</source>
-        <translation>Zarar yazma iste</translation>
+        <translation>Zarar kaydı talebi</translation>
     </message>
     <message>
         <source>Request write-off of %1</source>
-        <translation>%1 zarar yazmayı iste</translation>
-    </message>
-    <message>
-        <source>Match taken back</source>
-        <translation>Eşleştirmeyi geri alma</translation>
-    </message>
-    <message>
-        <source>Take back that %1 on the bank account were this payout. It is looked for again.</source>
-        <translation>Banka hesabına gelen %1 sağlayıcının ödediği para değildir; o para yeniden aranır.</translation>
-    </message>
-    <message>
-        <source>Take the match back…</source>
-        <translation>Eşleştirmeyi geri al…</translation>
-    </message>
-    <message>
-        <source>Request to take a match back</source>
-        <translation>Eşleştirmeyi geri alma talebi</translation>
-    </message>
-    <message>
-        <source>What came to the bank account is not this payout of %1. It is looked for again.</source>
-        <translation>Banka hesabına gelen, %1 sağlayıcısının ödediği para değil. O para yeniden aranır.</translation>
-    </message>
-    <message>
-        <source>Request to take it back</source>
-        <translation>Geri alınmasını iste</translation>
-    </message>
-    <message>
-        <source>Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. The case is open again.</source>
-        <translation>%3 numaralı vakanın konusu olan, %2 sağlayıcısındaki %1 tutarındaki tahsilat %4 numaralı faturanın değildir; eşleştirmesi geri alınır ve vaka yeniden açılır.</translation>
-    </message>
-    <message>
-        <source>This charge at %1 is not that of the payment it was matched to. Its case will be open again.</source>
-        <translation>%1 sağlayıcısındaki bu tahsilat, eşleştirildiği ödemenin değildir. Vakası yeniden açılır.</translation>
-    </message>
-    <message>
-        <source>Case closed with a reason</source>
-        <translation>Vakayı gerekçeyle kapatma</translation>
-    </message>
-    <message>
-        <source>Close case %1 for the reason that is given. Nothing is posted.</source>
-        <translation>%1 numaralı vaka yazılan gerekçeyle kapanır. Kayıt yazılmaz.</translation>
-    </message>
-    <message>
-        <source>Close with a reason…</source>
-        <translation>Gerekçeyle kapat…</translation>
+        <translation>%1 için zarar kaydı talep et</translation>
     </message>
     <message>
         <source>Request to close a case</source>
         <translation>Vaka kapatma talebi</translation>
     </message>
     <message>
-        <source>Nothing is posted. Say what was found out: the person who decides has only your words.</source>
-        <translation>Kayıt yazılmaz. Ne öğrendiğinizi yazın: karar verecek kişinin elinde yalnızca sizin sözünüz var.</translation>
-    </message>
-    <message>
-        <source>Request to close it</source>
-        <translation>Kapatılmasını iste</translation>
-    </message>
-    <message>
-        <source>Apply a settlement file</source>
-        <translation>Mutabakat dosyasını uygula</translation>
-    </message>
-    <message>
-        <source>Let settlement file %1 take effect: what it proves ends the payments below.</source>
-        <translation>Mutabakat dosyası %1 geçerli olsun: kanıtladığı şey aşağıdaki ödemeleri bitirir.</translation>
-    </message>
-    <message>
-        <source>release of %1</source>
-        <comment>a file</comment>
-        <translation>%1 için serbest bırakma</translation>
-    </message>
-    <message>
-        <source>Request the release of a file</source>
-        <translation>Dosyanın serbest bırakılmasını iste</translation>
-    </message>
-    <message>
-        <source>%1 of %2. What it proves waits until another person has decided.</source>
-        <translation>%1, %2. Kanıtladığı şey, başka bir kişi karar verene kadar bekler.</translation>
-    </message>
-    <message>
-        <source>Request release</source>
-        <translation>Serbest bırakma iste</translation>
-    </message>
-    <message>
-        <source>Change of a limit</source>
-        <translation>Sınır değişikliği</translation>
-    </message>
-    <message>
         <source>Change the threshold of the alarm “%1”.</source>
         <translation>“%1” alarmının eşiği değiştirilecek.</translation>
     </message>
     <message>
-        <source>Change of a person</source>
-        <translation>Kişi değişikliği</translation>
+        <source>Manual match</source>
+        <translation>Manuel eşleştirme</translation>
+    </message>
+    <message>
+        <source>Match the %1 bank deposit to the payout of %2.</source>
+        <comment>an amount, a case</comment>
+        <translation>Hesaba giren %1, %2 kapsamındaki hakedişle eşleştirilecek.</translation>
+    </message>
+    <message>
+        <source>Match the %1 charge at %2 (case %3) to invoice %4.</source>
+        <translation>%3 numaralı vakadaki %1 tutarlı %2 tahsilatı, %4 faturasıyla eşleştirilecek.</translation>
+    </message>
+    <message>
+        <source>Match %1 at %2 to %3.</source>
+        <comment>an amount, a provider, a reference</comment>
+        <translation>%1 tutarlı %2 işlemi şununla eşleştirilecek: %3.</translation>
+    </message>
+    <message>
+        <source>Mark charge as refunded</source>
+        <translation>Tahsilatı iade edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark the %1 charge in case %2 as refunded by the provider. No entries are posted.</source>
+        <translation>%2 numaralı vakadaki %1 tutarlı tahsilat, sağlayıcı tarafından iade edilmiş sayılacak. Muhasebe kaydı oluşmaz.</translation>
+    </message>
+    <message>
+        <source>Mark as refunded…</source>
+        <translation>İade edildi olarak işaretle…</translation>
+    </message>
+    <message>
+        <source>%1 has refunded the charge in this case. No payment is changed.</source>
+        <translation>%1 bu vakadaki tahsilatı iade etti. Ödeme kayıtları değişmez.</translation>
+    </message>
+    <message>
+        <source>Mark as charged</source>
+        <translation>Tahsil edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as charged by %2. %3 moves from account %4 to the collection account of %5 (%6).</source>
+        <translation>%1 faturası %2 tarafından tahsil edilmiş sayılacak. %3, %4 numaralı hesaptan %5 tahsilat hesabına (%6) aktarılacak.</translation>
+    </message>
+    <message>
+        <source>marking %1 as charged, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 tahsil edildi, %2</translation>
+    </message>
+    <message>
+        <source>Mark as charged…</source>
+        <translation>Tahsil edildi…</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as charged</source>
+        <translation>Onaya gönder: %1 tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Mark as not charged</source>
+        <translation>Tahsil edilmedi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as not charged by %2. The payment fails, and the %3 reserved on account %4 is released.</source>
+        <translation>%1 faturası %2 tarafından tahsil edilmemiş sayılacak. Ödeme başarısız olacak, %4 numaralı hesaptaki %3 bloke kaldırılacak.</translation>
+    </message>
+    <message>
+        <source>marking %1 as not charged, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 tahsil edilmedi, %2</translation>
+    </message>
+    <message>
+        <source>Mark as not charged…</source>
+        <translation>Tahsil edilmedi…</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as not charged</source>
+        <translation>Onaya gönder: %1 tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2 through %3, from the collection account of %4 (%5) to account %6.</source>
+        <translation>%2 faturası için %3 üzerinden %1 iade edilecek. Tutar, %4 tahsilat hesabından (%5) %6 numaralı hesaba aktarılacak.</translation>
+    </message>
+    <message>
+        <source>refund of %1, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 iade, %2</translation>
+    </message>
+    <message>
+        <source>Request refund…</source>
+        <translation>İade talep et…</translation>
+    </message>
+    <message>
+        <source>Request refund</source>
+        <translation>İade talebi</translation>
+    </message>
+    <message>
+        <source>Request refund of %1</source>
+        <translation>%1 iade talep et</translation>
+    </message>
+    <message>
+        <source>Post the difference</source>
+        <translation>Farkı muhasebeleştir</translation>
+    </message>
+    <message>
+        <source>Post the difference…</source>
+        <translation>Farkı muhasebeleştir…</translation>
+    </message>
+    <message>
+        <source>%1 at %2 will not be received.</source>
+        <translation>%2 sağlayıcısındaki %1 tahsil edilemeyecek.</translation>
+    </message>
+    <message>
+        <source>%1 at %2 was written off but has since been charged. This reverses the write-off.</source>
+        <translation>%2 sağlayıcısındaki %1 zarar yazıldıktan sonra tahsil edildi. Zarar kaydı ters kayıtla kapatılacak.</translation>
+    </message>
+    <message>
+        <source>%2 overpaid by %1. The excess first offsets earlier write-offs of this payout; the rest is held in suspense.</source>
+        <translation>%2, %1 fazla ödedi. Fazla tutar önce bu hakedişin zarar kaydına mahsup edilir; kalanı askı hesabına alınır.</translation>
+    </message>
+    <message>
+        <source>Reverse write-off…</source>
+        <translation>Zarar kaydını iptal et…</translation>
+    </message>
+    <message>
+        <source>Unmatch</source>
+        <translation>Eşleştirmeyi kaldırma</translation>
+    </message>
+    <message>
+        <source>Unmatch the %1 bank deposit from this payout. The payout is expected again.</source>
+        <translation>Hesaba giren %1 ile bu hakedişin eşleştirmesi kaldırılacak. Hakediş yeniden beklemeye alınır.</translation>
+    </message>
+    <message>
+        <source>Unmatch…</source>
+        <translation>Eşleştirmeyi kaldır…</translation>
+    </message>
+    <message>
+        <source>Request to unmatch</source>
+        <translation>Eşleştirmeyi kaldırma talebi</translation>
+    </message>
+    <message>
+        <source>The bank deposit does not belong to this %1 payout. The payout will be expected again.</source>
+        <translation>Hesaba giren tutar bu %1 hakedişine ait değil. Hakediş yeniden beklemeye alınacak.</translation>
+    </message>
+    <message>
+        <source>Unmatch the %1 charge at %2 (case %3) from invoice %4. The case is reopened.</source>
+        <translation>%3 numaralı vakadaki %1 tutarlı %2 tahsilatının %4 faturasıyla eşleştirmesi kaldırılacak. Vaka yeniden açılır.</translation>
+    </message>
+    <message>
+        <source>This %1 charge was matched to the wrong payment. Its case will be reopened.</source>
+        <translation>Bu %1 tahsilatı yanlış ödemeyle eşleştirilmiş. Vaka yeniden açılacak.</translation>
+    </message>
+    <message>
+        <source>Close case</source>
+        <translation>Vaka kapatma</translation>
+    </message>
+    <message>
+        <source>Close case %1 with the reason given. No entries are posted.</source>
+        <translation>%1 numaralı vaka belirtilen gerekçeyle kapatılacak. Muhasebe kaydı oluşmaz.</translation>
+    </message>
+    <message>
+        <source>Close case…</source>
+        <translation>Vakayı kapat…</translation>
+    </message>
+    <message>
+        <source>No entries are posted. Describe your findings: the approver relies on them.</source>
+        <translation>Muhasebe kaydı oluşmaz. Onaycının değerlendirebilmesi için inceleme sonucunu yazın.</translation>
+    </message>
+    <message>
+        <source>Apply settlement file</source>
+        <translation>Mutabakat dosyasını işleme</translation>
+    </message>
+    <message>
+        <source>Apply settlement file %1 and resolve the payments below.</source>
+        <translation>%1 mutabakat dosyası işlenecek ve aşağıdaki ödemeler sonuçlandırılacak.</translation>
+    </message>
+    <message>
+        <source>applying %1</source>
+        <comment>a file</comment>
+        <translation>%1 işlensin</translation>
+    </message>
+    <message>
+        <source>Request to apply a file</source>
+        <translation>Dosya işleme talebi</translation>
+    </message>
+    <message>
+        <source>%1 from %2. Its results apply after another operator approves.</source>
+        <translation>%1, %2. Sonuçlar başka bir operatör onayladıktan sonra işlenir.</translation>
+    </message>
+    <message>
+        <source>Limit change</source>
+        <translation>Limit değişikliği</translation>
+    </message>
+    <message>
+        <source>Operator change</source>
+        <translation>Operatör değişikliği</translation>
     </message>
 </context>
 <context>
@@ -1088,19 +1060,19 @@
     </message>
     <message>
         <source>approve %1</source>
-        <translation>%1 için onay</translation>
+        <translation>onay (%1)</translation>
     </message>
     <message>
         <source>reject %1</source>
-        <translation>%1 için ret</translation>
+        <translation>ret (%1)</translation>
     </message>
     <message>
         <source>send back %1</source>
-        <translation>%1 için geri gönderme</translation>
+        <translation>geri gönderme (%1)</translation>
     </message>
     <message>
         <source>withdraw %1</source>
-        <translation>%1 için geri çekme</translation>
+        <translation>geri çekme (%1)</translation>
     </message>
     <message>
         <source>%1: %2.</source>
@@ -1123,16 +1095,12 @@
     <message>
         <source>expired %1</source>
         <comment>when</comment>
-        <translation>%1 tarihinde süresi doldu</translation>
+        <translation>süresi doldu: %1</translation>
     </message>
     <message>
         <source>expires %1, in %2</source>
         <comment>when, how long</comment>
-        <translation>süresi %1 tarihinde doluyor, %2 sonra</translation>
-    </message>
-    <message>
-        <source>Waits</source>
-        <translation>Bekliyor</translation>
+        <translation>son onay %1, %2 kaldı</translation>
     </message>
     <message>
         <source>Approved</source>
@@ -1151,148 +1119,20 @@
         <translation>Geri çekildi</translation>
     </message>
     <message>
-        <source>Stale</source>
-        <translation>Güncel değil</translation>
-    </message>
-    <message>
         <source>Expired</source>
         <translation>Süresi doldu</translation>
     </message>
     <message>
         <source>Executing</source>
-        <translation>Uygulanıyor</translation>
+        <translation>İşleniyor</translation>
     </message>
     <message>
         <source>Executed</source>
-        <translation>Uygulandı</translation>
+        <translation>Gerçekleşti</translation>
     </message>
     <message>
         <source>Failed</source>
         <translation>Başarısız</translation>
-    </message>
-    <message>
-        <source>Unknown at the provider</source>
-        <translation>Sağlayıcıda belirsiz</translation>
-    </message>
-    <message>
-        <source>One person has approved; another decider must follow.</source>
-        <translation>Bir kişi onayladı; bir karar veren daha gerekir.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved. Another person decides.</source>
-        <translation>Para hareketi olmadı. Başka biri karar verir.</translation>
-    </message>
-    <message>
-        <source>Sent back to %1: withdraw it and ask again.</source>
-        <translation>%1 kişisine geri gönderildi: geri çekip yeniden talep edin.</translation>
-    </message>
-    <message>
-        <source>An engine takes it up. Nothing has moved yet.</source>
-        <translation>Bir motor ele alacak. Henüz para hareketi olmadı.</translation>
-    </message>
-    <message>
-        <source>An engine executes it now.</source>
-        <translation>Bir motor şimdi uyguluyor.</translation>
-    </message>
-    <message>
-        <source>Done, exactly as it was approved.</source>
-        <translation>Tam onaylandığı gibi yapıldı.</translation>
-    </message>
-    <message>
-        <source>Nothing has moved.</source>
-        <translation>Para hareketi olmadı.</translation>
-    </message>
-    <message>
-        <source>Taken back by %1. Nothing has moved.</source>
-        <translation>%1 geri çekti. Para hareketi olmadı.</translation>
-    </message>
-    <message>
-        <source>What it was about had changed. Nothing has moved; ask again if it is still wanted.</source>
-        <translation>Konusu değişmişti. Para hareketi olmadı; hâlâ isteniyorsa yeniden talep edin.</translation>
-    </message>
-    <message>
-        <source>Nobody decided in time. Nothing has moved; ask again if it is still wanted.</source>
-        <translation>Zamanında kimse karar vermedi. Para hareketi olmadı; hâlâ isteniyorsa yeniden talep edin.</translation>
-    </message>
-    <message>
-        <source>It could not be done. What it held is free again.</source>
-        <translation>Yapılamadı. Tuttuğu para yeniden serbest.</translation>
-    </message>
-    <message>
-        <source>What it held is free again.</source>
-        <translation>Tuttuğu para yeniden serbest.</translation>
-    </message>
-    <message>
-        <source>%1 gave no answer. What is held stays held, and %1 is asked again; do not ask for it twice.</source>
-        <translation>%1 yanıt vermedi. Bloke olan bloke kalır ve %1 tarafına yeniden sorulur; ikinci kez talep etmeyin.</translation>
-    </message>
-    <message>
-        <source>The provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>The customer asks for it</source>
-        <translation>Müşteri istiyor</translation>
-    </message>
-    <message>
-        <source>The merchant asks for it</source>
-        <translation>İşyeri istiyor</translation>
-    </message>
-    <message>
-        <source>It was paid twice</source>
-        <translation>İki kez ödenmiş</translation>
-    </message>
-    <message>
-        <source>The amount is wrong</source>
-        <translation>Tutar yanlış</translation>
-    </message>
-    <message>
-        <source>It was not the customer</source>
-        <translation>Müşteri değilmiş</translation>
-    </message>
-    <message>
-        <source>The provider has told the outcome</source>
-        <translation>Sağlayıcı sonucu bildirdi</translation>
-    </message>
-    <message>
-        <source>The file was proved and seen</source>
-        <translation>Dosya kanıtlandı ve görüldü</translation>
-    </message>
-    <message>
-        <source>It was investigated</source>
-        <translation>İncelendi</translation>
-    </message>
-    <message>
-        <source>The rules of the house have changed</source>
-        <translation>Kurum kuralları değişti</translation>
-    </message>
-    <message>
-        <source>The person has left or is away</source>
-        <translation>Kişi ayrıldı ya da yok</translation>
-    </message>
-    <message>
-        <source>The person&apos;s duties have changed</source>
-        <translation>Kişinin görevi değişti</translation>
-    </message>
-    <message>
-        <source>The login may be in other hands</source>
-        <translation>Kullanıcı başkasının elinde olabilir</translation>
-    </message>
-    <message>
-        <source>Something else</source>
-        <translation>Başka bir neden</translation>
-    </message>
-    <message>
-        <source>The provider&apos;s statement</source>
-        <translation>Sağlayıcının beyanı</translation>
-    </message>
-    <message>
-        <source>A line of a settlement file</source>
-        <translation>Bir mutabakat dosyası satırı</translation>
-    </message>
-    <message>
-        <source>The bank&apos;s confirmation</source>
-        <translation>Bankanın teyidi</translation>
     </message>
     <message>
         <source>requested</source>
@@ -1306,41 +1146,11 @@
         <source>rejected</source>
         <translation>reddetti</translation>
     </message>
-    <message>
-        <source>sent it back</source>
-        <translation>geri gönderdi</translation>
-    </message>
     <message numerus="yes">
         <source>%n bytes</source>
         <translation>
             <numerusform>%n bayt</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A request to the provider may still be under way: it can be approved, and waits until it cannot be.</source>
-        <translation>Sağlayıcıya giden bir istek hâlâ yolda olabilir: onaylanabilir ve yolda olamayacağı ana kadar bekler.</translation>
-    </message>
-    <message>
-        <source>The account it is taken from has too little now: it fails unless money comes in.</source>
-        <translation>Alınacağı hesapta şu an yeterli para yok: para gelmezse başarısız olur.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Needs %n deciders; another person follows</source>
-        <translation>
-            <numerusform>%n karar veren gerekir; başka biri izler</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Whole amount</source>
-        <translation>Tutarın tamamı</translation>
-    </message>
-    <message>
-        <source>Part of %1</source>
-        <translation>%1 tutarının bir kısmı</translation>
-    </message>
-    <message>
-        <source>Queued since %1: no engine runs that executes requests. Nothing has moved yet.</source>
-        <translation>%1 saatinden beri sırada: talepleri uygulayan bir motor çalışmıyor. Henüz para hareketi olmadı.</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1358,12 +1168,6 @@
             <numerusform>Bu ödeme için %n talep daha</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 asked for %n within a day</source>
-        <translation>
-            <numerusform>%1 bir günde %n talep yaptı</numerusform>
-        </translation>
-    </message>
     <message>
         <source>settlement file %1</source>
         <translation>mutabakat dosyası %1</translation>
@@ -1373,17 +1177,9 @@
         <translation>vaka %1</translation>
     </message>
     <message>
-        <source>The file says nothing of itself that could be checked.</source>
-        <translation>Dosya kendisi hakkında denetlenebilecek bir şey söylemiyor.</translation>
-    </message>
-    <message>
         <source>match …%1</source>
         <comment>the end of an id</comment>
         <translation>eşleştirme …%1</translation>
-    </message>
-    <message>
-        <source>proposal %1</source>
-        <translation>öneri %1</translation>
     </message>
     <message>
         <source>The database was restored or promoted. Check with the provider before you request it again.</source>
@@ -1409,25 +1205,186 @@
         <source>This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.</source>
         <translation>Bu ödemede aynı tutarda bir iade veya fazla tahsilat var. Bu iadenin ayrı bir işlem olduğunu teyit edin.</translation>
     </message>
+    <message>
+        <source>suggested match %1</source>
+        <translation>eşleştirme önerisi %1</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Outdated</source>
+        <translation>Güncel değil</translation>
+    </message>
+    <message>
+        <source>Outcome unknown</source>
+        <translation>Sonuç belirsiz</translation>
+    </message>
+    <message>
+        <source>One approval received. Another approver is required.</source>
+        <translation>İlk onay verildi. Bir onay daha gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Pending approval. No money has been moved.</source>
+        <translation>Onay bekliyor. Henüz para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>Sent back to %1. Withdraw it and submit a new request.</source>
+        <translation>Talep edene (%1) geri gönderildi. Geri çekip yeni bir talep oluşturun.</translation>
+    </message>
+    <message>
+        <source>Queued for execution. No money has been moved yet.</source>
+        <translation>İşlem sırasına alındı. Henüz para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>Queued since %1: no running engine has the actions role. No money has been moved yet.</source>
+        <translation>Sıraya alındı (%1), ancak actions rolünde çalışan motor yok. Henüz para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>The request is being executed.</source>
+        <translation>Talep işleniyor.</translation>
+    </message>
+    <message>
+        <source>Executed as approved.</source>
+        <translation>Onaylandığı şekilde gerçekleşti.</translation>
+    </message>
+    <message>
+        <source>No money was moved.</source>
+        <translation>Para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>Withdrawn by %1. No money was moved.</source>
+        <translation>%1 talebi geri çekti. Para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>The record changed after the request. No money was moved. Submit a new request if needed.</source>
+        <translation>İlgili kayıt talepten sonra değişti. Para hareketi olmadı. Gerekirse yeni bir talep oluşturun.</translation>
+    </message>
+    <message>
+        <source>This request has expired. No money was moved. Submit a new request if needed.</source>
+        <translation>Talebin süresi doldu. Para hareketi olmadı. Gerekirse yeni bir talep oluşturun.</translation>
+    </message>
+    <message>
+        <source>Execution failed. Any reserved funds were released.</source>
+        <translation>İşlem başarısız oldu. Varsa bloke kaldırıldı.</translation>
+    </message>
+    <message>
+        <source>Any reserved funds were released.</source>
+        <translation>Varsa bloke kaldırıldı.</translation>
+    </message>
+    <message>
+        <source>No response from %1. The funds stay reserved while status inquiries continue. Do not submit a second request.</source>
+        <translation>%1 yanıt vermedi. Durum sorguları sürerken tutar blokede kalır. İkinci bir talep oluşturmayın.</translation>
+    </message>
+    <message>
+        <source>the provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Requested by customer</source>
+        <translation>Müşteri talebi</translation>
+    </message>
+    <message>
+        <source>Requested by merchant</source>
+        <translation>İşyeri talebi</translation>
+    </message>
+    <message>
+        <source>Duplicate payment</source>
+        <translation>Mükerrer ödeme</translation>
+    </message>
+    <message>
+        <source>Incorrect amount</source>
+        <translation>Hatalı tutar</translation>
+    </message>
+    <message>
+        <source>Fraudulent</source>
+        <translation>Sahte işlem</translation>
+    </message>
+    <message>
+        <source>Outcome confirmed by provider</source>
+        <translation>Sağlayıcı sonucu teyit etti</translation>
+    </message>
+    <message>
+        <source>File validated and reviewed</source>
+        <translation>Dosya doğrulandı ve incelendi</translation>
+    </message>
+    <message>
+        <source>Investigated</source>
+        <translation>İnceleme tamamlandı</translation>
+    </message>
+    <message>
+        <source>Policy change</source>
+        <translation>Politika değişikliği</translation>
+    </message>
+    <message>
+        <source>Operator left or is on leave</source>
+        <translation>İşten ayrılma veya izin</translation>
+    </message>
+    <message>
+        <source>Change of duties</source>
+        <translation>Görev değişikliği</translation>
+    </message>
+    <message>
+        <source>Login may be compromised</source>
+        <translation>Hesap ele geçirilmiş olabilir</translation>
+    </message>
+    <message>
+        <source>Other</source>
+        <translation>Diğer</translation>
+    </message>
+    <message>
+        <source>Provider statement</source>
+        <translation>Sağlayıcı yazısı</translation>
+    </message>
+    <message>
+        <source>Settlement file line</source>
+        <translation>Mutabakat dosyası satırı</translation>
+    </message>
+    <message>
+        <source>Bank confirmation</source>
+        <translation>Banka teyidi</translation>
+    </message>
+    <message>
+        <source>sent back</source>
+        <translation>geri gönderdi</translation>
+    </message>
+    <message>
+        <source>A call to the provider may still be in flight. You can approve now; execution waits until the send deadline has passed.</source>
+        <translation>Sağlayıcıya gönderilen istek hâlâ işlemde olabilir. Onay verebilirsiniz; işlem, gönderim süresi dolduktan sonra gerçekleşir.</translation>
+    </message>
+    <message>
+        <source>The file has no control totals to check.</source>
+        <translation>Dosyada kontrol toplamı yok.</translation>
+    </message>
+    <message>
+        <source>The source account has insufficient funds. The request fails unless the account is funded first.</source>
+        <translation>Kaynak hesabın bakiyesi yetersiz. Hesaba para girmezse işlem başarısız olur.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 approvals</source>
+        <translation>%1 / %2 onay</translation>
+    </message>
+    <message>
+        <source>Full amount</source>
+        <translation>Tutarın tamamı</translation>
+    </message>
+    <message>
+        <source>Partial, of %1</source>
+        <translation>Kısmi (toplam %1)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 made %n requests in 24 hours</source>
+        <translation>
+            <numerusform>%1 son 24 saatte %n talep oluşturdu</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
     <message>
         <source>acknowledge the alarm “%1”</source>
-        <translation>“%1” alarmını gördüm demek</translation>
-    </message>
-    <message>
-        <source>shelve the alarm “%1”</source>
-        <translation>“%1” alarmını ertelemek</translation>
-    </message>
-    <message>
-        <source>The books do not balance</source>
-        <translation>Defterler tutmuyor</translation>
-    </message>
-    <message>
-        <source>Oldest unknown %1</source>
-        <comment>an age</comment>
-        <translation>En eski belirsiz %1</translation>
+        <translation>“%1” alarmını görüldü işaretleme</translation>
     </message>
     <message numerus="yes">
         <source>%n critical cases</source>
@@ -1435,25 +1392,9 @@
             <numerusform>%n kritik vaka</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n cases to look at</source>
-        <translation>
-            <numerusform>bakılacak %n vaka</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
-        <comment>a provider</comment>
-        <translation>%1 yanıt vermiyor</translation>
-    </message>
-    <message>
-        <source>The engine on %1 is silent</source>
-        <comment>a computer</comment>
-        <translation>%1 üzerindeki motor sessiz</translation>
-    </message>
     <message>
         <source>since %1</source>
-        <translation>%1 saatinden beri</translation>
+        <translation>başlangıç %1</translation>
     </message>
     <message numerus="yes">
         <source>%n findings</source>
@@ -1463,7 +1404,7 @@
     </message>
     <message>
         <source>limit %1 h</source>
-        <translation>sınır %1 sa</translation>
+        <translation>limit %1 sa</translation>
     </message>
     <message numerus="yes">
         <source>%n payments</source>
@@ -1472,16 +1413,8 @@
         </translation>
     </message>
     <message>
-        <source>new payments wait or are refused</source>
-        <translation>yeni ödemeler bekliyor ya da geri çevriliyor</translation>
-    </message>
-    <message>
         <source>acknowledged by %1 at %2</source>
-        <translation>%1 %2 saatinde gördüm dedi</translation>
-    </message>
-    <message>
-        <source>shelved by %1 until %2: %3</source>
-        <translation>%1 %2 saatine kadar erteledi: %3</translation>
+        <translation>%1 gördü (%2)</translation>
     </message>
     <message>
         <source>account %1</source>
@@ -1613,13 +1546,46 @@
         <source>RabbitMQ&apos;s subscribers miss messages. Start every relay and worker with the same broker.</source>
         <translation>RabbitMQ aboneleri bazı mesajları alamıyor. Tüm relay ve worker motorlarını aynı mesaj kuyruğuyla başlatın.</translation>
     </message>
+    <message>
+        <source>snooze the alarm “%1”</source>
+        <translation>“%1” alarmını erteleme</translation>
+    </message>
+    <message>
+        <source>The ledger is out of balance</source>
+        <translation>Defter dengede değil</translation>
+    </message>
+    <message>
+        <source>Oldest Unknown payment: %1</source>
+        <comment>an age</comment>
+        <translation>En eski belirsiz ödeme: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cases to review</source>
+        <translation>
+            <numerusform>İncelenecek %n vaka</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is not responding</source>
+        <comment>a provider</comment>
+        <translation>%1 yanıt vermiyor</translation>
+    </message>
+    <message>
+        <source>No heartbeat from the engine on %1</source>
+        <comment>a computer</comment>
+        <translation>%1 üzerindeki motordan sinyal yok</translation>
+    </message>
+    <message>
+        <source>new payments are queued or rejected</source>
+        <translation>yeni ödemeler bekletiliyor veya reddediliyor</translation>
+    </message>
+    <message>
+        <source>snoozed by %1 until %2: %3</source>
+        <translation>%1 erteledi (bitiş %2): %3</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
-    <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
     <message>
         <source>Amount</source>
         <translation>Tutar</translation>
@@ -1641,50 +1607,50 @@
         <translation>Referans</translation>
     </message>
     <message>
-        <source>Day</source>
-        <translation>Gün</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Dosya</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
     </message>
 </context>
 <context>
     <name>CaseActs</name>
     <message>
-        <source>take %1</source>
+        <source>assign %1 to me</source>
         <comment>a case</comment>
-        <translation>%1 için üstlenme</translation>
+        <translation>üzerine alma (%1)</translation>
     </message>
     <message>
-        <source>give back %1</source>
+        <source>unassign %1</source>
         <comment>a case</comment>
-        <translation>%1 için geri verme</translation>
+        <translation>atamayı kaldırma (%1)</translation>
     </message>
     <message>
-        <source>hand %1 over to %2</source>
+        <source>reassign %1 to %2</source>
         <comment>a case, a person</comment>
-        <translation>%1 kaydını %2 kişisine devretme</translation>
+        <translation>%2 operatörüne atama (%1)</translation>
     </message>
     <message>
-        <source>note on %1</source>
+        <source>add a note to %1</source>
         <comment>a case</comment>
-        <translation>%1 için not</translation>
+        <translation>not ekleme (%1)</translation>
     </message>
 </context>
 <context>
     <name>CaseColumns</name>
     <message>
         <source>Age</source>
-        <translation>Yaş</translation>
+        <translation>Süre</translation>
     </message>
     <message>
         <source>At risk</source>
-        <translation>Riskte</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>Ne oldu</translation>
+        <translation>Risk tutarı</translation>
     </message>
     <message>
         <source>Due</source>
@@ -1703,175 +1669,31 @@
         <translation>Sağlayıcı</translation>
     </message>
     <message>
-        <source>With</source>
-        <translation>Kimde</translation>
+        <source>Case type</source>
+        <translation>Vaka türü</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
     </message>
 </context>
 <context>
     <name>CaseWords</name>
     <message>
-        <source>Sent too late</source>
-        <translation>Çok geç gönderildi</translation>
-    </message>
-    <message>
-        <source>Another amount charged</source>
-        <translation>Başka tutar tahsil edildi</translation>
-    </message>
-    <message>
-        <source>The provider charged other money than was asked for.</source>
-        <translation>Sağlayıcı istenenden başka bir tutar tahsil etti.</translation>
-    </message>
-    <message>
-        <source>Charged after it had failed</source>
-        <translation>Başarısızken tahsil edildi</translation>
-    </message>
-    <message>
-        <source>The provider charged a payment that had failed here. The customer is owed the money.</source>
-        <translation>Sağlayıcı, burada başarısız olan bir ödemeyi tahsil etti. Para müşteriye borçtur.</translation>
-    </message>
-    <message>
-        <source>Declined after completing</source>
-        <translation>Tamamlanmışken reddedildi</translation>
-    </message>
-    <message>
-        <source>The provider declined a payment that had completed here.</source>
-        <translation>Sağlayıcı, burada tamamlanan bir ödemeyi reddetti.</translation>
-    </message>
-    <message>
-        <source>Could not be booked</source>
-        <translation>Deftere yazılamadı</translation>
-    </message>
-    <message>
-        <source>The provider answered, and the books refused to take it.</source>
-        <translation>Sağlayıcı yanıt verdi, defter onu kabul etmedi.</translation>
-    </message>
-    <message>
-        <source>Look at the accounts of the payment, then resolve it.</source>
-        <translation>Ödemenin hesaplarına bakın, sonra sonuçlandırın.</translation>
-    </message>
-    <message>
-        <source>Charged twice</source>
-        <translation>İki kez tahsil edildi</translation>
-    </message>
-    <message>
-        <source>The provider tells another charge for a payment that has one.</source>
-        <translation>Sağlayıcı, tahsilatı olan bir ödeme için ikinci bir tahsilat bildiriyor.</translation>
-    </message>
-    <message>
         <source>Commits lost</source>
-        <translation>Kayıp işlemler</translation>
-    </message>
-    <message>
-        <source>The database has lost commits that it had confirmed.</source>
-        <translation>Veritabanı, onayladığı işlemleri kaybetti.</translation>
-    </message>
-    <message>
-        <source>Import the provider&apos;s files of those hours: they show what is missing.</source>
-        <translation>O saatlerin sağlayıcı dosyalarını içe aktarın: neyin eksik olduğunu gösterirler.</translation>
-    </message>
-    <message>
-        <source>Another amount refunded</source>
-        <translation>Başka tutar iade edildi</translation>
-    </message>
-    <message>
-        <source>The provider gave back other money than was asked for.</source>
-        <translation>Sağlayıcı istenenden başka bir tutar iade etti.</translation>
-    </message>
-    <message>
-        <source>Refund contradicted</source>
-        <translation>İade çelişkili</translation>
-    </message>
-    <message>
-        <source>The provider tells of a refund the opposite of what was booked.</source>
-        <translation>Sağlayıcı bir iade için deftere yazılanın tersini söylüyor.</translation>
-    </message>
-    <message>
-        <source>Charge without a payment</source>
-        <translation>Ödemesi olmayan tahsilat</translation>
-    </message>
-    <message>
-        <source>The provider tells a charge that is no payment here.</source>
-        <translation>Sağlayıcı, burada ödemesi olmayan bir tahsilat bildiriyor.</translation>
-    </message>
-    <message>
-        <source>Match it to the payment that it belongs to, or have it given back.</source>
-        <translation>Ait olduğu ödemeyle eşleştirin ya da geri verdirin.</translation>
-    </message>
-    <message>
-        <source>Refund without a request</source>
-        <translation>İsteği olmayan iade</translation>
-    </message>
-    <message>
-        <source>The provider tells a refund that nobody asked for here.</source>
-        <translation>Sağlayıcı, burada kimsenin istemediği bir iade bildiriyor.</translation>
+        <translation>Veri kaybı</translation>
     </message>
     <message>
         <source>Missing at the provider</source>
         <translation>Sağlayıcıda yok</translation>
     </message>
     <message>
-        <source>Ask the provider where the money is.</source>
-        <translation>Paranın nerede olduğunu sağlayıcıya sorun.</translation>
-    </message>
-    <message>
         <source>Chargeback</source>
         <translation>Ters ibraz</translation>
     </message>
     <message>
-        <source>The customer&apos;s bank has taken the money back.</source>
-        <translation>Müşterinin bankası parayı geri aldı.</translation>
-    </message>
-    <message>
-        <source>Ask the merchant for proof of the sale before the bank&apos;s time is over.</source>
-        <translation>Bankanın süresi dolmadan işyerinden satışın kanıtını isteyin.</translation>
-    </message>
-    <message>
-        <source>Line corrected</source>
-        <translation>Satır düzeltildi</translation>
-    </message>
-    <message>
-        <source>A file tells a known line with other content. Nothing was overwritten.</source>
-        <translation>Bir dosya, bilinen bir satırı başka içerikle bildiriyor. Üzerine yazılmadı.</translation>
-    </message>
-    <message>
-        <source>Ask the provider which of the two holds.</source>
-        <translation>İkisinden hangisinin geçerli olduğunu sağlayıcıya sorun.</translation>
-    </message>
-    <message>
-        <source>Payout too small</source>
-        <translation>Ödenen para eksik</translation>
-    </message>
-    <message>
-        <source>Less came to the bank account than the provider says that it paid.</source>
-        <translation>Banka hesabına, sağlayıcının ödediğini söylediğinden az geldi.</translation>
-    </message>
-    <message>
-        <source>Payout too large</source>
-        <translation>Ödenen para fazla</translation>
-    </message>
-    <message>
-        <source>More came to the bank account than the provider says that it paid.</source>
-        <translation>Banka hesabına, sağlayıcının ödediğini söylediğinden çok geldi.</translation>
-    </message>
-    <message>
-        <source>Ask the provider what else it is for.</source>
-        <translation>Başka ne için olduğunu sağlayıcıya sorun.</translation>
-    </message>
-    <message>
-        <source>Payout has not come</source>
-        <translation>Ödenen para gelmedi</translation>
-    </message>
-    <message>
-        <source>What the provider paid has not come to the bank account.</source>
-        <translation>Sağlayıcının ödediği, banka hesabına gelmedi.</translation>
-    </message>
-    <message>
-        <source>Look for it among what came, and match it; else ask the provider.</source>
-        <translation>Gelenler arasında arayıp eşleştirin; yoksa sağlayıcıya sorun.</translation>
-    </message>
-    <message>
         <source>resolved</source>
-        <translation>çözüldü</translation>
+        <translation>sonuçlandı</translation>
     </message>
     <message>
         <source>case %1</source>
@@ -1886,14 +1708,6 @@
         <translation>Tutar</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>not in its files</source>
-        <translation>dosyalarında yok</translation>
-    </message>
-    <message>
         <source>charged</source>
         <translation>tahsil edildi</translation>
     </message>
@@ -1902,73 +1716,17 @@
         <translation>reddedildi</translation>
     </message>
     <message>
-        <source>Provider&apos;s reference</source>
-        <translation>Sağlayıcının referansı</translation>
-    </message>
-    <message>
-        <source>Merchant&apos;s reference</source>
-        <translation>İşyerinin referansı</translation>
-    </message>
-    <message>
         <source>%1, line %2</source>
         <comment>a file&apos;s name</comment>
         <translation>%1, satır %2</translation>
-    </message>
-    <message>
-        <source>Have the provider give the money back, and say so here; the merchant may ask for a new payment.</source>
-        <translation>Sağlayıcıdan parayı geri vermesini isteyin ve burada bildirin; işyeri yeni bir ödeme isteyebilir.</translation>
-    </message>
-    <message>
-        <source>Have the provider give the second charge back, and say so here. The payment itself stays as it is.</source>
-        <translation>Sağlayıcıdan ikinci tahsilatı geri vermesini isteyin ve burada bildirin. Ödemenin kendisi olduğu gibi kalır.</translation>
-    </message>
-    <message>
-        <source>Ask the provider for the rest. Match it where it came without a name, or write it off.</source>
-        <translation>Kalanını sağlayıcıdan isteyin. Adsız geldiyse eşleştirin ya da zarar yazın.</translation>
-    </message>
-    <message>
-        <source>Written off, and charged</source>
-        <translation>Zarar yazıldı, tahsil edilmiş</translation>
-    </message>
-    <message>
-        <source>The provider&apos;s files tell a charge that was written off.</source>
-        <translation>Sağlayıcının dosyaları, zarar yazılmış bir tahsilatı bildiriyor.</translation>
-    </message>
-    <message>
-        <source>Take the write-off back: this money is no loss.</source>
-        <translation>Zarar kaydını geri alın: bu para zarar değil.</translation>
     </message>
     <message>
         <source>Refund missing at the provider</source>
         <translation>İade sağlayıcıda yok</translation>
     </message>
     <message>
-        <source>A refund that was booked here is missing from the provider&apos;s complete files.</source>
-        <translation>Burada işlenen bir iade, sağlayıcının eksiksiz dosyalarında yok.</translation>
-    </message>
-    <message>
-        <source>Ask the provider whether the customer has the money back.</source>
-        <translation>Sağlayıcıya, müşterinin parasını geri alıp almadığını sorun.</translation>
-    </message>
-    <message>
-        <source>Other commission than agreed</source>
-        <translation>Anlaşılandan farklı komisyon</translation>
-    </message>
-    <message>
-        <source>The provider kept other commissions of its charges than were agreed.</source>
-        <translation>Sağlayıcı tahsilatlarından anlaşılandan farklı komisyon kesti.</translation>
-    </message>
-    <message>
         <source>Compare the contract with the file, and claim the difference.</source>
-        <translation>Sözleşmeyi dosyayla karşılaştırın ve farkı isteyin.</translation>
-    </message>
-    <message>
-        <source>No charge in the provider&apos;s files is that of this completed payment.</source>
-        <translation>Sağlayıcının dosyalarında bu tamamlanmış ödemenin tahsilatı yok.</translation>
-    </message>
-    <message>
-        <source>its match was taken back</source>
-        <translation>eşleştirmesi geri alındı</translation>
+        <translation>Dosyayı sözleşmeyle karşılaştırıp farkı talep edin.</translation>
     </message>
     <message>
         <source>A charge or refund was sent after its deadline.</source>
@@ -1977,22 +1735,6 @@
     <message>
         <source>Check with the provider whether it was processed, and how often.</source>
         <translation>İşlemin yapılıp yapılmadığını ve kaç kez yapıldığını sağlayıcıdan teyit edin.</translation>
-    </message>
-    <message>
-        <source>If the payment is Unknown, resolve it with the charged amount. If it is Completed, book the difference.</source>
-        <translation>Ödeme belirsizse tahsil edilen tutarla sonuçlandırın. Tamamlandıysa farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
-        <source>Confirm with the provider. If it was not charged, book the difference.</source>
-        <translation>Sağlayıcıdan teyit alın. Tahsil edilmediyse farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
-        <source>Resolve the refund if it is Unknown, then book the difference.</source>
-        <translation>İade belirsizse önce sonuçlandırın, ardından farkı muhasebeleştirin.</translation>
-    </message>
-    <message>
-        <source>Confirm with the provider, then book the difference.</source>
-        <translation>Sağlayıcıdan teyit alın, ardından farkı muhasebeleştirin.</translation>
     </message>
     <message>
         <source>Request in doubt</source>
@@ -2004,7 +1746,7 @@
     </message>
     <message>
         <source>If the provider has the charge, refund it there. Closing the case lets the merchant retry.</source>
-        <translation>Tahsilat sağlayıcıda görünüyorsa oradan iade edin. Vaka kapanınca üye iş yeri yeniden deneyebilir.</translation>
+        <translation>Tahsilat sağlayıcıda görünüyorsa oradan iade edin. Vaka kapanınca işyeri yeniden deneyebilir.</translation>
     </message>
     <message>
         <source>Pending, then not found</source>
@@ -2027,12 +1769,240 @@
         <translation>Muhasebeleştirilmiş bir ters ibraz iptal edildi.</translation>
     </message>
     <message>
-        <source>Book the difference to return the money.</source>
+        <source>Sent after deadline</source>
+        <translation>Süresinden sonra gönderim</translation>
+    </message>
+    <message>
+        <source>Charge amount mismatch</source>
+        <translation>Tahsilat tutarı farklı</translation>
+    </message>
+    <message>
+        <source>The provider charged a different amount than requested.</source>
+        <translation>Sağlayıcı istenenden farklı bir tutar tahsil etti.</translation>
+    </message>
+    <message>
+        <source>If the payment is Unknown, resolve it with the charged amount. If it is Completed, post the difference.</source>
+        <translation>Ödeme belirsizse tahsil edilen tutarla sonuçlandırın. Tamamlandıysa farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Charged after failure</source>
+        <translation>Başarısız ödemede tahsilat</translation>
+    </message>
+    <message>
+        <source>The provider charged a payment that failed in Tekil. The customer is owed a refund.</source>
+        <translation>Sağlayıcı, Tekil&apos;de başarısız görünen bir ödemeyi tahsil etti. Tutar müşteriye iade edilmelidir.</translation>
+    </message>
+    <message>
+        <source>Ask the provider to refund the charge, then mark it as refunded. The merchant can submit a new payment.</source>
+        <translation>Sağlayıcıdan iade isteyin, ardından tahsilatı iade edildi olarak işaretleyin. İşyeri yeni bir ödeme başlatabilir.</translation>
+    </message>
+    <message>
+        <source>Declined after completion</source>
+        <translation>Tamamlanan ödemede ret</translation>
+    </message>
+    <message>
+        <source>The provider declined a payment that completed in Tekil.</source>
+        <translation>Sağlayıcı, Tekil&apos;de tamamlanmış görünen bir ödemeyi reddetti.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider. If it was not charged, post the difference.</source>
+        <translation>Sağlayıcıdan teyit alın. Tahsil edilmediyse farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Posting failed</source>
+        <translation>Muhasebeleşmedi</translation>
+    </message>
+    <message>
+        <source>The provider responded, but the ledger rejected the entries.</source>
+        <translation>Sağlayıcı yanıt verdi ancak işlem muhasebeleştirilemedi.</translation>
+    </message>
+    <message>
+        <source>Check the payment&apos;s accounts, then resolve it.</source>
+        <translation>Ödemenin hesaplarını kontrol edip ödemeyi sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>Duplicate charge</source>
+        <translation>Mükerrer tahsilat</translation>
+    </message>
+    <message>
+        <source>The provider reports a second charge for this payment.</source>
+        <translation>Sağlayıcı bu ödeme için ikinci bir tahsilat bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Ask the provider to refund the second charge, then mark it as refunded. The payment does not change.</source>
+        <translation>Sağlayıcıdan ikinci tahsilatın iadesini isteyin, ardından iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
+    </message>
+    <message>
+        <source>The database lost committed transactions.</source>
+        <translation>Veritabanında kesinleşmiş işlemler kayboldu.</translation>
+    </message>
+    <message>
+        <source>Import the provider&apos;s settlement files for that period to find the missing payments.</source>
+        <translation>Eksik ödemeleri bulmak için o dönemin mutabakat dosyalarını içe aktarın.</translation>
+    </message>
+    <message>
+        <source>Refund amount mismatch</source>
+        <translation>İade tutarı farklı</translation>
+    </message>
+    <message>
+        <source>The provider refunded a different amount than requested.</source>
+        <translation>Sağlayıcı istenenden farklı bir tutar iade etti.</translation>
+    </message>
+    <message>
+        <source>Resolve the refund if it is Unknown, then post the difference.</source>
+        <translation>İade belirsizse önce sonuçlandırın, ardından farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Refund outcome mismatch</source>
+        <translation>İade sonucu farklı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s refund outcome contradicts the ledger.</source>
+        <translation>Sağlayıcının bildirdiği iade sonucu defterle çelişiyor.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider, then post the difference.</source>
+        <translation>Sağlayıcıdan teyit alın, ardından farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Unmatched charge</source>
+        <translation>Eşleşmeyen tahsilat</translation>
+    </message>
+    <message>
+        <source>The provider reports a charge with no matching payment.</source>
+        <translation>Sağlayıcı, hiçbir ödemeyle eşleşmeyen bir tahsilat bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Match the charge to its payment, or ask the provider to refund it.</source>
+        <translation>Tahsilatı ilgili ödemeyle eşleştirin veya sağlayıcıdan iadesini isteyin.</translation>
+    </message>
+    <message>
+        <source>Unrequested refund</source>
+        <translation>Talep dışı iade</translation>
+    </message>
+    <message>
+        <source>The provider reports a refund that Tekil did not request.</source>
+        <translation>Sağlayıcı, Tekil&apos;in talep etmediği bir iade bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Resolve the payment&apos;s other cases and Unknown refunds, then post the difference. If the refund failed or is already posted, close the case.</source>
+        <translation>Ödemenin diğer vakalarını ve belirsiz iadelerini sonuçlandırın, ardından farkı muhasebeleştirin. İade başarısız olduysa veya zaten kayıtlıysa vakayı kapatın.</translation>
+    </message>
+    <message>
+        <source>This completed payment has no charge in the provider&apos;s settlement files.</source>
+        <translation>Tamamlanan bu ödemenin tahsilatı mutabakat dosyalarında yok.</translation>
+    </message>
+    <message>
+        <source>Ask the provider to trace the charge.</source>
+        <translation>Sağlayıcıdan tahsilatı araştırmasını isteyin.</translation>
+    </message>
+    <message>
+        <source>The customer&apos;s bank issued a chargeback.</source>
+        <translation>Müşterinin bankası ters ibraz yaptı.</translation>
+    </message>
+    <message>
+        <source>Get evidence of the sale from the merchant before the dispute deadline.</source>
+        <translation>İtiraz süresi dolmadan işyerinden satış belgelerini isteyin.</translation>
+    </message>
+    <message>
+        <source>Line changed</source>
+        <translation>Satır değişti</translation>
+    </message>
+    <message>
+        <source>A file changes a line that was already imported. Nothing was overwritten.</source>
+        <translation>Bir dosya, daha önce aktarılan bir satırı farklı içerikle bildiriyor. Önceki kayıt korundu.</translation>
+    </message>
+    <message>
+        <source>Ask the provider which version is correct.</source>
+        <translation>Hangisinin doğru olduğunu sağlayıcıdan teyit edin.</translation>
+    </message>
+    <message>
+        <source>Payout underpaid</source>
+        <translation>Eksik hakediş</translation>
+    </message>
+    <message>
+        <source>The bank deposit is less than the payout that the provider reported.</source>
+        <translation>Hesaba giren tutar, sağlayıcının bildirdiği hakedişten az.</translation>
+    </message>
+    <message>
+        <source>Ask the provider for the rest. Match it if it arrived without a reference, or write it off.</source>
+        <translation>Kalan tutarı sağlayıcıdan isteyin. Referanssız geldiyse eşleştirin; tahsil edilemiyorsa zarar yazın.</translation>
+    </message>
+    <message>
+        <source>Payout overpaid</source>
+        <translation>Fazla hakediş</translation>
+    </message>
+    <message>
+        <source>The bank deposit is more than the payout that the provider reported.</source>
+        <translation>Hesaba giren tutar, sağlayıcının bildirdiği hakedişten fazla.</translation>
+    </message>
+    <message>
+        <source>Ask the provider to explain the excess.</source>
+        <translation>Fazla tutarın nedenini sağlayıcıya sorun.</translation>
+    </message>
+    <message>
+        <source>Payout not received</source>
+        <translation>Hakediş gelmedi</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s payout has not reached the bank account.</source>
+        <translation>Sağlayıcının bildirdiği hakediş banka hesabına geçmedi.</translation>
+    </message>
+    <message>
+        <source>Match this payout to a bank deposit. If there is none, contact the provider.</source>
+        <translation>Hakedişi hesaba giren bir tutarla eşleştirin. Uygun giriş yoksa sağlayıcıyla görüşün.</translation>
+    </message>
+    <message>
+        <source>Charged after write-off</source>
+        <translation>Zarar kaydı sonrası tahsilat</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s files list a charge that was written off.</source>
+        <translation>Zarar yazılan bir tahsilat mutabakat dosyasında yer alıyor.</translation>
+    </message>
+    <message>
+        <source>Reverse the write-off.</source>
+        <translation>Zarar kaydını iptal edin.</translation>
+    </message>
+    <message>
+        <source>A posted refund is missing from the provider&apos;s complete settlement files.</source>
+        <translation>Muhasebeleştirilen bir iade, sağlayıcının eksiksiz mutabakat dosyalarında yok.</translation>
+    </message>
+    <message>
+        <source>Ask the provider whether the customer received the refund.</source>
+        <translation>İadenin müşteriye ulaştığını sağlayıcıdan teyit edin.</translation>
+    </message>
+    <message>
+        <source>Fee mismatch</source>
+        <translation>Komisyon farkı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s fees differ from the agreed rates.</source>
+        <translation>Sağlayıcının kestiği komisyon anlaşmadaki oranlardan farklı.</translation>
+    </message>
+    <message>
+        <source>Post the difference to return the money.</source>
         <translation>Tutarı geri aktarmak için farkı muhasebeleştirin.</translation>
     </message>
     <message>
-        <source>Resolve the payment&apos;s other cases and Unknown refunds, then book the difference. If the refund failed or is already booked, close the case.</source>
-        <translation>Ödemenin diğer vakalarını ve belirsiz iadelerini sonuçlandırın, ardından farkı muhasebeleştirin. İade başarısız olduysa veya zaten kayıtlıysa vakayı kapatın.</translation>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>not in the files</source>
+        <translation>dosyalarda yok</translation>
+    </message>
+    <message>
+        <source>Provider reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>Merchant reference</source>
+        <translation>İşyeri referansı</translation>
+    </message>
+    <message>
+        <source>unmatched</source>
+        <translation>eşleştirmesi kaldırıldı</translation>
     </message>
 </context>
 <context>
@@ -2050,7 +2020,7 @@
     <name>ChartLines</name>
     <message>
         <source>peak</source>
-        <translation>tepe</translation>
+        <translation>en yüksek</translation>
     </message>
     <message>
         <source>average</source>
@@ -2058,7 +2028,7 @@
     </message>
     <message>
         <source>peak p99</source>
-        <translation>tepe p99</translation>
+        <translation>en yüksek p99</translation>
     </message>
     <message>
         <source>payments</source>
@@ -2073,107 +2043,107 @@
     <name>CustomerWords</name>
     <message>
         <source>Your payment of %1 is being processed. Please do not pay again.</source>
-        <translation>%1 tutarındaki ödemeniz işleniyor. Lütfen yeniden ödemeyin.</translation>
-    </message>
-    <message>
-        <source>Your payment of %1 is being checked with the bank. Please do not pay again; we will tell you how it ended.</source>
-        <translation>%1 tutarındaki ödemeniz bankayla birlikte inceleniyor. Lütfen yeniden ödemeyin; sonucunu size bildireceğiz.</translation>
-    </message>
-    <message>
-        <source>The bank has not confirmed your payment of %1 yet. Please do not pay again; we will tell you how it ended.</source>
-        <translation>Banka %1 tutarındaki ödemenizi henüz doğrulamadı. Lütfen yeniden ödemeyin; sonucunu size bildireceğiz.</translation>
+        <translation>%1 tutarındaki ödemeniz işleniyor. Lütfen tekrar ödeme yapmayın.</translation>
     </message>
     <message>
         <source>Your payment of %1 did not go through, and you were not charged.</source>
-        <translation>%1 tutarındaki ödemeniz gerçekleşmedi ve sizden para alınmadı.</translation>
+        <translation>%1 tutarındaki ödemeniz gerçekleşmedi; hesabınızdan tahsilat yapılmadı.</translation>
     </message>
     <message>
         <source>Your payment of %1 was charged on %2.</source>
-        <translation>%1 tutarındaki ödemeniz %2 tarihinde alındı.</translation>
+        <translation>%1 tutarındaki ödemeniz %2 tarihinde tahsil edildi.</translation>
     </message>
     <message>
-        <source>Your payment of %1 was charged on %2 and has been given back in full.</source>
-        <translation>%1 tutarındaki ödemeniz %2 tarihinde alındı ve tamamı iade edildi.</translation>
+        <source>We are confirming your payment of %1 with the bank. Please do not pay again; we will let you know the result.</source>
+        <translation>%1 tutarındaki ödemeniz için bankadan teyit bekliyoruz. Lütfen tekrar ödeme yapmayın; sonucu size bildireceğiz.</translation>
     </message>
     <message>
-        <source>Your payment of %1 was charged on %2, and %3 of it has been given back.</source>
-        <translation>%1 tutarındaki ödemeniz %2 tarihinde alındı; bunun %3 tutarı iade edildi.</translation>
+        <source>The bank has not confirmed your payment of %1 yet. Please do not pay again; we will let you know the result.</source>
+        <translation>Banka %1 tutarındaki ödemenizi henüz teyit etmedi. Lütfen tekrar ödeme yapmayın; sonucu size bildireceğiz.</translation>
     </message>
     <message>
-        <source>Your payment of %1 was charged on %2. A refund of %3 is being worked on.</source>
-        <translation>%1 tutarındaki ödemeniz %2 tarihinde alındı. %3 tutarında bir iade üzerinde çalışılıyor.</translation>
+        <source>Your payment of %1 was charged on %2 and has been refunded in full.</source>
+        <translation>%1 tutarındaki ödemeniz %2 tarihinde tahsil edildi ve tamamı iade edildi.</translation>
+    </message>
+    <message>
+        <source>Your payment of %1 was charged on %2, and %3 has been refunded.</source>
+        <translation>%1 tutarındaki ödemeniz %2 tarihinde tahsil edildi; %3 iade edildi.</translation>
+    </message>
+    <message>
+        <source>Your payment of %1 was charged on %2. A refund of %3 is being processed.</source>
+        <translation>%1 tutarındaki ödemeniz %2 tarihinde tahsil edildi. %3 tutarındaki iadeniz işleniyor.</translation>
     </message>
 </context>
 <context>
     <name>DeskStanding</name>
-    <message numerus="yes">
-        <source>sent %n times</source>
-        <translation>
-            <numerusform>%n kez gönderildi</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>none: %1, %2</source>
-        <comment>how often sent, how often asked</comment>
-        <translation>yok: %1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>asked %n times</source>
-        <translation>
-            <numerusform>%n kez soruldu</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>none: %1, not asked yet</source>
-        <comment>how often sent</comment>
-        <translation>yok: %1, henüz sorulmadı</translation>
-    </message>
-    <message>
-        <source>cannot be asked</source>
-        <translation>sorulamaz</translation>
-    </message>
-    <message>
-        <source>being asked</source>
-        <translation>soruluyor</translation>
-    </message>
-    <message>
-        <source>next</source>
-        <translation>sırada</translation>
-    </message>
-    <message>
-        <source>queued since %1</source>
-        <comment>no engine asks</comment>
-        <translation>%1 saatinden beri sırada</translation>
-    </message>
     <message>
         <source>%1, no engine</source>
         <comment>when it would be asked</comment>
         <translation>%1, motor yok</translation>
     </message>
     <message>
-        <source>Proof so far</source>
-        <translation>Şimdiye dek kanıt</translation>
-    </message>
-    <message>
-        <source>Last asked</source>
-        <translation>Son soru</translation>
-    </message>
-    <message>
-        <source>Asks again</source>
-        <translation>Yeniden sorar</translation>
-    </message>
-    <message>
-        <source>With</source>
-        <translation>Kimde</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <translation>kimsede değil</translation>
-    </message>
-    <message>
         <source>%1, away</source>
         <comment>a person</comment>
-        <translation>%1, yok</translation>
+        <translation>%1, çevrimdışı</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempts</source>
+        <translation>
+            <numerusform>%n deneme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>how often sent, how often asked</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n status inquiries</source>
+        <translation>
+            <numerusform>%n durum sorgusu</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, no status inquiry yet</source>
+        <comment>how often sent</comment>
+        <translation>%1, henüz durum sorgusu yok</translation>
+    </message>
+    <message>
+        <source>Not supported</source>
+        <translation>Desteklenmiyor</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>Sorgulanıyor</translation>
+    </message>
+    <message>
+        <source>Due now</source>
+        <translation>Sırada</translation>
+    </message>
+    <message>
+        <source>Queued since %1</source>
+        <comment>no engine asks</comment>
+        <translation>Sırada (%1)</translation>
+    </message>
+    <message>
+        <source>Calls so far</source>
+        <translation>Yapılan çağrılar</translation>
+    </message>
+    <message>
+        <source>Last inquiry</source>
+        <translation>Son sorgu</translation>
+    </message>
+    <message>
+        <source>Next inquiry</source>
+        <translation>Sonraki sorgu</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Unassigned</source>
+        <translation>Atanmadı</translation>
     </message>
 </context>
 <context>
@@ -2250,21 +2220,12 @@
     </message>
     <message>
         <source>On approval</source>
-        <translation>Onayda</translation>
+        <translation>Onaydan sonra</translation>
     </message>
     <message>
         <source>When %1 confirms</source>
         <comment>the provider&apos;s name</comment>
-        <translation>%1 doğrulayınca</translation>
-    </message>
-    <message>
-        <source>when %1 confirms, not before</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 doğrulayınca, daha önce değil</translation>
-    </message>
-    <message>
-        <source>on approval, by an engine</source>
-        <translation>onayda, bir motorca</translation>
+        <translation>%1 teyit edince</translation>
     </message>
     <message>
         <source>collection</source>
@@ -2280,7 +2241,7 @@
     </message>
     <message>
         <source>losses</source>
-        <translation>zararlar</translation>
+        <translation>zarar</translation>
     </message>
     <message>
         <source>Payment</source>
@@ -2304,7 +2265,7 @@
     </message>
     <message>
         <source>Posted</source>
-        <translation>Kayıtlı</translation>
+        <translation>Bakiye</translation>
     </message>
     <message>
         <source>Reserved</source>
@@ -2313,26 +2274,6 @@
     <message>
         <source>Available</source>
         <translation>Kullanılabilir</translation>
-    </message>
-    <message>
-        <source>What follows from it</source>
-        <translation>Ondan çıkan sonuç</translation>
-    </message>
-    <message>
-        <source>waits</source>
-        <translation>bekliyor</translation>
-    </message>
-    <message>
-        <source>happens</source>
-        <translation>gerçekleşir</translation>
-    </message>
-    <message>
-        <source>Cases to look at</source>
-        <translation>Bakılacak vakalar</translation>
-    </message>
-    <message>
-        <source>Each of them</source>
-        <translation>Her biri</translation>
     </message>
     <message>
         <source>payment …%1</source>
@@ -2349,24 +2290,8 @@
         </translation>
     </message>
     <message>
-        <source>Payments that were charged</source>
-        <translation>Tahsil edilmiş ödemeler</translation>
-    </message>
-    <message>
-        <source>Payments that were not charged</source>
-        <translation>Tahsil edilmemiş ödemeler</translation>
-    </message>
-    <message>
-        <source>Refunds that were made</source>
-        <translation>Yapılmış iadeler</translation>
-    </message>
-    <message>
-        <source>What has to wait</source>
-        <translation>Beklemesi gerekenler</translation>
-    </message>
-    <message>
         <source>Settled by</source>
-        <translation>Kapatan</translation>
+        <translation>Mutabakat kaydı</translation>
     </message>
     <message>
         <source>line %1, %2</source>
@@ -2379,18 +2304,6 @@
         <translation>Tahsilat %1</translation>
     </message>
     <message>
-        <source>given back</source>
-        <translation>geri verildi</translation>
-    </message>
-    <message>
-        <source>Still missing</source>
-        <translation>Hâlâ eksik</translation>
-    </message>
-    <message>
-        <source>Too much</source>
-        <translation>Fazla</translation>
-    </message>
-    <message>
         <source>Case</source>
         <translation>Vaka</translation>
     </message>
@@ -2400,23 +2313,15 @@
     </message>
     <message>
         <source>resolved</source>
-        <translation>çözüldü</translation>
+        <translation>sonuçlandı</translation>
     </message>
     <message>
         <source>Payout</source>
-        <translation>Ödenen para</translation>
+        <translation>Hakediş</translation>
     </message>
     <message>
         <source>expected</source>
         <translation>bekleniyor</translation>
-    </message>
-    <message>
-        <source>arrived</source>
-        <translation>ulaştı</translation>
-    </message>
-    <message>
-        <source>The payment&apos;s charge</source>
-        <translation>Ödemenin tahsilatı</translation>
     </message>
     <message>
         <source>matched</source>
@@ -2448,11 +2353,76 @@
     </message>
     <message>
         <source>Excess at the provider</source>
-        <translation>Sağlayıcıdaki fazla</translation>
+        <translation>Sağlayıcıdaki fazla tutar</translation>
     </message>
     <message>
         <source>Shortfall at the provider</source>
-        <translation>Sağlayıcıdaki eksik</translation>
+        <translation>Sağlayıcıdaki eksik tutar</translation>
+    </message>
+    <message>
+        <source>only when %1 confirms</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>yalnızca %1 teyit edince</translation>
+    </message>
+    <message>
+        <source>on approval</source>
+        <translation>onaydan sonra</translation>
+    </message>
+    <message>
+        <source>File results</source>
+        <translation>Dosya sonuçları</translation>
+    </message>
+    <message>
+        <source>approval required</source>
+        <translation>onay gerekiyor</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>işlenir</translation>
+    </message>
+    <message>
+        <source>Cases to review</source>
+        <translation>İncelenecek vakalar</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Döküm</translation>
+    </message>
+    <message>
+        <source>Charged payments</source>
+        <translation>Tahsil edilen ödemeler</translation>
+    </message>
+    <message>
+        <source>Payments not charged</source>
+        <translation>Tahsil edilmeyen ödemeler</translation>
+    </message>
+    <message>
+        <source>Completed refunds</source>
+        <translation>Tamamlanan iadeler</translation>
+    </message>
+    <message>
+        <source>Other pending results</source>
+        <translation>Bekleyen diğer sonuçlar</translation>
+    </message>
+    <message>
+        <source>Underpaid</source>
+        <translation>Eksik ödenen</translation>
+    </message>
+    <message>
+        <source>Overpaid</source>
+        <translation>Fazla ödenen</translation>
+    </message>
+    <message>
+        <source>refunded</source>
+        <translation>iade edildi</translation>
+    </message>
+    <message>
+        <source>received</source>
+        <translation>hesaba geçti</translation>
+    </message>
+    <message>
+        <source>Charge</source>
+        <translation>Tahsilat</translation>
     </message>
 </context>
 <context>
@@ -2504,10 +2474,6 @@
     <message>
         <source>Port not exposed</source>
         <translation>Port dışa kapalı</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Durum</translation>
     </message>
     <message>
         <source>Readiness</source>
@@ -2609,6 +2575,10 @@
         <source>Half-open</source>
         <translation>Deneniyor</translation>
     </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
 </context>
 <context>
     <name>EntryColumns</name>
@@ -2625,10 +2595,6 @@
         <translation>Ödeme</translation>
     </message>
     <message>
-        <source>Other side</source>
-        <translation>Karşı hesap</translation>
-    </message>
-    <message>
         <source>Debit</source>
         <translation>Borç</translation>
     </message>
@@ -2640,56 +2606,56 @@
         <source>Balance</source>
         <translation>Bakiye</translation>
     </message>
+    <message>
+        <source>Counterparty</source>
+        <translation>Karşı hesap</translation>
+    </message>
 </context>
 <context>
     <name>EvidenceFile</name>
-    <message>
-        <source>%1 is no PDF, PNG or CSV file.</source>
-        <translation>%1 bir PDF, PNG ya da CSV dosyası değil.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>%1 okunamıyor: %2</translation>
-    </message>
     <message>
         <source>%1 is empty.</source>
         <translation>%1 boş.</translation>
     </message>
     <message>
         <source>%1 is larger than 10 MiB.</source>
-        <translation>%1, 10 MiB&apos;den büyük.</translation>
+        <translation>%1, 10 MiB sınırını aşıyor.</translation>
     </message>
     <message>
-        <source>The file is not what was attached: its SHA-256 differs.</source>
-        <translation>Dosya eklenen dosya değil: SHA-256 değeri farklı.</translation>
+        <source>%1 is not a PDF, PNG or CSV file.</source>
+        <translation>%1 bir PDF, PNG veya CSV dosyası değil.</translation>
     </message>
     <message>
-        <source>The file could not be written.</source>
-        <translation>Dosya yazılamadı.</translation>
+        <source>Cannot read %1: %2</source>
+        <translation>%1 okunamıyor: %2</translation>
     </message>
     <message>
-        <source>The file could not be written: %1</source>
-        <translation>Dosya yazılamadı: %1</translation>
+        <source>The download does not match the attachment: its SHA-256 differs.</source>
+        <translation>İndirilen dosya ekle aynı değil: SHA-256 değeri farklı.</translation>
     </message>
     <message>
-        <source>No program of this desktop opens it; it lies at %1.</source>
-        <translation>Bu masaüstünde açan program yok; dosya %1 konumunda.</translation>
+        <source>Could not save the file.</source>
+        <translation>Dosya kaydedilemedi.</translation>
     </message>
     <message>
-        <source>The file could not be read: %1</source>
+        <source>Could not save the file: %1</source>
+        <translation>Dosya kaydedilemedi: %1</translation>
+    </message>
+    <message>
+        <source>No application can open this file. It was saved as %1.</source>
+        <translation>Dosyayı açacak uygulama bulunamadı. Kaydedildiği yer: %1.</translation>
+    </message>
+    <message>
+        <source>Could not read the file: %1</source>
         <translation>Dosya okunamadı: %1</translation>
     </message>
     <message>
-        <source>The file is not there.</source>
-        <translation>Dosya burada yok.</translation>
+        <source>File not found.</source>
+        <translation>Dosya bulunamadı.</translation>
     </message>
 </context>
 <context>
     <name>FileColumns</name>
-    <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
     <message>
         <source>File</source>
         <translation>Dosya</translation>
@@ -2699,16 +2665,8 @@
         <translation>Sağlayıcı</translation>
     </message>
     <message>
-        <source>Day</source>
-        <translation>Gün</translation>
-    </message>
-    <message>
         <source>Read</source>
         <translation>Okunan</translation>
-    </message>
-    <message>
-        <source>Settled</source>
-        <translation>Kapanan</translation>
     </message>
     <message>
         <source>Cases</source>
@@ -2719,16 +2677,28 @@
         <translation>Fark</translation>
     </message>
     <message>
-        <source>Proof</source>
-        <translation>Kanıt</translation>
-    </message>
-    <message>
         <source>Age</source>
-        <translation>Yaş</translation>
+        <translation>Süre</translation>
     </message>
     <message>
         <source>Imported by</source>
         <translation>İçe aktaran</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>Matched</source>
+        <translation>Eşleşen</translation>
+    </message>
+    <message>
+        <source>Validation</source>
+        <translation>Doğrulama</translation>
     </message>
 </context>
 <context>
@@ -2746,14 +2716,6 @@
         <translation>Fatura</translation>
     </message>
     <message>
-        <source>What</source>
-        <translation>Ne</translation>
-    </message>
-    <message>
-        <source>Settled by</source>
-        <translation>Eşleşme</translation>
-    </message>
-    <message>
         <source>Reference</source>
         <translation>Referans</translation>
     </message>
@@ -2762,16 +2724,24 @@
         <translation>Fark</translation>
     </message>
     <message>
-        <source>What happened</source>
-        <translation>Ne oldu</translation>
+        <source>Type</source>
+        <translation>Tür</translation>
     </message>
     <message>
-        <source>Why</source>
+        <source>Matched by</source>
+        <translation>Eşleşme</translation>
+    </message>
+    <message>
+        <source>Case type</source>
+        <translation>Vaka türü</translation>
+    </message>
+    <message>
+        <source>Reason</source>
         <translation>Neden</translation>
     </message>
     <message>
-        <source>As it stands</source>
-        <translation>Dosyadaki hâli</translation>
+        <source>Original text</source>
+        <translation>Dosyadaki metin</translation>
     </message>
 </context>
 <context>
@@ -2791,16 +2761,6 @@
         <translation>Brüt, %1</translation>
     </message>
     <message>
-        <source>Gross in, %1</source>
-        <comment>a currency</comment>
-        <translation>Brüt giren, %1</translation>
-    </message>
-    <message>
-        <source>Gross out, %1</source>
-        <comment>a currency</comment>
-        <translation>Brüt çıkan, %1</translation>
-    </message>
-    <message>
         <source>Fee, %1</source>
         <comment>a currency</comment>
         <translation>Komisyon, %1</translation>
@@ -2811,36 +2771,6 @@
         <translation>Net, %1</translation>
     </message>
     <message numerus="yes">
-        <source>unknown payments complete</source>
-        <translation>
-            <numerusform>belirsiz ödeme tamamlanır</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>unknown payments fail as not charged</source>
-        <translation>
-            <numerusform>belirsiz ödeme tahsil edilmedi olarak biter</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>unknown refunds complete</source>
-        <translation>
-            <numerusform>belirsiz iade tamamlanır</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>wait: something is still under way</source>
-        <translation>
-            <numerusform>bekler: bir şey hâlâ sürüyor</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>are asked for at the provider first</source>
-        <translation>
-            <numerusform>önce sağlayıcıya sorulur</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>cases: %1</source>
         <comment>of which kind</comment>
         <translation>
@@ -2848,72 +2778,8 @@
         </translation>
     </message>
     <message>
-        <source>Proved</source>
-        <translation>Kanıtlı</translation>
-    </message>
-    <message>
-        <source>Proved, rounded</source>
-        <translation>Kanıtlı, yuvarlama</translation>
-    </message>
-    <message>
-        <source>Not proved</source>
-        <translation>Kanıtsız</translation>
-    </message>
-    <message>
-        <source>Contradicted</source>
-        <translation>Çelişkili</translation>
-    </message>
-    <message>
-        <source>All that the file says of itself holds.</source>
-        <translation>Dosyanın kendisi hakkında söylediği her şey tutuyor.</translation>
-    </message>
-    <message>
-        <source>What the file says of itself holds but for the provider&apos;s rounding.</source>
-        <translation>Dosyanın kendisi hakkında söyledikleri, sağlayıcının yuvarlaması dışında tutuyor.</translation>
-    </message>
-    <message>
-        <source>The file says nothing of itself that could be checked.</source>
-        <translation>Dosya kendisi hakkında denetlenebilecek bir şey söylemiyor.</translation>
-    </message>
-    <message>
-        <source>The file contradicts itself: no line of it counts.</source>
-        <translation>Dosya kendisiyle çelişiyor: hiçbir satırı sayılmaz.</translation>
-    </message>
-    <message>
-        <source>It has no end, so what it lacks proves nothing.</source>
-        <translation>Sonu yok; bu yüzden onda olmayan bir şey kanıt sayılmaz.</translation>
-    </message>
-    <message>
-        <source>Kept aside</source>
-        <translation>Ayrı tutuldu</translation>
-    </message>
-    <message>
-        <source>Held</source>
-        <translation>Bekletiliyor</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>Açık</translation>
-    </message>
-    <message>
-        <source>Settled</source>
-        <translation>Kapandı</translation>
-    </message>
-    <message>
-        <source>brought by hand</source>
-        <translation>elle getirildi</translation>
-    </message>
-    <message>
-        <source>from the watched folder</source>
-        <translation>izlenen klasörden</translation>
-    </message>
-    <message>
-        <source>from the provider</source>
-        <translation>sağlayıcıdan</translation>
-    </message>
-    <message>
-        <source>by command</source>
-        <translation>komutla</translation>
     </message>
     <message>
         <source>charge</source>
@@ -2924,24 +2790,8 @@
         <translation>iade</translation>
     </message>
     <message>
-        <source>part not charged</source>
-        <translation>tahsil edilmeyen kısım</translation>
-    </message>
-    <message>
-        <source>refund taken back</source>
-        <translation>geri alınan iade</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>iptal</translation>
-    </message>
-    <message>
         <source>chargeback</source>
         <translation>ters ibraz</translation>
-    </message>
-    <message>
-        <source>chargeback taken back</source>
-        <translation>geri alınan ters ibraz</translation>
     </message>
     <message>
         <source>fee</source>
@@ -2957,7 +2807,7 @@
     </message>
     <message>
         <source>reserve</source>
-        <translation>karşılık</translation>
+        <translation>teminat</translation>
     </message>
     <message>
         <source>conversion</source>
@@ -2965,51 +2815,11 @@
     </message>
     <message>
         <source>payout</source>
-        <translation>hesaba ödeme</translation>
+        <translation>hakediş</translation>
     </message>
     <message>
         <source>bank entry</source>
-        <translation>banka kaydı</translation>
-    </message>
-    <message>
-        <source>our id or the provider&apos;s reference</source>
-        <translation>bizim kimliğimiz ya da sağlayıcının referansı</translation>
-    </message>
-    <message>
-        <source>a refund&apos;s own reference</source>
-        <translation>iadenin kendi referansı</translation>
-    </message>
-    <message>
-        <source>the merchant&apos;s reference</source>
-        <translation>işyerinin referansı</translation>
-    </message>
-    <message>
-        <source>the acquirer&apos;s reference</source>
-        <translation>üye bankanın referansı</translation>
-    </message>
-    <message>
-        <source>an instalment</source>
-        <translation>bir taksit</translation>
-    </message>
-    <message>
-        <source>one of several captures</source>
-        <translation>birkaç tahsilattan biri</translation>
-    </message>
-    <message>
-        <source>the same but for rounding</source>
-        <translation>yuvarlama dışında aynı</translation>
-    </message>
-    <message>
-        <source>matched by two people</source>
-        <translation>iki kişi eşleştirdi</translation>
-    </message>
-    <message>
-        <source>Waits</source>
-        <translation>Bekliyor</translation>
-    </message>
-    <message>
-        <source>no whole period</source>
-        <translation>tam bir dönem değil</translation>
+        <translation>hesap hareketi</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -3035,10 +2845,6 @@
         <translation>Profil</translation>
     </message>
     <message>
-        <source>Charset</source>
-        <translation>Karakter kümesi</translation>
-    </message>
-    <message>
         <source>Separator</source>
         <translation>Ayırıcı</translation>
     </message>
@@ -3048,20 +2854,12 @@
     </message>
     <message>
         <source>Imported</source>
-        <translation>İçe aktarıldı</translation>
+        <translation>İçe aktarma</translation>
     </message>
     <message>
         <source>%1 by %2</source>
         <comment>when, by whom</comment>
         <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>Came</source>
-        <translation>Geliş</translation>
-    </message>
-    <message>
-        <source>Covers</source>
-        <translation>Kapsadığı</translation>
     </message>
     <message>
         <source>SHA-256</source>
@@ -3085,23 +2883,11 @@
     </message>
     <message>
         <source>captures</source>
-        <translation>parça tahsilat</translation>
+        <translation>kısmi tahsilat</translation>
     </message>
     <message>
         <source>rounding</source>
         <translation>yuvarlama</translation>
-    </message>
-    <message>
-        <source>two people</source>
-        <translation>iki kişi</translation>
-    </message>
-    <message>
-        <source>Taken back</source>
-        <translation>Geri alındı</translation>
-    </message>
-    <message>
-        <source>But it names no payment of this provider, and lacks many whose outcome is not known: it may be another provider&apos;s, so two people decide.</source>
-        <translation>Ama bu sağlayıcının hiçbir ödemesini anmıyor ve sonucu bilinmeyen birçoğu onda yok: başka bir sağlayıcının olabilir, bu yüzden iki kişi karar verir.</translation>
     </message>
     <message>
         <source>Unknown column, not read: %1</source>
@@ -3111,52 +2897,236 @@
         <source>Not checked: %1</source>
         <translation>Kontrol edilmedi: %1</translation>
     </message>
+    <message>
+        <source>Gross credits, %1</source>
+        <comment>a currency</comment>
+        <translation>Brüt alacak, %1</translation>
+    </message>
+    <message>
+        <source>Gross debits, %1</source>
+        <comment>a currency</comment>
+        <translation>Brüt borç, %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown payments are completed</source>
+        <translation>
+            <numerusform>belirsiz ödeme tamamlanacak</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown payments fail as not charged</source>
+        <translation>
+            <numerusform>belirsiz ödeme başarısız sayılacak</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unknown refunds are completed</source>
+        <translation>
+            <numerusform>belirsiz iade tamamlanacak</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>deferred: a call is still in flight</source>
+        <translation>
+            <numerusform>ertelenecek: süren bir çağrı var</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>get a status inquiry first</source>
+        <translation>
+            <numerusform>önce sağlayıcıdan sorgulanacak</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Validated</source>
+        <translation>Doğrulandı</translation>
+    </message>
+    <message>
+        <source>Validated, rounded</source>
+        <translation>Doğrulandı (yuvarlama)</translation>
+    </message>
+    <message>
+        <source>No totals</source>
+        <translation>Toplam yok</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Doğrulanamadı</translation>
+    </message>
+    <message>
+        <source>Control totals match.</source>
+        <translation>Kontrol toplamları tutuyor.</translation>
+    </message>
+    <message>
+        <source>Control totals match, except for the provider&apos;s rounding.</source>
+        <translation>Kontrol toplamları, sağlayıcının yuvarlama farkı dışında tutuyor.</translation>
+    </message>
+    <message>
+        <source>The file has no control totals to check.</source>
+        <translation>Dosyada kontrol toplamı yok.</translation>
+    </message>
+    <message>
+        <source>The file failed validation. None of its lines are imported.</source>
+        <translation>Dosya doğrulamadan geçmedi. Hiçbir satırı işleme alınmaz.</translation>
+    </message>
+    <message>
+        <source>The file has no end marker, so a missing payment is not treated as not charged.</source>
+        <translation>Dosyada bitiş kaydı olmadığından, yer almayan ödemeler tahsil edilmedi sayılmaz.</translation>
+    </message>
+    <message>
+        <source>However, it lists no payment of this provider and omits many Unknown ones. It may be another provider&apos;s file, so approval is required.</source>
+        <translation>Ancak dosyada bu sağlayıcıya ait ödeme yok ve birçok belirsiz ödeme yer almıyor. Başka bir sağlayıcıya ait olabileceğinden onay gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Quarantined</source>
+        <translation>Karantinada</translation>
+    </message>
+    <message>
+        <source>Withdrawn</source>
+        <translation>Geri çekildi</translation>
+    </message>
+    <message>
+        <source>On hold</source>
+        <translation>Bekletiliyor</translation>
+    </message>
+    <message>
+        <source>Reconciled</source>
+        <translation>Mutabık</translation>
+    </message>
+    <message>
+        <source>uploaded</source>
+        <translation>manuel yükleme</translation>
+    </message>
+    <message>
+        <source>watched folder</source>
+        <translation>izlenen klasör</translation>
+    </message>
+    <message>
+        <source>provider download</source>
+        <translation>sağlayıcıdan indirme</translation>
+    </message>
+    <message>
+        <source>command line</source>
+        <translation>komut satırı</translation>
+    </message>
+    <message>
+        <source>capture reversal</source>
+        <translation>kısmi tahsilat iptali</translation>
+    </message>
+    <message>
+        <source>refund reversal</source>
+        <translation>iade iptali</translation>
+    </message>
+    <message>
+        <source>void</source>
+        <translation>iptal</translation>
+    </message>
+    <message>
+        <source>chargeback reversal</source>
+        <translation>ters ibraz iptali</translation>
+    </message>
+    <message>
+        <source>manual</source>
+        <translation>manuel</translation>
+    </message>
+    <message>
+        <source>payment ID or provider reference</source>
+        <translation>ödeme kimliği veya sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>refund reference</source>
+        <translation>iade referansı</translation>
+    </message>
+    <message>
+        <source>merchant reference</source>
+        <translation>işyeri referansı</translation>
+    </message>
+    <message>
+        <source>acquirer reference</source>
+        <translation>üye banka referansı</translation>
+    </message>
+    <message>
+        <source>instalment number</source>
+        <translation>taksit sırası</translation>
+    </message>
+    <message>
+        <source>partial capture</source>
+        <translation>kısmi tahsilat toplamı</translation>
+    </message>
+    <message>
+        <source>amount within rounding</source>
+        <translation>yuvarlama farkıyla tutar</translation>
+    </message>
+    <message>
+        <source>manual match</source>
+        <translation>manuel eşleştirme</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Bekliyor</translation>
+    </message>
+    <message>
+        <source>incomplete period</source>
+        <translation>eksik dönem</translation>
+    </message>
+    <message>
+        <source>Encoding</source>
+        <translation>Karakter kodlaması</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Kaynak</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
 </context>
 <context>
     <name>ImportJob</name>
     <message>
         <source>import %1</source>
         <comment>a file</comment>
-        <translation>%1 içe aktarma</translation>
+        <translation>içe aktarma (%1)</translation>
     </message>
     <message>
-        <source>look at %1</source>
+        <source>preview %1</source>
         <comment>a file</comment>
-        <translation>%1 dosyasına bakma</translation>
+        <translation>önizleme (%1)</translation>
     </message>
     <message>
-        <source>stop the work on %1</source>
+        <source>cancel the import of %1</source>
         <comment>a file</comment>
-        <translation>%1 üzerindeki işi durdurma</translation>
+        <translation>aktarımı iptal etme (%1)</translation>
     </message>
     <message>
-        <source>let go of %1</source>
+        <source>discard the upload %1</source>
         <comment>a file</comment>
-        <translation>%1 dosyasını bırakma</translation>
+        <translation>yüklemeyi silme (%1)</translation>
     </message>
     <message>
-        <source>Waits for an engine</source>
-        <translation>Motor bekliyor</translation>
+        <source>Waiting for an engine</source>
+        <translation>Motor bekleniyor</translation>
     </message>
     <message>
-        <source>Queued since %1: no engine runs that reads settlement files</source>
-        <translation>%1 saatinden beri sırada: mutabakat dosyası okuyan motor çalışmıyor</translation>
+        <source>Queued since %1: no running engine has the reconcile role</source>
+        <translation>Sıraya alındı (%1), ancak reconcile rolünde çalışan motor yok</translation>
     </message>
     <message>
-        <source>Reading and proving it</source>
-        <translation>Okunuyor ve kanıtlanıyor</translation>
+        <source>Validating the file</source>
+        <translation>Dosya doğrulanıyor</translation>
     </message>
     <message>
-        <source>Taking its lines</source>
-        <translation>Satırları alınıyor</translation>
+        <source>Importing lines</source>
+        <translation>Satırlar aktarılıyor</translation>
     </message>
     <message>
-        <source>Matching its lines with payments</source>
-        <translation>Satırları ödemelerle eşleştiriliyor</translation>
+        <source>Matching lines to payments</source>
+        <translation>Satırlar ödemelerle eşleştiriliyor</translation>
     </message>
     <message>
-        <source>An engine takes it up</source>
-        <translation>Bir motor üstleniyor</translation>
+        <source>Starting</source>
+        <translation>Başlatılıyor</translation>
     </message>
 </context>
 <context>
@@ -3226,10 +3196,6 @@
         <translation>Sipariş no</translation>
     </message>
     <message>
-        <source>Operation id</source>
-        <translation>İşlem kimliği</translation>
-    </message>
-    <message>
         <source>Provider reference</source>
         <translation>Sağlayıcı referansı</translation>
     </message>
@@ -3251,7 +3217,7 @@
     </message>
     <message>
         <source>Payout reference</source>
-        <translation>Hesaba ödeme referansı</translation>
+        <translation>Hakediş referansı</translation>
     </message>
     <message>
         <source>Authorization code</source>
@@ -3266,16 +3232,12 @@
         <translation>ARN</translation>
     </message>
     <message>
-        <source>End-to-end id</source>
-        <translation>Uçtan uca kimlik</translation>
-    </message>
-    <message>
         <source>Terminal</source>
         <translation>Terminal</translation>
     </message>
     <message>
         <source>Merchant or account number</source>
-        <translation>Üye işyeri ya da hesap no</translation>
+        <translation>İşyeri veya hesap no</translation>
     </message>
     <message>
         <source>Card number</source>
@@ -3319,7 +3281,7 @@
     </message>
     <message>
         <source>Payout total</source>
-        <translation>Hesaba ödeme toplamı</translation>
+        <translation>Hakediş toplamı</translation>
     </message>
     <message>
         <source>Payout date</source>
@@ -3363,7 +3325,7 @@
     </message>
     <message>
         <source>Payout</source>
-        <translation>Hesaba ödeme</translation>
+        <translation>Hakediş</translation>
     </message>
     <message>
         <source>Refund reversal</source>
@@ -3387,7 +3349,7 @@
     </message>
     <message>
         <source>Reserve</source>
-        <translation>Bloke</translation>
+        <translation>Teminat</translation>
     </message>
     <message>
         <source>Currency conversion</source>
@@ -3484,6 +3446,14 @@
     <message>
         <source>None: 123456 is 1,234.56</source>
         <translation>Yok: 123456 = 1.234,56</translation>
+    </message>
+    <message>
+        <source>Operation ID</source>
+        <translation>İşlem kimliği</translation>
+    </message>
+    <message>
+        <source>End-to-end ID</source>
+        <translation>Uçtan uca kimlik</translation>
     </message>
 </context>
 <context>
@@ -3599,16 +3569,16 @@
         <translation>“%1” geçerli bir mesaj türü değil. Örnek: payment.completed.</translation>
     </message>
     <message>
-        <source>“%1” is not a complete payment id.</source>
-        <translation>“%1” tam bir ödeme kimliği değil.</translation>
-    </message>
-    <message>
         <source>A quotation mark is not closed.</source>
         <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
     <message>
         <source>“%1:” can be used only once.</source>
         <translation>“%1:” yalnızca bir kez kullanılabilir.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a complete payment ID.</source>
+        <translation>“%1” tam bir ödeme kimliği değil.</translation>
     </message>
 </context>
 <context>
@@ -3658,7 +3628,7 @@
     <name>MetricText</name>
     <message>
         <source>Peak TPS</source>
-        <translation>Tepe TPS</translation>
+        <translation>En yüksek TPS</translation>
     </message>
     <message>
         <source>Most payments accepted in one second.</source>
@@ -3739,10 +3709,6 @@
     <message>
         <source>Contact the provider, then review the Unknown page.</source>
         <translation>Sağlayıcıyla görüşüp Belirsiz sayfasını inceleyin.</translation>
-    </message>
-    <message>
-        <source>Reconcile age</source>
-        <translation>Mutabakat gecikmesi</translation>
     </message>
     <message>
         <source>Age of the oldest Unknown payment or refund, or unapplied settlement result.</source>
@@ -3836,6 +3802,10 @@
         <source>Open the Messages page, and check the relay and the broker.</source>
         <translation>Mesajlar sayfasını açın; aktarıcıyı ve mesaj kuyruğunu kontrol edin.</translation>
     </message>
+    <message>
+        <source>Reconciliation lag</source>
+        <translation>Mutabakat gecikmesi</translation>
+    </message>
 </context>
 <context>
     <name>Overview</name>
@@ -3846,15 +3816,7 @@
     </message>
     <message>
         <source>since %1</source>
-        <translation>%1 saatinden beri</translation>
-    </message>
-    <message>
-        <source>nothing is held</source>
-        <translation>bloke yok</translation>
-    </message>
-    <message>
-        <source>%1 held</source>
-        <translation>%1 bloke</translation>
+        <translation>başlangıç %1</translation>
     </message>
     <message>
         <source>/s</source>
@@ -3898,18 +3860,6 @@
         <translation>Belirsiz</translation>
     </message>
     <message>
-        <source>until there is proof</source>
-        <translation>kanıt gelene kadar</translation>
-    </message>
-    <message>
-        <source>Oldest unknown</source>
-        <translation>En eski belirsiz</translation>
-    </message>
-    <message>
-        <source>every outcome is known</source>
-        <translation>her sonuç biliniyor</translation>
-    </message>
-    <message>
         <source>oldest %1</source>
         <translation>en eskisi %1</translation>
     </message>
@@ -3918,40 +3868,12 @@
         <translation>bloke kesinleşti</translation>
     </message>
     <message>
-        <source>in all</source>
-        <translation>toplam</translation>
-    </message>
-    <message>
         <source>reservation released</source>
         <translation>bloke kaldırıldı</translation>
     </message>
     <message>
-        <source>Books not checked</source>
-        <translation>Defterler denetlenmedi</translation>
-    </message>
-    <message>
-        <source>Books balance</source>
-        <translation>Defterler tutuyor</translation>
-    </message>
-    <message>
-        <source>Books do not balance</source>
-        <translation>Defterler tutmuyor</translation>
-    </message>
-    <message>
-        <source>Books not checked now</source>
-        <translation>Defterler şu an denetlenmiyor</translation>
-    </message>
-    <message>
-        <source>an engine checks them every 10 s; none has yet</source>
-        <translation>bir motor 10 saniyede bir denetler; henüz denetleyen olmadı</translation>
-    </message>
-    <message>
         <source>checked %1, %2 ago</source>
-        <translation>denetim %1, %2 önce</translation>
-    </message>
-    <message>
-        <source>%1: no engine checks</source>
-        <translation>%1: denetleyen motor yok</translation>
+        <translation>son kontrol %1, %2 önce</translation>
     </message>
     <message>
         <source>%1 accounts, %2 entries in %3</source>
@@ -3970,18 +3892,6 @@
         <translation>İşlem %1</translation>
     </message>
     <message>
-        <source>runs</source>
-        <translation>çalışıyor</translation>
-    </message>
-    <message>
-        <source>drains</source>
-        <translation>kapanıyor, yeni ödeme almıyor</translation>
-    </message>
-    <message>
-        <source>silent</source>
-        <translation>sessiz</translation>
-    </message>
-    <message>
         <source>stopped</source>
         <translation>durdu</translation>
     </message>
@@ -3993,13 +3903,69 @@
         <source>for %1</source>
         <translation>%1</translation>
     </message>
+    <message>
+        <source>nothing reserved</source>
+        <translation>bloke yok</translation>
+    </message>
+    <message>
+        <source>%1 reserved</source>
+        <translation>%1 bloke</translation>
+    </message>
+    <message>
+        <source>awaiting outcome</source>
+        <translation>sonuç bekleniyor</translation>
+    </message>
+    <message>
+        <source>Oldest Unknown</source>
+        <translation>En eski belirsiz</translation>
+    </message>
+    <message>
+        <source>all outcomes known</source>
+        <translation>tüm sonuçlar belli</translation>
+    </message>
+    <message>
+        <source>total</source>
+        <translation>toplam</translation>
+    </message>
+    <message>
+        <source>Ledger not checked</source>
+        <translation>Defter kontrol edilmedi</translation>
+    </message>
+    <message>
+        <source>Ledger balanced</source>
+        <translation>Defter dengede</translation>
+    </message>
+    <message>
+        <source>Ledger out of balance</source>
+        <translation>Defter dengede değil</translation>
+    </message>
+    <message>
+        <source>Ledger check overdue</source>
+        <translation>Defter kontrolü gecikti</translation>
+    </message>
+    <message>
+        <source>engines check it every 10 s; no check has run yet</source>
+        <translation>motorlar 10 saniyede bir kontrol eder; henüz kontrol yapılmadı</translation>
+    </message>
+    <message>
+        <source>%1: no engine is checking</source>
+        <translation>%1: kontrol yapan motor yok</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>çalışıyor</translation>
+    </message>
+    <message>
+        <source>draining</source>
+        <translation>kapanıyor</translation>
+    </message>
+    <message>
+        <source>no heartbeat</source>
+        <translation>sinyal yok</translation>
+    </message>
 </context>
 <context>
     <name>PaymentColumns</name>
-    <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
     <message>
         <source>Payment</source>
         <translation>Ödeme</translation>
@@ -4015,10 +3981,6 @@
     <message>
         <source>Invoice</source>
         <translation>Fatura</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>Anahtar</translation>
     </message>
     <message>
         <source>Merchant</source>
@@ -4040,75 +4002,20 @@
         <source>Type</source>
         <translation>Tür</translation>
     </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
 </context>
 <context>
     <name>PaymentWords</name>
     <message>
-        <source>No answer came after the request was sent</source>
-        <translation>İstek gönderildikten sonra yanıt gelmedi</translation>
-    </message>
-    <message>
-        <source>The provider&apos;s answer could not be read</source>
-        <translation>Sağlayıcının yanıtı okunamadı</translation>
-    </message>
-    <message>
-        <source>The provider says another amount than was asked for</source>
-        <translation>Sağlayıcı istenenden başka bir tutar bildiriyor</translation>
-    </message>
-    <message>
-        <source>The provider answered for another operation</source>
-        <translation>Sağlayıcı başka bir işlem için yanıt verdi</translation>
-    </message>
-    <message>
-        <source>The provider is still working on it</source>
-        <translation>Sağlayıcı hâlâ üzerinde çalışıyor</translation>
-    </message>
-    <message>
-        <source>It could not be sent before its deadline</source>
-        <translation>Son gönderme anından önce gönderilemedi</translation>
-    </message>
-    <message>
-        <source>Its deadline for sending has passed</source>
-        <translation>Son gönderme anı geçti</translation>
-    </message>
-    <message>
-        <source>The account has too little money</source>
-        <translation>Hesapta yeterli para yok</translation>
-    </message>
-    <message>
         <source>The account is closed</source>
         <translation>Hesap kapalı</translation>
-    </message>
-    <message>
-        <source>The provider declined it</source>
-        <translation>Sağlayıcı reddetti</translation>
-    </message>
-    <message>
-        <source>there is a payment for this invoice already</source>
-        <translation>bu fatura için zaten bir ödeme var</translation>
-    </message>
-    <message>
-        <source>The provider answered with HTTP status %1</source>
-        <translation>Sağlayıcı HTTP %1 durumuyla yanıt verdi</translation>
-    </message>
-    <message>
-        <source>Declined with the code %1</source>
-        <translation>%1 koduyla reddedildi</translation>
-    </message>
-    <message>
-        <source>%1 captured it</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 tahsil etti</translation>
-    </message>
-    <message>
-        <source>%1 declined it</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 reddetti</translation>
-    </message>
-    <message>
-        <source>%1 answered: no proof</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 yanıt verdi: kanıt yok</translation>
     </message>
     <message>
         <source>%1×</source>
@@ -4118,7 +4025,7 @@
     <message>
         <source>Claimed by %1</source>
         <comment>an engine&apos;s name</comment>
-        <translation>%1 üstlendi</translation>
+        <translation>%1 işleme aldı</translation>
     </message>
     <message>
         <source>an engine</source>
@@ -4138,53 +4045,19 @@
     </message>
     <message>
         <source>Sent to %1, attempt %2</source>
-        <translation>%1 sağlayıcısına gönderildi, deneme %2</translation>
+        <translation>%1 sağlayıcısına gönderildi, %2. deneme</translation>
     </message>
     <message>
         <source>Not sent: no connection to the provider</source>
-        <translation>Gönderilmedi: sağlayıcıya bağlantı yok</translation>
-    </message>
-    <message>
-        <source>No answer</source>
-        <translation>Yanıt yok</translation>
-    </message>
-    <message>
-        <source>%1 went on with it</source>
-        <comment>an engine&apos;s name</comment>
-        <translation>%1 işi sürdürdü</translation>
+        <translation>Gönderilemedi: sağlayıcıya bağlanılamadı</translation>
     </message>
     <message>
         <source>Another engine</source>
         <translation>Başka bir motor</translation>
     </message>
     <message>
-        <source>%1 found that another engine had gone on</source>
-        <translation>%1 başka bir motorun sürdürdüğünü gördü</translation>
-    </message>
-    <message>
         <source>An engine</source>
         <translation>Bir motor</translation>
-    </message>
-    <message>
-        <source>Asked %1</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 sağlayıcısına soruldu</translation>
-    </message>
-    <message>
-        <source>Same request again, answered 409</source>
-        <translation>Aynı istek yine geldi, 409 yanıtı verildi</translation>
-    </message>
-    <message>
-        <source>Another request with this key, refused with 422</source>
-        <translation>Bu anahtarla başka bir istek, 422 ile geri çevrildi</translation>
-    </message>
-    <message>
-        <source>Same request again, stored answer given</source>
-        <translation>Aynı istek yine geldi, saklı yanıt verildi</translation>
-    </message>
-    <message>
-        <source>Refused: %1</source>
-        <translation>Geri çevrildi: %1</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -4201,75 +4074,15 @@
     </message>
     <message>
         <source>“%1” is not a field.</source>
-        <translation>“%1” bir alan değil.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a state.</source>
-        <translation>“%1” bir durum değil.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a day; write today, yesterday or 2026-03-05.</source>
-        <translation>“%1” bir gün değil; today, yesterday ya da 2026-03-05 yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an account; write 101 or 101..199.</source>
-        <translation>“%1” bir hesap değil; 101 ya da 101..199 yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a whole operation id.</source>
-        <translation>“%1” tam bir işlem kimliği değil.</translation>
-    </message>
-    <message>
-        <source>“%1” says again what another word says.</source>
-        <translation>“%1” başka bir sözcüğün dediğini yineliyor.</translation>
-    </message>
-    <message>
-        <source>“%1:” wants a value after the colon.</source>
-        <translation>“%1:” iki noktadan sonra bir değer ister.</translation>
+        <translation>“%1” geçerli bir alan değil.</translation>
     </message>
     <message>
         <source>A quotation mark is not closed.</source>
         <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
     <message>
-        <source>No answer within %1 after the request was sent</source>
-        <translation>İstek gönderildikten sonra %1 içinde yanıt gelmedi</translation>
-    </message>
-    <message>
-        <source>The provider&apos;s answer proves nothing (%1)</source>
-        <translation>Sağlayıcının yanıtı bir şey kanıtlamıyor (%1)</translation>
-    </message>
-    <message>
-        <source>under way</source>
-        <translation>sürüyor</translation>
-    </message>
-    <message>
         <source>not sent</source>
         <translation>gönderilmedi</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>yanıt yok</translation>
-    </message>
-    <message>
-        <source>answered with HTTP %1</source>
-        <translation>HTTP %1 ile yanıtlandı</translation>
-    </message>
-    <message>
-        <source>answered</source>
-        <translation>yanıtlandı</translation>
-    </message>
-    <message>
-        <source>Why unknown</source>
-        <translation>Neden belirsiz</translation>
-    </message>
-    <message>
-        <source>sent after the time to send it by</source>
-        <translation>gönderilmesi gereken süreden sonra gönderildi</translation>
-    </message>
-    <message>
-        <source>the provider charged another amount</source>
-        <translation>sağlayıcı başka bir tutar tahsil etti</translation>
     </message>
     <message>
         <source>charged by the provider after it had failed</source>
@@ -4280,97 +4093,12 @@
         <translation>tamamlandıktan sonra sağlayıcı reddetti</translation>
     </message>
     <message>
-        <source>the provider&apos;s answer could not be booked</source>
-        <translation>sağlayıcının yanıtı deftere işlenemedi</translation>
-    </message>
-    <message>
-        <source>A settlement file of %1 shows that it was charged</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 mutabakat dosyası tahsil edildiğini gösteriyor</translation>
-    </message>
-    <message>
-        <source>The complete settlement files of %1 lack it</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 tam mutabakat dosyalarında yok</translation>
-    </message>
-    <message>
-        <source>A settlement file of %1 tells of it</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 mutabakat dosyasında geçiyor</translation>
-    </message>
-    <message>
-        <source>Settled by files of %1: it was not charged</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 dosyalarıyla kapandı: tahsil edilmemiş</translation>
-    </message>
-    <message>
-        <source>a settlement file tells a charge that is no payment here</source>
-        <translation>mutabakat dosyasında burada ödemesi olmayan bir tahsilat var</translation>
-    </message>
-    <message>
         <source>missing from complete settlement files</source>
-        <translation>tam mutabakat dosyalarında yok</translation>
-    </message>
-    <message>
-        <source>told by a settlement file after it was written off</source>
-        <translation>zarar yazıldıktan sonra bir mutabakat dosyası bildirdi</translation>
-    </message>
-    <message>
-        <source>the customer&apos;s bank has taken the money back</source>
-        <translation>müşterinin bankası parayı geri aldı</translation>
-    </message>
-    <message>
-        <source>a settlement file tells a known line with other content</source>
-        <translation>mutabakat dosyası bilinen bir satırı başka içerikle bildiriyor</translation>
-    </message>
-    <message>
-        <source>less was paid out than the provider says</source>
-        <translation>sağlayıcının dediğinden az ödendi</translation>
-    </message>
-    <message>
-        <source>more was paid out than the provider says</source>
-        <translation>sağlayıcının dediğinden fazla ödendi</translation>
-    </message>
-    <message>
-        <source>a payout has not arrived on the bank account</source>
-        <translation>bir ödeme banka hesabına ulaşmadı</translation>
-    </message>
-    <message>
-        <source>the provider tells a second charge</source>
-        <translation>sağlayıcı ikinci bir tahsilat bildiriyor</translation>
+        <translation>eksiksiz mutabakat dosyalarında yok</translation>
     </message>
     <message>
         <source>Case</source>
         <translation>Vaka</translation>
-    </message>
-    <message>
-        <source>%1 gave it back unsent</source>
-        <comment>an engine&apos;s name</comment>
-        <translation>%1 göndermeden geri verdi</translation>
-    </message>
-    <message>
-        <source>Written again after the database had lost it</source>
-        <translation>Veritabanı kaybettikten sonra yeniden yazıldı</translation>
-    </message>
-    <message>
-        <source>Still holds</source>
-        <translation>Hâlâ geçerli</translation>
-    </message>
-    <message>
-        <source>the reservation, until there is proof</source>
-        <translation>bloke, kanıt gelene kadar</translation>
-    </message>
-    <message>
-        <source>Ends with</source>
-        <translation>Bitiren</translation>
-    </message>
-    <message>
-        <source>the provider&apos;s answer, settlement, or two people</source>
-        <translation>sağlayıcının yanıtı, mutabakat ya da iki kişi</translation>
-    </message>
-    <message>
-        <source>Why failed</source>
-        <translation>Neden başarısız</translation>
     </message>
     <message>
         <source>Decline code</source>
@@ -4385,20 +4113,12 @@
         <translation>Referans</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>Anahtar</translation>
-    </message>
-    <message>
         <source>Accounts</source>
         <translation>Hesaplar</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
-        <translation>%1 hesabından %2 hesabına</translation>
-    </message>
-    <message>
-        <source>Ended</source>
-        <translation>Bitiş</translation>
+        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Merchant</source>
@@ -4429,36 +4149,8 @@
         <translation>Açıklama</translation>
     </message>
     <message>
-        <source>First seen</source>
-        <translation>İlk görülme</translation>
-    </message>
-    <message>
-        <source>Key&apos;s record</source>
-        <translation>Anahtar kaydı</translation>
-    </message>
-    <message>
-        <source>past its retention</source>
-        <translation>saklama süresi doldu</translation>
-    </message>
-    <message>
-        <source>Key ends</source>
-        <translation>Anahtarın sonu</translation>
-    </message>
-    <message>
         <source>Fingerprint</source>
-        <translation>Parmak izi</translation>
-    </message>
-    <message>
-        <source>Repeats get</source>
-        <translation>Tekrarlar alır</translation>
-    </message>
-    <message>
-        <source>the stored answer, HTTP %1</source>
-        <translation>saklı yanıt, HTTP %1</translation>
-    </message>
-    <message>
-        <source>409, until it has ended</source>
-        <translation>409, bitene kadar</translation>
+        <translation>İstek özeti</translation>
     </message>
     <message>
         <source>Attempts</source>
@@ -4469,20 +4161,8 @@
         <translation>Sorgular</translation>
     </message>
     <message>
-        <source>Repeats</source>
-        <translation>Tekrarlar</translation>
-    </message>
-    <message>
-        <source>Earlier claim of this key: %1</source>
-        <translation>Bu anahtarın önceki üstlenilmesi: %1</translation>
-    </message>
-    <message>
         <source>Payment %1</source>
         <translation>Ödeme %1</translation>
-    </message>
-    <message>
-        <source>State: %1, since %2</source>
-        <translation>Durum: %1, %2 anından beri</translation>
     </message>
     <message>
         <source>Amount: %1</source>
@@ -4491,10 +4171,6 @@
     <message>
         <source>Invoice: %1</source>
         <translation>Fatura: %1</translation>
-    </message>
-    <message>
-        <source>Merchant: %1, key %2</source>
-        <translation>İşyeri: %1, anahtar %2</translation>
     </message>
     <message>
         <source>Created: %1</source>
@@ -4509,40 +4185,8 @@
         <translation>Denemeler: %1</translation>
     </message>
     <message>
-        <source>Why unknown: %1</source>
-        <translation>Neden belirsiz: %1</translation>
-    </message>
-    <message>
-        <source>Why failed: %1</source>
-        <translation>Neden başarısız: %1</translation>
-    </message>
-    <message>
         <source>Reservation: %1</source>
         <translation>Bloke: %1</translation>
-    </message>
-    <message>
-        <source>People have shown that it was not charged</source>
-        <translation>Tahsil edilmediği kişilerce kanıtlandı</translation>
-    </message>
-    <message>
-        <source>The provider refused the request itself</source>
-        <translation>Sağlayıcı isteğin kendisini geri çevirdi</translation>
-    </message>
-    <message>
-        <source>The provider did not give it back</source>
-        <translation>Sağlayıcı iadeyi yapmadı</translation>
-    </message>
-    <message>
-        <source>The provider&apos;s answer could not be booked</source>
-        <translation>Sağlayıcının yanıtı kayda geçirilemedi</translation>
-    </message>
-    <message>
-        <source>The engine that sent it ended before an answer came</source>
-        <translation>Gönderen motor yanıt gelmeden kapandı</translation>
-    </message>
-    <message>
-        <source>The provider does not know it</source>
-        <translation>Sağlayıcı bunu bilmiyor</translation>
     </message>
     <message>
         <source>Refund sent to %1, attempt %2</source>
@@ -4559,27 +4203,9 @@
         <translation>%1 iade: %2</translation>
     </message>
     <message>
-        <source>%1 told something of it by itself</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 kendiliğinden bilgi verdi</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <comment>what happened, why nothing came of it</comment>
         <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>Two people showed that it was not charged</source>
-        <translation>İki kişi tahsil edilmediğini kanıtladı</translation>
-    </message>
-    <message>
-        <source>Two people showed that %1 was charged</source>
-        <translation>İki kişi %1 tahsil edildiğini kanıtladı</translation>
-    </message>
-    <message>
-        <source>%1 asked for: %2</source>
-        <comment>a person, an act</comment>
-        <translation>%1 istedi: %2</translation>
     </message>
     <message>
         <source>%1 approved: %2</source>
@@ -4602,90 +4228,8 @@
         <translation>%1 geri çekti: %2</translation>
     </message>
     <message>
-        <source>%1 handed it over to %2</source>
-        <comment>persons</comment>
-        <translation>%1 bunu %2 kişisine devretti</translation>
-    </message>
-    <message>
-        <source>%1 did something with it</source>
-        <comment>a person</comment>
-        <translation>%1 bununla bir işlem yaptı</translation>
-    </message>
-    <message>
-        <source>the provider gave back another amount</source>
-        <translation>sağlayıcı başka bir tutar iade etti</translation>
-    </message>
-    <message>
-        <source>the provider tells of a refund the opposite of what was booked</source>
-        <translation>sağlayıcı bir iade için kayıtların tersini söylüyor</translation>
-    </message>
-    <message>
-        <source>the database has lost commits that it had confirmed</source>
-        <translation>veritabanı onayladığı kayıtları kaybetti</translation>
-    </message>
-    <message>
         <source>Refunds</source>
         <translation>İadeler</translation>
-    </message>
-    <message>
-        <source>People</source>
-        <translation>Kişiler</translation>
-    </message>
-    <message>
-        <source>%1 gave it back</source>
-        <comment>a person</comment>
-        <translation>%1 geri bıraktı</translation>
-    </message>
-    <message>
-        <source>%1 took it</source>
-        <comment>a person</comment>
-        <translation>%1 üstlendi</translation>
-    </message>
-    <message>
-        <source>%1 had the provider asked</source>
-        <comment>a person</comment>
-        <translation>%1 sağlayıcıya sordurdu</translation>
-    </message>
-    <message>
-        <source>“%1” is not an amount; write it like %2.</source>
-        <translation>“%1” bir tutar değil; %2 gibi yazın.</translation>
-    </message>
-    <message>
-        <source>Unreadable answer</source>
-        <translation>Okunamayan yanıt</translation>
-    </message>
-    <message>
-        <source>Another amount</source>
-        <translation>Başka tutar</translation>
-    </message>
-    <message>
-        <source>Another operation</source>
-        <translation>Başka işlem</translation>
-    </message>
-    <message>
-        <source>Provider works on it</source>
-        <translation>Sağlayıcı üzerinde çalışıyor</translation>
-    </message>
-    <message>
-        <source>Engine ended</source>
-        <translation>Motor durdu</translation>
-    </message>
-    <message>
-        <source>Could not be booked</source>
-        <translation>Deftere yazılamadı</translation>
-    </message>
-    <message>
-        <source>The complete settlement files of %1 lack a refund of it</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 firmasının eksiksiz mutabakat dosyalarında bir iadesi yok</translation>
-    </message>
-    <message>
-        <source>a refund of it is missing from complete settlement files</source>
-        <translation>bir iadesi eksiksiz mutabakat dosyalarında yok</translation>
-    </message>
-    <message>
-        <source>the provider kept another commission than was agreed</source>
-        <translation>sağlayıcı anlaşılandan farklı komisyon kesti</translation>
     </message>
     <message>
         <source>Last retry at %1</source>
@@ -4702,10 +4246,6 @@
     <message>
         <source>Refund of %1 failed at the provider and was reversed</source>
         <translation>%1 tutarındaki iade sağlayıcıda başarısız oldu; ters kaydı yapıldı</translation>
-    </message>
-    <message>
-        <source>Refund of %1, made at the provider, was booked</source>
-        <translation>Sağlayıcıda yapılan %1 tutarındaki iade muhasebeleştirildi</translation>
     </message>
     <message>
         <source>the provider reports a refund that Tekil did not request</source>
@@ -4771,24 +4311,442 @@
         <source>Webhooks</source>
         <translation>Webhook&apos;lar</translation>
     </message>
+    <message>
+        <source>No response after the request was sent</source>
+        <translation>İstek gönderildi, yanıt alınamadı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s response was not valid</source>
+        <translation>Sağlayıcının yanıtı geçersiz</translation>
+    </message>
+    <message>
+        <source>The provider reported a different amount</source>
+        <translation>Sağlayıcı farklı bir tutar bildirdi</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s response was for another operation</source>
+        <translation>Sağlayıcının yanıtı başka bir işleme ait</translation>
+    </message>
+    <message>
+        <source>Pending at the provider</source>
+        <translation>Sağlayıcıda beklemede</translation>
+    </message>
+    <message>
+        <source>Could not be sent before the deadline</source>
+        <translation>Gönderim süresi içinde gönderilemedi</translation>
+    </message>
+    <message>
+        <source>The send deadline has passed</source>
+        <translation>Gönderim süresi doldu</translation>
+    </message>
+    <message>
+        <source>Insufficient funds</source>
+        <translation>Yetersiz bakiye</translation>
+    </message>
+    <message>
+        <source>Declined by the provider</source>
+        <translation>Sağlayıcı reddetti</translation>
+    </message>
+    <message>
+        <source>Manually marked as not charged</source>
+        <translation>Manuel olarak tahsil edilmedi işaretlendi</translation>
+    </message>
+    <message>
+        <source>The provider rejected the request as invalid</source>
+        <translation>Sağlayıcı isteği geçersiz bularak reddetti</translation>
+    </message>
+    <message>
+        <source>The provider did not make the refund</source>
+        <translation>Sağlayıcı iadeyi yapmadı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s response could not be posted</source>
+        <translation>Sağlayıcının yanıtı muhasebeleştirilemedi</translation>
+    </message>
+    <message>
+        <source>The engine stopped before the response arrived</source>
+        <translation>Motor, yanıt gelmeden durdu</translation>
+    </message>
+    <message>
+        <source>Not found at the provider</source>
+        <translation>Sağlayıcıda kayıt bulunamadı</translation>
+    </message>
+    <message>
+        <source>this invoice already has a payment</source>
+        <translation>bu fatura için zaten bir ödeme var</translation>
+    </message>
+    <message>
+        <source>The provider returned HTTP %1</source>
+        <translation>Sağlayıcı HTTP %1 döndürdü</translation>
+    </message>
+    <message>
+        <source>Declined with code %1</source>
+        <translation>%1 koduyla reddedildi</translation>
+    </message>
+    <message>
+        <source>Charged by %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 tahsil etti</translation>
+    </message>
+    <message>
+        <source>Declined by %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 reddetti</translation>
+    </message>
+    <message>
+        <source>%1 responded without an outcome</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 yanıt verdi, sonuç bildirmedi</translation>
+    </message>
+    <message>
+        <source>Refund of %1, made at the provider, was posted</source>
+        <translation>Sağlayıcıda yapılan %1 tutarındaki iade muhasebeleştirildi</translation>
+    </message>
+    <message>
+        <source>Event received from %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 bildirim gönderdi</translation>
+    </message>
+    <message>
+        <source>A settlement file from %1 confirms the charge</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 mutabakat dosyası tahsilatı doğruluyor</translation>
+    </message>
+    <message>
+        <source>Missing from the complete settlement files of %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>Eksiksiz %1 mutabakat dosyalarında yok</translation>
+    </message>
+    <message>
+        <source>A refund is missing from the complete settlement files of %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>İade, eksiksiz %1 mutabakat dosyalarında yok</translation>
+    </message>
+    <message>
+        <source>Listed in a settlement file from %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 mutabakat dosyasında yer alıyor</translation>
+    </message>
+    <message>
+        <source>Not charged, according to the settlement files of %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 mutabakat dosyalarına göre tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Marked as not charged, with dual approval</source>
+        <translation>Çift onayla tahsil edilmedi olarak işaretlendi</translation>
+    </message>
+    <message>
+        <source>%1 marked as charged, with dual approval</source>
+        <translation>%1 çift onayla tahsil edildi olarak işaretlendi</translation>
+    </message>
+    <message>
+        <source>%1 requested: %2</source>
+        <comment>a person, an act</comment>
+        <translation>%1 talep etti: %2</translation>
+    </message>
+    <message>
+        <source>Unassigned by %1</source>
+        <comment>a person</comment>
+        <translation>%1 atamayı kaldırdı</translation>
+    </message>
+    <message>
+        <source>Reassigned by %1 to %2</source>
+        <comment>persons</comment>
+        <translation>%1 yeni sorumlu atadı: %2</translation>
+    </message>
+    <message>
+        <source>Assigned to %1</source>
+        <comment>a person</comment>
+        <translation>%1 üzerine aldı</translation>
+    </message>
+    <message>
+        <source>%1 requested a status inquiry</source>
+        <comment>a person</comment>
+        <translation>%1 durum sorgusu başlattı</translation>
+    </message>
+    <message>
+        <source>Action by %1</source>
+        <comment>a person</comment>
+        <translation>%1 işlem yaptı</translation>
+    </message>
+    <message>
+        <source>No response</source>
+        <translation>Yanıt yok</translation>
+    </message>
+    <message>
+        <source>%1 took over</source>
+        <comment>an engine&apos;s name</comment>
+        <translation>%1 devraldı</translation>
+    </message>
+    <message>
+        <source>%1 lost its lease to another engine</source>
+        <translation>%1 işlemi başka bir motora bıraktı</translation>
+    </message>
+    <message>
+        <source>Status inquiry to %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>Durum sorgusu: %1</translation>
+    </message>
+    <message>
+        <source>Retried while in progress, returned 409</source>
+        <translation>İşlem sürerken tekrarlandı, 409 döndü</translation>
+    </message>
+    <message>
+        <source>Idempotency key reused for a different request, returned 422</source>
+        <translation>Idempotency anahtarı farklı bir istekte kullanıldı, 422 döndü</translation>
+    </message>
+    <message>
+        <source>Retried, returned the stored response</source>
+        <translation>İstek tekrarlandı, kayıtlı yanıt döndü</translation>
+    </message>
+    <message>
+        <source>Rejected: %1</source>
+        <translation>Reddedildi: %1</translation>
+    </message>
+    <message>
+        <source>%1 released it before sending</source>
+        <comment>an engine&apos;s name</comment>
+        <translation>%1 göndermeden bıraktı</translation>
+    </message>
+    <message>
+        <source>Recreated after database data loss</source>
+        <translation>Veri kaybından sonra yeniden oluşturuldu</translation>
+    </message>
+    <message>
+        <source>“%1” is not a status.</source>
+        <translation>“%1” geçerli bir durum değil.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid amount. Use the format %2.</source>
+        <translation>“%1” geçerli bir tutar değil. %2 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid date. Use today, yesterday or 2026-03-05.</source>
+        <translation>“%1” geçerli bir tarih değil. today, yesterday veya 2026-03-05 yazın.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an account number. Use 101 or 101..199.</source>
+        <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a complete payment ID.</source>
+        <translation>“%1” tam bir ödeme kimliği değil.</translation>
+    </message>
+    <message>
+        <source>“%1” repeats an earlier filter term.</source>
+        <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
+    </message>
+    <message>
+        <source>“%1:” needs a value.</source>
+        <translation>“%1:” için bir değer girin.</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s response has no outcome (%1)</source>
+        <translation>Sağlayıcının yanıtı sonuç içermiyor (%1)</translation>
+    </message>
+    <message>
+        <source>Invalid response</source>
+        <translation>Geçersiz yanıt</translation>
+    </message>
+    <message>
+        <source>Amount mismatch</source>
+        <translation>Tutar farklı</translation>
+    </message>
+    <message>
+        <source>Operation mismatch</source>
+        <translation>İşlem farklı</translation>
+    </message>
+    <message>
+        <source>Pending at provider</source>
+        <translation>Sağlayıcıda beklemede</translation>
+    </message>
+    <message>
+        <source>Engine stopped</source>
+        <translation>Motor durdu</translation>
+    </message>
+    <message>
+        <source>Posting failed</source>
+        <translation>Muhasebeleşmedi</translation>
+    </message>
+    <message>
+        <source>Timeout: no response within %1</source>
+        <translation>Zaman aşımı: %1 içinde yanıt alınamadı</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>işlemde</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>yanıt yok</translation>
+    </message>
+    <message>
+        <source>returned HTTP %1</source>
+        <translation>HTTP %1 döndü</translation>
+    </message>
+    <message>
+        <source>response received</source>
+        <translation>yanıt alındı</translation>
+    </message>
+    <message>
+        <source>sent after its deadline</source>
+        <translation>gönderim süresi dolduktan sonra gönderildi</translation>
+    </message>
+    <message>
+        <source>the provider charged a different amount</source>
+        <translation>sağlayıcı farklı bir tutar tahsil etti</translation>
+    </message>
+    <message>
+        <source>the provider&apos;s response could not be posted</source>
+        <translation>sağlayıcının yanıtı muhasebeleştirilemedi</translation>
+    </message>
+    <message>
+        <source>the provider reports a duplicate charge</source>
+        <translation>sağlayıcı mükerrer tahsilat bildiriyor</translation>
+    </message>
+    <message>
+        <source>the provider refunded a different amount</source>
+        <translation>sağlayıcı farklı bir tutar iade etti</translation>
+    </message>
+    <message>
+        <source>the provider&apos;s refund outcome contradicts the ledger</source>
+        <translation>sağlayıcının bildirdiği iade sonucu defterle çelişiyor</translation>
+    </message>
+    <message>
+        <source>a settlement file lists a charge with no matching payment</source>
+        <translation>mutabakat dosyasında ödemeyle eşleşmeyen bir tahsilat var</translation>
+    </message>
+    <message>
+        <source>a refund is missing from complete settlement files</source>
+        <translation>iade, eksiksiz mutabakat dosyalarında yok</translation>
+    </message>
+    <message>
+        <source>the provider&apos;s fee differs from the agreed fee</source>
+        <translation>kesilen komisyon anlaşmadakinden farklı</translation>
+    </message>
+    <message>
+        <source>listed in a settlement file after it was written off</source>
+        <translation>zarar yazıldıktan sonra mutabakat dosyasında yer aldı</translation>
+    </message>
+    <message>
+        <source>the customer&apos;s bank issued a chargeback</source>
+        <translation>müşterinin bankası ters ibraz yaptı</translation>
+    </message>
+    <message>
+        <source>a settlement file changes a line that was already imported</source>
+        <translation>mutabakat dosyası daha önce aktarılan bir satırı değiştiriyor</translation>
+    </message>
+    <message>
+        <source>the payout was underpaid</source>
+        <translation>hakediş eksik ödendi</translation>
+    </message>
+    <message>
+        <source>the payout was overpaid</source>
+        <translation>hakediş fazla ödendi</translation>
+    </message>
+    <message>
+        <source>a payout has not reached the bank account</source>
+        <translation>hakediş banka hesabına geçmedi</translation>
+    </message>
+    <message>
+        <source>the database lost committed transactions</source>
+        <translation>veritabanında kesinleşmiş işlemler kayboldu</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Funds</source>
+        <translation>Bloke</translation>
+    </message>
+    <message>
+        <source>reserved until the outcome is known</source>
+        <translation>sonuç belli olana kadar sürer</translation>
+    </message>
+    <message>
+        <source>Resolved by</source>
+        <translation>Sonuçlanma</translation>
+    </message>
+    <message>
+        <source>provider response, settlement file or dual approval</source>
+        <translation>sağlayıcı yanıtı, mutabakat dosyası veya çift onay</translation>
+    </message>
+    <message>
+        <source>Failure reason</source>
+        <translation>Hata nedeni</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Finished</source>
+        <translation>Bitiş</translation>
+    </message>
+    <message>
+        <source>First received</source>
+        <translation>İlk istek</translation>
+    </message>
+    <message>
+        <source>Key record</source>
+        <translation>Anahtar kaydı</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>saklama süresi doldu</translation>
+    </message>
+    <message>
+        <source>Key expires</source>
+        <translation>Anahtar bitişi</translation>
+    </message>
+    <message>
+        <source>Retries receive</source>
+        <translation>Tekrar yanıtı</translation>
+    </message>
+    <message>
+        <source>the stored response, HTTP %1</source>
+        <translation>kayıtlı yanıt, HTTP %1</translation>
+    </message>
+    <message>
+        <source>409 while in progress</source>
+        <translation>işlem sürerken 409</translation>
+    </message>
+    <message>
+        <source>Retries</source>
+        <translation>Tekrarlar</translation>
+    </message>
+    <message>
+        <source>Operators</source>
+        <translation>Operatörler</translation>
+    </message>
+    <message>
+        <source>Earlier use of this key: %1</source>
+        <translation>Anahtarın önceki kullanımı: %1</translation>
+    </message>
+    <message>
+        <source>Status: %1, since %2</source>
+        <translation>Durum: %1 (%2 itibarıyla)</translation>
+    </message>
+    <message>
+        <source>Merchant: %1, idempotency key %2</source>
+        <translation>İşyeri: %1, idempotency anahtarı %2</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>Neden: %1</translation>
+    </message>
+    <message>
+        <source>Failure reason: %1</source>
+        <translation>Hata nedeni: %1</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>Paid out</source>
-        <translation>Ödenen</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>Has come</source>
-        <translation>Gelen</translation>
     </message>
     <message>
         <source>Provider</source>
@@ -4800,11 +4758,23 @@
     </message>
     <message>
         <source>Merchant no.</source>
-        <translation>Üye işyeri no.</translation>
+        <translation>İşyeri no</translation>
     </message>
     <message>
-        <source>Told by</source>
-        <translation>Bildiren</translation>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Payout date</source>
+        <translation>Ödeme tarihi</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Hesaba geçen</translation>
+    </message>
+    <message>
+        <source>Source file</source>
+        <translation>Kaynak dosya</translation>
     </message>
 </context>
 <context>
@@ -4815,24 +4785,9 @@
         <translation>Bekleniyor</translation>
     </message>
     <message>
-        <source>Held</source>
-        <comment>a payout whose file waits for people</comment>
-        <translation>Bekletiliyor</translation>
-    </message>
-    <message>
         <source>Late</source>
         <comment>a payout</comment>
         <translation>Gecikti</translation>
-    </message>
-    <message>
-        <source>Less came</source>
-        <comment>a payout</comment>
-        <translation>Eksik geldi</translation>
-    </message>
-    <message>
-        <source>More came</source>
-        <comment>a payout</comment>
-        <translation>Fazla geldi</translation>
     </message>
     <message>
         <source>Written off</source>
@@ -4840,46 +4795,9 @@
         <translation>Zarar yazıldı</translation>
     </message>
     <message>
-        <source>Arrived</source>
-        <comment>a payout</comment>
-        <translation>Geldi</translation>
-    </message>
-    <message>
-        <source>It should be on the bank account by %1.</source>
-        <comment>a day</comment>
-        <translation>%1 gününe kadar banka hesabında olmalı.</translation>
-    </message>
-    <message>
-        <source>Its file waits for two people; until then it is not looked for.</source>
-        <translation>Dosyası iki kişinin kararını bekliyor; o zamana kadar aranmaz.</translation>
-    </message>
-    <message>
-        <source>It should have come by %1. A case is opened once the bank&apos;s statements go beyond that day.</source>
-        <comment>a day</comment>
-        <translation>%1 gününe kadar gelmeliydi. Bankanın ekstreleri o günü geçince bir vaka açılır.</translation>
-    </message>
-    <message>
-        <source>%1 are missing. What comes later under the same reference joins it.</source>
-        <comment>an amount</comment>
-        <translation>%1 eksik. Sonradan aynı referansla gelen buna eklenir.</translation>
-    </message>
-    <message>
-        <source>%1 came too much.</source>
-        <comment>an amount</comment>
-        <translation>%1 fazla geldi.</translation>
-    </message>
-    <message>
-        <source>Two people have written it off.</source>
-        <translation>İki kişi bunu zarar yazdı.</translation>
-    </message>
-    <message>
-        <source>All of it has come.</source>
-        <translation>Tamamı geldi.</translation>
-    </message>
-    <message>
         <source>%1 on %2</source>
         <comment>an amount, a day</comment>
-        <translation>%2 günü %1</translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message>
         <source>%1, line %2</source>
@@ -4887,20 +4805,72 @@
         <translation>%1, satır %2</translation>
     </message>
     <message>
-        <source>Its reference, or its merchant number and money, stand there</source>
-        <translation>Referansı ya da üye işyeri numarası ve tutarı orada yazıyor</translation>
+        <source>On hold</source>
+        <comment>a payout whose file waits for people</comment>
+        <translation>Bekletiliyor</translation>
     </message>
     <message>
-        <source>The only sum of that day that fits</source>
-        <translation>O günün tutan tek toplamı</translation>
+        <source>Underpaid</source>
+        <comment>a payout</comment>
+        <translation>Eksik ödendi</translation>
     </message>
     <message>
-        <source>Two people matched it</source>
-        <translation>İki kişi eşleştirdi</translation>
+        <source>Overpaid</source>
+        <comment>a payout</comment>
+        <translation>Fazla ödendi</translation>
     </message>
     <message>
-        <source>What had not come was written off.</source>
-        <translation>Gelmeyeni zarar yazıldı.</translation>
+        <source>Received</source>
+        <comment>a payout</comment>
+        <translation>Hesaba geçti</translation>
+    </message>
+    <message>
+        <source>Expected in the bank account by %1.</source>
+        <comment>a day</comment>
+        <translation>En geç %1 tarihinde hesaba geçmesi bekleniyor.</translation>
+    </message>
+    <message>
+        <source>Its file needs approval before this payout can be matched.</source>
+        <translation>Hakedişin eşleştirilmesi için önce dosyasının onaylanması gerekiyor.</translation>
+    </message>
+    <message>
+        <source>It was due by %1. A case opens once a later bank statement is imported.</source>
+        <comment>a day</comment>
+        <translation>En geç %1 tarihinde hesaba geçmeliydi. Daha ileri tarihli bir ekstre aktarılınca vaka açılır.</translation>
+    </message>
+    <message>
+        <source>Underpaid by %1. Later deposits with the same reference are added.</source>
+        <comment>an amount</comment>
+        <translation>%1 eksik ödendi. Aynı referansla sonradan gelen tutarlar bu hakedişe eklenir.</translation>
+    </message>
+    <message>
+        <source>Overpaid by %1.</source>
+        <comment>an amount</comment>
+        <translation>%1 fazla ödendi.</translation>
+    </message>
+    <message>
+        <source>Written off with dual approval.</source>
+        <translation>Çift onayla zarar yazıldı.</translation>
+    </message>
+    <message>
+        <source>The shortfall was written off.</source>
+        <translation>Eksik kalan tutar zarar yazıldı.</translation>
+    </message>
+    <message>
+        <source>Received in full.</source>
+        <translation>Tamamı hesaba geçti.</translation>
+    </message>
+    <message>
+        <source>Matched by reference, or by merchant number and amount</source>
+        <translation>Referansla veya işyeri numarası ve tutarla eşleşti</translation>
+    </message>
+    <message>
+        <source>The only matching total on that date</source>
+        <translation>O tarihte tutarı uyan tek toplam</translation>
+    </message>
+    <message>
+        <source>Matched manually</source>
+        <translation>Manuel eşleştirildi</translation>
     </message>
 </context>
 <context>
@@ -4910,20 +4880,8 @@
         <translation>Satır</translation>
     </message>
     <message>
-        <source>As it stands</source>
-        <translation>Dosyadaki hâli</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Neden</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <translation>Ne</translation>
     </message>
     <message>
         <source>Reference</source>
@@ -4933,48 +4891,60 @@
         <source>Time</source>
         <translation>Zaman</translation>
     </message>
+    <message>
+        <source>Original text</source>
+        <translation>Dosyadaki metin</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
 </context>
 <context>
     <name>Problem</name>
     <message>
-        <source>Stopped: the search took longer than 5 s.</source>
-        <translation>Durduruldu: arama 5 sn&apos;den uzun sürdü.</translation>
-    </message>
-    <message>
         <source>Nothing was changed. Narrow the filter, or try again.</source>
-        <translation>Hiçbir şey değişmedi. Süzgeci daraltın ya da yeniden deneyin.</translation>
-    </message>
-    <message>
-        <source>Your role may not read this.</source>
-        <translation>Rolünüz bunu okuyamaz.</translation>
-    </message>
-    <message>
-        <source>Ask an admin to look at your role.</source>
-        <translation>Bir yöneticiden rolünüze bakmasını isteyin.</translation>
-    </message>
-    <message>
-        <source>The connection was lost while reading.</source>
-        <translation>Okurken bağlantı kesildi.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. It is read again when the connection is back.</source>
-        <translation>Hiçbir şey değişmedi. Bağlantı gelince yeniden okunur.</translation>
-    </message>
-    <message>
-        <source>The database could not answer.</source>
-        <translation>Veritabanı yanıt veremedi.</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. It said: %1</source>
-        <translation>Hiçbir şey değişmedi. Söylediği: %1</translation>
-    </message>
-    <message>
-        <source>You stopped the search.</source>
-        <translation>Aramayı durdurdunuz.</translation>
+        <translation>Değişiklik yapılmadı. Filtreyi daraltın veya yeniden deneyin.</translation>
     </message>
     <message>
         <source>Narrow the filter, or try again.</source>
-        <translation>Süzgeci daraltın ya da yeniden deneyin.</translation>
+        <translation>Filtreyi daraltın veya yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>Search cancelled.</source>
+        <translation>Arama iptal edildi.</translation>
+    </message>
+    <message>
+        <source>The search reached its 5 s timeout.</source>
+        <translation>Arama zaman aşımına uğradı (5 sn).</translation>
+    </message>
+    <message>
+        <source>Your role cannot view this data.</source>
+        <translation>Bu veriyi görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Ask an admin for access.</source>
+        <translation>Yetki için yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>The database connection was lost.</source>
+        <translation>Veritabanı bağlantısı kesildi.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. The data reloads when the connection returns.</source>
+        <translation>Değişiklik yapılmadı. Bağlantı kurulunca veriler yeniden yüklenir.</translation>
+    </message>
+    <message>
+        <source>The database query failed.</source>
+        <translation>Veritabanı sorgusu başarısız oldu.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. Details: %1</source>
+        <translation>Değişiklik yapılmadı. Ayrıntı: %1</translation>
     </message>
 </context>
 <context>
@@ -4984,20 +4954,20 @@
         <translation>Profil</translation>
     </message>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
-        <source>For</source>
-        <translation>Ne için</translation>
-    </message>
-    <message>
         <source>Version</source>
         <translation>Sürüm</translation>
     </message>
     <message>
         <source>Changed by</source>
         <translation>Değiştiren</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Açıklama</translation>
     </message>
 </context>
 <context>
@@ -5007,59 +4977,55 @@
         <translation>%1 profilini kaydetme</translation>
     </message>
     <message>
-        <source>Shipped</source>
-        <translation>Birlikte gelen</translation>
+        <source>Built-in</source>
+        <translation>Hazır</translation>
     </message>
     <message>
-        <source>Usable</source>
-        <translation>Kullanılabilir</translation>
+        <source>Valid</source>
+        <translation>Geçerli</translation>
     </message>
     <message>
-        <source>Cannot be used</source>
-        <translation>Kullanılamaz</translation>
+        <source>Invalid</source>
+        <translation>Geçersiz</translation>
     </message>
     <message>
-        <source>Not looked at yet</source>
-        <translation>Henüz bakılmadı</translation>
+        <source>Not validated</source>
+        <translation>Doğrulanmadı</translation>
     </message>
 </context>
 <context>
     <name>ProposalColumns</name>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
-    </message>
-    <message>
-        <source>In the file</source>
-        <translation>Dosyada</translation>
-    </message>
-    <message>
-        <source>May be</source>
-        <translation>Olabilir</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Neden</translation>
     </message>
     <message>
         <source>Provider</source>
         <translation>Sağlayıcı</translation>
     </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>File line</source>
+        <translation>Dosya satırı</translation>
+    </message>
+    <message>
+        <source>Suggested match</source>
+        <translation>Önerilen eşleşme</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Neden</translation>
+    </message>
 </context>
 <context>
     <name>ProposalWords</name>
-    <message>
-        <source>refuse the match with %1</source>
-        <translation>%1 ile eşleşmeyi reddetme</translation>
-    </message>
     <message numerus="yes">
         <source>%n payouts</source>
         <translation>
-            <numerusform>%n hesaba ödeme</numerusform>
+            <numerusform>%n hakediş</numerusform>
         </translation>
     </message>
     <message>
@@ -5067,15 +5033,19 @@
         <translation>fatura %1</translation>
     </message>
     <message>
-        <source>Their sum fits, and so does another one</source>
-        <translation>Toplamları uyuyor, başka bir küme de uyuyor</translation>
+        <source>reject the match with %1</source>
+        <translation>eşleştirmeyi reddetme (%1)</translation>
     </message>
     <message>
-        <source>Same amount, about the same day</source>
-        <translation>Aynı tutar, yaklaşık aynı gün</translation>
+        <source>The total matches, but so does another combination</source>
+        <translation>Toplam tutuyor, ancak tutan başka bir bileşim de var</translation>
     </message>
     <message>
-        <source>Proposed</source>
+        <source>Same amount, close date</source>
+        <translation>Aynı tutar, yakın tarih</translation>
+    </message>
+    <message>
+        <source>Suggested</source>
         <translation>Önerildi</translation>
     </message>
 </context>
@@ -5580,12 +5550,12 @@
 <context>
     <name>RecordModel</name>
     <message>
-        <source>being read</source>
-        <translation>okunuyor</translation>
+        <source>loading</source>
+        <translation>yükleniyor</translation>
     </message>
     <message>
-        <source>could not be read</source>
-        <translation>okunamadı</translation>
+        <source>could not be loaded</source>
+        <translation>yüklenemedi</translation>
     </message>
 </context>
 <context>
@@ -5598,16 +5568,12 @@
 <context>
     <name>ReservationColumns</name>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>Tutar</translation>
     </message>
     <message>
         <source>Age</source>
-        <translation>Yaş</translation>
+        <translation>Süre</translation>
     </message>
     <message>
         <source>Invoice</source>
@@ -5618,8 +5584,12 @@
         <translation>Ödeme</translation>
     </message>
     <message>
-        <source>Freed by</source>
-        <translation>Neyle kalkar</translation>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Sonuç</translation>
     </message>
 </context>
 <context>
@@ -5645,146 +5615,146 @@
         <translation>Yönetici</translation>
     </message>
     <message>
-        <source>looks up, sees masked data</source>
-        <translation>bakar, maskeli veri görür</translation>
+        <source>views masked data</source>
+        <translation>maskeli verileri görüntüler</translation>
     </message>
     <message>
-        <source>works unknown payments, requests</source>
-        <translation>belirsiz ödemeleri yürütür, ister</translation>
+        <source>handles Unknown payments, makes requests</source>
+        <translation>belirsiz ödemeleri inceler, talep oluşturur</translation>
     </message>
     <message>
-        <source>decides what others request</source>
-        <translation>başkalarının istediğine karar verir</translation>
+        <source>approves others&apos; requests</source>
+        <translation>başkalarının taleplerini onaylar</translation>
     </message>
     <message>
-        <source>reads all, verifies the books</source>
-        <translation>hepsini okur, defteri doğrular</translation>
+        <source>views all data, verifies the ledger</source>
+        <translation>tüm verileri görür, defteri doğrular</translation>
     </message>
     <message>
-        <source>sets up, decides nothing</source>
-        <translation>kurar, hiçbir şeye karar vermez</translation>
+        <source>manages setup, cannot approve</source>
+        <translation>tanımları yönetir, onay veremez</translation>
     </message>
 </context>
 <context>
     <name>Standing</name>
     <message>
-        <source>Trying now.</source>
-        <translation>Şimdi deneniyor.</translation>
-    </message>
-    <message>
-        <source>Trying again: try %1, in %2 s.</source>
-        <translation>Yeniden denenecek: %1. deneme, %2 sn sonra.</translation>
-    </message>
-    <message>
-        <source>Connection lost at %1. You see data as of %2, now %3 old.</source>
-        <translation>Bağlantı %1 saatinde koptu. Gördükleriniz %2 saatinden, %3 eski.</translation>
-    </message>
-    <message>
-        <source>Nothing is decided here; reading goes on when it is back. </source>
-        <translation>Burada hiçbir şeye karar verilmez; bağlantı gelince okuma sürer. </translation>
-    </message>
-    <message>
-        <source>The password is not right any more.</source>
-        <translation>Parola artık doğru değil.</translation>
-    </message>
-    <message>
-        <source>This login is no operator here any more.</source>
-        <translation>Bu oturum artık burada operatör değil.</translation>
-    </message>
-    <message>
         <source>This login was disabled.</source>
-        <translation>Bu oturum devre dışı bırakıldı.</translation>
+        <translation>Bu kullanıcı devre dışı bırakıldı.</translation>
     </message>
     <message>
-        <source>This is no Tekil database any more.</source>
+        <source>Reconnecting now.</source>
+        <translation>Yeniden bağlanılıyor.</translation>
+    </message>
+    <message>
+        <source>Reconnecting in %2 s (attempt %1).</source>
+        <translation>%2 sn sonra yeniden bağlanılacak (%1. deneme).</translation>
+    </message>
+    <message>
+        <source>Connection lost at %1. Showing data as of %2 (%3 old).</source>
+        <translation>Bağlantı kesildi (%1). Son güncelleme: %2 (%3 önce).</translation>
+    </message>
+    <message>
+        <source>Actions are unavailable until the connection returns. </source>
+        <translation>Bağlantı kurulana kadar işlem yapılamaz. </translation>
+    </message>
+    <message>
+        <source>Your password is no longer valid.</source>
+        <translation>Parolanız artık geçerli değil.</translation>
+    </message>
+    <message>
+        <source>This login is no longer an operator.</source>
+        <translation>Bu kullanıcı artık operatör değil.</translation>
+    </message>
+    <message>
+        <source>This is no longer a Tekil database.</source>
         <translation>Bu artık bir Tekil veritabanı değil.</translation>
     </message>
     <message>
-        <source>The server does not let you in any more.</source>
-        <translation>Sunucu artık girmenize izin vermiyor.</translation>
+        <source>The server now refuses this login.</source>
+        <translation>Sunucu artık bu kullanıcıyı kabul etmiyor.</translation>
     </message>
     <message>
-        <source>The engine of this console does not run.</source>
-        <translation>Bu konsolun motoru çalışmıyor.</translation>
+        <source>The local engine is not running.</source>
+        <translation>Yerel motor çalışmıyor.</translation>
     </message>
     <message>
-        <source>Payments and books stay as they are; mend the cause, then start it again.</source>
-        <translation>Ödemeler ve defterler olduğu gibi kalır; nedeni giderin, sonra yeniden başlatın.</translation>
+        <source>Payments and the ledger are unaffected. Fix the cause, then restart the engine.</source>
+        <translation>Ödemeler ve defter etkilenmedi. Sorunu giderip motoru yeniden başlatın.</translation>
     </message>
     <message>
-        <source>The engine of this console drains.</source>
-        <translation>Bu konsolun motoru kapanıyor, yeni ödeme almıyor.</translation>
+        <source>The local engine is draining.</source>
+        <translation>Yerel motor kapanıyor.</translation>
     </message>
     <message numerus="yes">
-        <source>It takes no new payments; %n are still on their way.</source>
+        <source>It accepts no new payments; %n are still in flight.</source>
         <translation>
-            <numerusform>Yeni ödeme almıyor; %n ödeme hâlâ yolda.</numerusform>
+            <numerusform>Yeni ödeme alınmıyor; %n ödeme hâlâ işlemde.</numerusform>
         </translation>
     </message>
     <message>
-        <source>The engine of this console starts.</source>
-        <translation>Bu konsolun motoru başlıyor.</translation>
+        <source>The local engine is starting.</source>
+        <translation>Yerel motor başlatılıyor.</translation>
     </message>
     <message>
-        <source>Merchants are served as soon as it runs.</source>
-        <translation>Çalışır çalışmaz işyerlerine hizmet verilir.</translation>
+        <source>It will accept payments shortly.</source>
+        <translation>Kısa süre içinde ödeme almaya başlayacak.</translation>
     </message>
     <message>
-        <source>You see data as of %1; nothing can be done with it.</source>
-        <translation>Gördükleriniz %1 saatinden; bunlarla bir şey yapılamaz.</translation>
+        <source>Showing data as of %1. Actions are unavailable.</source>
+        <translation>Son güncelleme: %1. Şu anda işlem yapılamaz.</translation>
     </message>
     <message>
-        <source>This console and the database do not fit any more: it speaks version %1, this console %2.</source>
-        <translation>Bu konsol ile veritabanı artık uyuşmuyor: o sürüm %1 konuşuyor, bu konsol %2.</translation>
+        <source>The versions are no longer compatible: the database has %1 and the console has %2.</source>
+        <translation>Sürümler artık uyumsuz: veritabanı %1, konsol %2.</translation>
     </message>
     <message>
-        <source>Update the older one.</source>
+        <source>Upgrade the older one.</source>
         <translation>Eski olanı güncelleyin.</translation>
     </message>
     <message>
-        <source>Sign in again, or ask an admin.</source>
-        <translation>Yeniden oturum açın ya da bir yöneticiye sorun.</translation>
+        <source>Sign in again, or contact an admin.</source>
+        <translation>Yeniden oturum açın veya yöneticinize başvurun.</translation>
     </message>
     <message>
-        <source>No engine runs: nothing is being processed.</source>
-        <translation>Çalışan motor yok: hiçbir şey işlenmiyor.</translation>
+        <source>No engine is running. Payments are not being processed.</source>
+        <translation>Çalışan motor yok. Ödemeler işlenmiyor.</translation>
     </message>
     <message>
-        <source>No engine runs: nothing is being processed since %1, %2 ago.</source>
-        <translation>Çalışan motor yok: %1 saatinden beri (%2 önce) hiçbir şey işlenmiyor.</translation>
+        <source>No engine is running. Processing stopped at %1, %2 ago.</source>
+        <translation>Çalışan motor yok. Ödemeler işlenmiyor (son sinyal %1, %2 önce).</translation>
     </message>
     <message>
-        <source>Reservations stay as they are. Start an engine: it goes on where the last one ended.</source>
-        <translation>Blokeler olduğu gibi kalır. Bir motor başlatın: sonuncunun bıraktığı yerden sürdürür.</translation>
+        <source>Reservations are kept. Start an engine to resume processing.</source>
+        <translation>Blokeler korunuyor. İşlemlerin sürmesi için bir motor başlatın.</translation>
     </message>
     <message>
-        <source>Every engine drains: no new payment is taken.</source>
-        <translation>Bütün motorlar kapanıyor: yeni ödeme alınmıyor.</translation>
+        <source>All engines are draining. New payments are not accepted.</source>
+        <translation>Tüm motorlar kapanıyor. Yeni ödeme alınmıyor.</translation>
     </message>
     <message>
-        <source>What is on its way is ended or handed over.</source>
-        <translation>Yolda olanlar sonuçlandırılır ya da devredilir.</translation>
+        <source>Payments in flight are finished or left to another engine.</source>
+        <translation>İşlemdeki ödemeler tamamlanır veya başka bir motora bırakılır.</translation>
     </message>
     <message>
-        <source>Recovering more than %1 payments after an unclean end.</source>
-        <translation>Düzensiz bir kapanıştan sonra %1 ödemeden fazlası toparlanıyor.</translation>
+        <source>Recovering more than %1 payments after an unclean shutdown.</source>
+        <translation>Beklenmedik kapanma sonrası %1 adetten fazla ödeme kurtarılıyor.</translation>
     </message>
     <message numerus="yes">
-        <source>Recovering %n payments after an unclean end.</source>
+        <source>Recovering %n payments after an unclean shutdown.</source>
         <translation>
-            <numerusform>Düzensiz bir kapanıştan sonra %n ödeme toparlanıyor.</numerusform>
+            <numerusform>Beklenmedik kapanma sonrası %n ödeme kurtarılıyor.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Each is asked for or sent on once its lease has ended; none is charged twice.</source>
-        <translation>Üstlenme süresi dolunca her biri sorulur ya da sürdürülür; hiçbiri iki kez tahsil edilmez.</translation>
+        <source>Each payment resumes or gets a status inquiry when its lease expires. None is charged twice.</source>
+        <translation>Kilit süresi dolan her ödeme sürdürülür veya sağlayıcıdan sorgulanır. Mükerrer tahsilat yapılmaz.</translation>
     </message>
 </context>
 <context>
     <name>UnknownColumns</name>
     <message>
         <source>Age</source>
-        <translation>Yaş</translation>
+        <translation>Süre</translation>
     </message>
     <message>
         <source>Amount</source>
@@ -5795,10 +5765,6 @@
         <translation>Fatura</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>Anahtar</translation>
-    </message>
-    <message>
         <source>Merchant</source>
         <translation>İşyeri</translation>
     </message>
@@ -5807,108 +5773,112 @@
         <translation>Sağlayıcı</translation>
     </message>
     <message>
-        <source>Why unknown</source>
-        <translation>Neden belirsiz</translation>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
     </message>
     <message>
-        <source>Asked</source>
-        <translation>Soruldu</translation>
+        <source>Cause</source>
+        <translation>Neden</translation>
     </message>
     <message>
-        <source>Asks again</source>
-        <translation>Yeniden sorar</translation>
+        <source>Inquiries</source>
+        <translation>Sorgu</translation>
     </message>
     <message>
-        <source>With</source>
-        <translation>Kimde</translation>
+        <source>Last inquiry</source>
+        <translation>Son sorgu</translation>
     </message>
     <message>
-        <source>Last asked</source>
-        <translation>Son soru</translation>
+        <source>Next inquiry</source>
+        <translation>Sonraki sorgu</translation>
+    </message>
+    <message>
+        <source>Assignee</source>
+        <translation>Sorumlu</translation>
     </message>
 </context>
 <context>
     <name>UnknownWork</name>
-    <message numerus="yes">
-        <source>%n taken.</source>
-        <translation>
-            <numerusform>%n ödeme üstlenildi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n given back.</source>
-        <translation>
-            <numerusform>%n ödeme geri bırakıldı.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n handed over.</source>
-        <translation>
-            <numerusform>%n ödeme devredildi.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The note stands at %n payments.</source>
-        <translation>
-            <numerusform>Not %n ödemede duruyor.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n are asked about next.</source>
-        <translation>
-            <numerusform>%n ödeme sıradaki sorguda.</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>%1 not: %2</source>
-        <comment>how many, why</comment>
-        <translation>%1 tanesi değil: %2</translation>
-    </message>
-    <message>
-        <source>take %1</source>
+        <source>assign %1 to me</source>
         <comment>payments</comment>
-        <translation>%1 için üstlenme</translation>
+        <translation>üzerine alma (%1)</translation>
     </message>
     <message>
-        <source>give back %1</source>
+        <source>unassign %1</source>
         <comment>payments</comment>
-        <translation>%1 için geri bırakma</translation>
+        <translation>atamayı kaldırma (%1)</translation>
     </message>
     <message>
-        <source>hand %1 over to %2</source>
+        <source>reassign %1 to %2</source>
         <comment>payments, a person</comment>
-        <translation>%1 için %2 kişisine devir</translation>
+        <translation>%2 operatörüne atama (%1)</translation>
     </message>
     <message>
-        <source>note on %1</source>
+        <source>add a note to %1</source>
         <comment>payments</comment>
-        <translation>%1 için not</translation>
+        <translation>not ekleme (%1)</translation>
     </message>
     <message>
-        <source>have the provider asked about %1</source>
+        <source>status inquiry for %1</source>
         <comment>payments</comment>
-        <translation>%1 için sağlayıcıya sorma</translation>
+        <translation>durum sorgusu (%1)</translation>
     </message>
     <message>
-        <source>Nothing was done.</source>
-        <translation>Hiçbir şey yapılmadı.</translation>
+        <source>Nothing was changed.</source>
+        <translation>Değişiklik yapılmadı.</translation>
     </message>
     <message numerus="yes">
-        <source>%n queued since %1: no engine runs that asks providers.</source>
+        <source>%n assigned to you.</source>
         <translation>
-            <numerusform>%n ödeme %1 saatinden beri sırada: sağlayıcılara soran bir motor çalışmıyor.</numerusform>
+            <numerusform>%n ödeme size atandı.</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unassigned.</source>
+        <translation>
+            <numerusform>%n ödemenin ataması kaldırıldı.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n reassigned.</source>
+        <translation>
+            <numerusform>%n ödeme yeni sorumluya atandı.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Note added to %n payments.</source>
+        <translation>
+            <numerusform>%n ödemeye not eklendi.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n queued since %1: no running engine has the recovery role.</source>
+        <translation>
+            <numerusform>%n sorgu sıraya alındı (%1), ancak recovery rolünde çalışan motor yok.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n status inquiries queued.</source>
+        <translation>
+            <numerusform>%n durum sorgusu sıraya alındı.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 skipped: %2</source>
+        <comment>how many, why</comment>
+        <translation>%1 ödeme atlandı: %2</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::ActBand</name>
     <message>
-        <source>Send it again</source>
-        <translation>Yeniden gönder</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Kapat</translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Yeniden gönder</translation>
     </message>
 </context>
 <context>
@@ -5922,45 +5892,22 @@
 <context>
     <name>tekil::ui::AlarmStrip</name>
     <message>
-        <source>Not connected: nothing can be answered.</source>
-        <translation>Bağlı değil: hiçbirine yanıt verilemez.</translation>
-    </message>
-    <message>
         <source>Alarms</source>
         <translation>Alarmlar</translation>
-    </message>
-    <message>
-        <source>being read</source>
-        <translation>okunuyor</translation>
     </message>
     <message>
         <source>none</source>
         <translation>yok</translation>
     </message>
     <message>
-        <source>nothing new</source>
-        <translation>yeni yok</translation>
-    </message>
-    <message>
         <source>Acknowledge</source>
-        <translation>Gördüm</translation>
-    </message>
-    <message>
-        <source>Shelve…</source>
-        <translation>Ertele…</translation>
+        <translation>Görüldü</translation>
     </message>
     <message numerus="yes">
         <source>%n more</source>
         <comment>alarms</comment>
         <translation>
-            <numerusform>%n tane daha</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n answered</source>
-        <comment>alarms</comment>
-        <translation>
-            <numerusform>%n yanıtlanmış</numerusform>
+            <numerusform>%n alarm daha</numerusform>
         </translation>
     </message>
     <message>
@@ -5970,7 +5917,7 @@
     </message>
     <message>
         <source>All alarms</source>
-        <translation>Bütün alarmlar</translation>
+        <translation>Tüm alarmlar</translation>
     </message>
     <message>
         <source>Show</source>
@@ -5981,19 +5928,42 @@
         <comment>no alarms, a time</comment>
         <translation>%1, %2 itibarıyla</translation>
     </message>
+    <message>
+        <source>Not connected. Alarms cannot be acknowledged or snoozed.</source>
+        <translation>Bağlantı yok. Alarmlar işaretlenemez veya ertelenemez.</translation>
+    </message>
+    <message>
+        <source>none new</source>
+        <translation>yeni alarm yok</translation>
+    </message>
+    <message>
+        <source>loading</source>
+        <translation>yükleniyor</translation>
+    </message>
+    <message>
+        <source>Snooze…</source>
+        <translation>Ertele…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged or snoozed</source>
+        <comment>alarms</comment>
+        <translation>
+            <numerusform>%n görüldü veya ertelendi</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::AmountSums</name>
     <message>
-        <source>more %1 than can be summed</source>
-        <translation>toplanabilenden çok %1</translation>
+        <source>%1 total too large to show</source>
+        <translation>%1 toplamı gösterilemeyecek kadar büyük</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::ChangeTable</name>
     <message>
-        <source>What changes</source>
-        <translation>Ne değişir</translation>
+        <source>Changes</source>
+        <translation>Değişiklikler</translation>
     </message>
 </context>
 <context>
@@ -6040,40 +6010,40 @@
 <context>
     <name>tekil::ui::Desk</name>
     <message>
-        <source>Stop the engine</source>
-        <translation>Motoru durdur</translation>
-    </message>
-    <message>
         <source>Stop the engine?</source>
         <translation>Motor durdurulsun mu?</translation>
     </message>
+    <message>
+        <source>Stop engine</source>
+        <translation>Motoru durdur</translation>
+    </message>
     <message numerus="yes">
-        <source>%n payments are on their way.</source>
+        <source>%n payments are in flight.</source>
         <translation>
-            <numerusform>%n ödeme yolda.</numerusform>
+            <numerusform>%n ödeme işlemde.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n requests came in the last minute.</source>
+        <source>%n requests were received in the last minute.</source>
         <translation>
-            <numerusform>Son dakikada %n istek geldi.</numerusform>
+            <numerusform>Son bir dakikada %n istek alındı.</numerusform>
         </translation>
     </message>
     <message>
-        <source>What is on its way is ended or handed over first; merchants get no answer until an engine runs again.</source>
-        <translation>Yolda olanlar önce bitirilir ya da devredilir; bir motor yeniden çalışana kadar işyerleri yanıt alamaz.</translation>
+        <source>Payments in flight are finished or left to another engine first. Merchants get no response until an engine is running.</source>
+        <translation>Önce işlemdeki ödemeler tamamlanır veya başka bir motora bırakılır. Bir motor çalışana kadar işyerleri yanıt alamaz.</translation>
     </message>
     <message>
-        <source>Keep it running</source>
+        <source>Keep running</source>
         <translation>Çalışmaya devam etsin</translation>
     </message>
     <message>
-        <source>Ending</source>
+        <source>Shutting down</source>
         <translation>Kapanıyor</translation>
     </message>
     <message>
-        <source>Payments on their way are ended or handed over, then the workspace is closed.</source>
-        <translation>Yoldaki ödemeler bitiriliyor ya da devrediliyor, sonra çalışma alanı kapatılıyor.</translation>
+        <source>Finishing payments in flight, then closing the workspace.</source>
+        <translation>İşlemdeki ödemeler tamamlanıyor; ardından çalışma alanı kapatılacak.</translation>
     </message>
 </context>
 <context>
@@ -6098,7 +6068,7 @@
         <translation>alacak</translation>
     </message>
     <message>
-        <source>Sum</source>
+        <source>Total</source>
         <translation>Toplam</translation>
     </message>
 </context>
@@ -6120,44 +6090,35 @@
     <name>tekil::ui::FilterBar</name>
     <message>
         <source>Filter</source>
-        <translation>Süzgeç</translation>
+        <translation>Filtre</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::FindBox</name>
     <message>
-        <source>Find</source>
-        <translation>Bul</translation>
+        <source>No results for “%1”.</source>
+        <translation>“%1” için sonuç bulunamadı.</translation>
     </message>
     <message>
-        <source>Find payment, key, invoice, customer, amount, account</source>
-        <translation>Ödeme, anahtar, fatura, müşteri, tutar, hesap bul</translation>
+        <source>Search payment, key, invoice, customer, amount, account</source>
+        <translation>Ödeme, anahtar, fatura, müşteri, tutar, hesap ara</translation>
     </message>
     <message>
-        <source>Nothing is known under “%1”.</source>
-        <translation>“%1” altında bilinen bir şey yok.</translation>
+        <source>Search</source>
+        <translation>Ara</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::FindResults</name>
     <message numerus="yes">
-        <source>%n found</source>
+        <source>%n results</source>
         <translation>
-            <numerusform>%n bulundu</numerusform>
+            <numerusform>%n sonuç</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::FlowDiagram</name>
-    <message>
-        <source>Flow of payments</source>
-        <translation>Ödeme akışı</translation>
-    </message>
-    <message>
-        <source>%1 came</source>
-        <comment>rate of payments</comment>
-        <translation>%1 geldi</translation>
-    </message>
     <message>
         <source>%1 to %2: %3</source>
         <translation>%1 → %2: %3</translation>
@@ -6166,6 +6127,15 @@
         <source>accepted</source>
         <comment>payments that came, below their arrow</comment>
         <translation>kabul edilen</translation>
+    </message>
+    <message>
+        <source>Payment flow</source>
+        <translation>Ödeme akışı</translation>
+    </message>
+    <message>
+        <source>%1 received</source>
+        <comment>rate of payments</comment>
+        <translation>%1 alındı</translation>
     </message>
 </context>
 <context>
@@ -6189,36 +6159,28 @@
         <translation>Kapat</translation>
     </message>
     <message>
-        <source>Open in a window</source>
-        <translation>Pencerede aç</translation>
-    </message>
-    <message>
         <source>%1 %2, %3</source>
         <translation>%1 %2, %3</translation>
     </message>
     <message>
-        <source>Copy the id</source>
+        <source>A request is pending approval.</source>
+        <translation>Onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Copy ID</source>
         <translation>Kimliği kopyala</translation>
     </message>
     <message>
-        <source>Copy a summary</source>
-        <translation>Özet kopyala</translation>
+        <source>Copy summary</source>
+        <translation>Özeti kopyala</translation>
     </message>
     <message>
-        <source>A request waits for it.</source>
-        <translation>Bunun için bir talep bekliyor.</translation>
+        <source>Open in new window</source>
+        <translation>Yeni pencerede aç</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::ListPage</name>
-    <message>
-        <source>What was done last is on its way.</source>
-        <translation>Son yapılan iş hâlâ yolda.</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
     <message>
         <source>as of %1</source>
         <translation>%1 itibarıyla</translation>
@@ -6231,16 +6193,24 @@
         <source>searching</source>
         <translation>aranıyor</translation>
     </message>
+    <message>
+        <source>The previous action is still in progress.</source>
+        <translation>Önceki işlem sürüyor.</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::ListSource</name>
     <message>
-        <source>The filter cannot be read.</source>
-        <translation>Süzgeç okunamadı.</translation>
+        <source>The filter is not valid.</source>
+        <translation>Filtre geçersiz.</translation>
     </message>
     <message>
-        <source>Write it again, or clear it.</source>
-        <translation>Yeniden yazın ya da temizleyin.</translation>
+        <source>Correct or clear the filter.</source>
+        <translation>Filtreyi düzeltin veya temizleyin.</translation>
     </message>
 </context>
 <context>
@@ -6253,32 +6223,8 @@
 <context>
     <name>tekil::ui::MainWindow</name>
     <message>
-        <source>workspace on this computer</source>
-        <translation>bu bilgisayardaki çalışma alanı</translation>
-    </message>
-    <message>
-        <source>Sign in as another person…</source>
-        <translation>Başka biri olarak oturum aç…</translation>
-    </message>
-    <message>
         <source>Sign out</source>
         <translation>Oturumu kapat</translation>
-    </message>
-    <message>
-        <source>Dark colours</source>
-        <translation>Koyu renkler</translation>
-    </message>
-    <message>
-        <source>Light colours</source>
-        <translation>Açık renkler</translation>
-    </message>
-    <message>
-        <source>Times of this computer</source>
-        <translation>Bu bilgisayarın saati</translation>
-    </message>
-    <message>
-        <source>Times in UTC</source>
-        <translation>UTC saati</translation>
     </message>
     <message>
         <source>Help</source>
@@ -6297,21 +6243,12 @@
         <translation>Bağlı değil</translation>
     </message>
     <message>
-        <source>%1 · data %2 old</source>
-        <comment>connected or not, how old</comment>
-        <translation>%1 · veri %2 önceki</translation>
-    </message>
-    <message>
         <source>Engine %1</source>
         <translation>Motor %1</translation>
     </message>
     <message>
         <source>Lock</source>
         <translation>Kilitle</translation>
-    </message>
-    <message>
-        <source>Lock when left alone</source>
-        <translation>Başından kalkınca kilitle</translation>
     </message>
     <message>
         <source>Never</source>
@@ -6335,17 +6272,50 @@
         <translation>Şifrelenmemiş</translation>
     </message>
     <message>
-        <source>A socket of this computer</source>
-        <translation>Bu bilgisayarın bir soketi</translation>
-    </message>
-    <message>
-        <source>What goes to and from the database can be read on its way: ask for sslmode=verify-full</source>
-        <translation>Veritabanına gidip gelen yolda okunabilir: sslmode=verify-full isteyin</translation>
-    </message>
-    <message>
         <source>Searching for %1</source>
         <comment>how long</comment>
         <translation>%1 süredir aranıyor</translation>
+    </message>
+    <message>
+        <source>local workspace</source>
+        <translation>yerel çalışma alanı</translation>
+    </message>
+    <message>
+        <source>Sign in as another operator…</source>
+        <translation>Başka bir operatörle oturum aç…</translation>
+    </message>
+    <message>
+        <source>Lock when idle</source>
+        <translation>Boştayken kilitle</translation>
+    </message>
+    <message>
+        <source>Dark theme</source>
+        <translation>Koyu tema</translation>
+    </message>
+    <message>
+        <source>Light theme</source>
+        <translation>Açık tema</translation>
+    </message>
+    <message>
+        <source>Local time</source>
+        <translation>Yerel saat</translation>
+    </message>
+    <message>
+        <source>UTC time</source>
+        <translation>UTC saati</translation>
+    </message>
+    <message>
+        <source>%1 · updated %2 ago</source>
+        <comment>connected or not, how old</comment>
+        <translation>%1 · %2 önce güncellendi</translation>
+    </message>
+    <message>
+        <source>Local socket</source>
+        <translation>Yerel soket</translation>
+    </message>
+    <message>
+        <source>Database traffic is not encrypted. Connect with sslmode=verify-full.</source>
+        <translation>Veritabanı trafiği şifrelenmiyor. sslmode=verify-full ile bağlanın.</translation>
     </message>
 </context>
 <context>
@@ -6354,22 +6324,22 @@
         <source>Show</source>
         <translation>Göster</translation>
     </message>
-    <message numerus="yes">
-        <source>Dismiss, %n more</source>
-        <translation>
-            <numerusform>Kapat, %n tane daha</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Dismiss</source>
         <translation>Kapat</translation>
+    </message>
+    <message numerus="yes">
+        <source>Dismiss (%n more)</source>
+        <translation>
+            <numerusform>Kapat (%n bildirim daha)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::PersonButton</name>
     <message>
         <source>Signed in as %1, %2</source>
-        <translation>%1, %2 olarak oturum açık</translation>
+        <translation>Oturum: %1, %2</translation>
     </message>
 </context>
 <context>
@@ -6382,28 +6352,12 @@
 <context>
     <name>tekil::ui::PostingTable</name>
     <message>
-        <source>Entries that will be written</source>
-        <translation>Yazılacak kayıtlar</translation>
-    </message>
-    <message>
         <source>credit %1</source>
         <translation>alacak %1</translation>
     </message>
     <message>
         <source>debit %1</source>
         <translation>borç %1</translation>
-    </message>
-    <message>
-        <source>sum %1 %2, debit %3, credit %4</source>
-        <translation>toplam %1 %2, borç %3, alacak %4</translation>
-    </message>
-    <message>
-        <source>debit equals credit</source>
-        <translation>borç alacağa eşit</translation>
-    </message>
-    <message>
-        <source>debit and credit differ</source>
-        <translation>borç ve alacak farklı</translation>
     </message>
     <message>
         <source>Account</source>
@@ -6418,21 +6372,37 @@
         <translation>Alacak</translation>
     </message>
     <message>
-        <source>Sum</source>
+        <source>Entries to be posted</source>
+        <translation>Oluşacak muhasebe kayıtları</translation>
+    </message>
+    <message>
+        <source>total %1 %2, debit %3, credit %4</source>
+        <translation>toplam %1 %2, borç %3, alacak %4</translation>
+    </message>
+    <message>
+        <source>debits equal credits</source>
+        <translation>borç ve alacak eşit</translation>
+    </message>
+    <message>
+        <source>debits and credits differ</source>
+        <translation>borç ve alacak eşit değil</translation>
+    </message>
+    <message>
+        <source>Total</source>
         <translation>Toplam</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::Rail</name>
-    <message numerus="yes">
-        <source>%1, %n waiting</source>
-        <translation>
-            <numerusform>%1, bekleyen %n</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Pages</source>
         <translation>Sayfalar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n pending</source>
+        <translation>
+            <numerusform>%1, bekleyen %n</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6445,13 +6415,13 @@
 <context>
     <name>tekil::ui::RecordModel</name>
     <message>
-        <source>a request is waiting</source>
-        <translation>bir istek bekliyor</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>column and its value, for a screen reader</comment>
         <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>request pending approval</source>
+        <translation>onay bekleyen talep var</translation>
     </message>
 </context>
 <context>
@@ -6461,31 +6431,31 @@
         <translation>Yeniden dene</translation>
     </message>
     <message>
-        <source>%1 (no room)</source>
-        <comment>a column&apos;s name</comment>
-        <translation>%1 (yer yok)</translation>
-    </message>
-    <message>
         <source>Reset columns</source>
         <translation>Sütunları sıfırla</translation>
     </message>
     <message>
-        <source>Reading…</source>
-        <translation>Okunuyor…</translation>
+        <source>%1 (does not fit)</source>
+        <comment>a column&apos;s name</comment>
+        <translation>%1 (sığmıyor)</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Yükleniyor…</translation>
     </message>
     <message numerus="yes">
-        <source>%n new, show</source>
+        <source>Show %n new</source>
         <comment>rows that arrived above</comment>
         <translation>
-            <numerusform>%n yeni, göster</numerusform>
+            <numerusform>%n yeni kaydı göster</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::Session</name>
     <message>
-        <source>no answer for 8 s</source>
-        <translation>8 sn&apos;dir yanıt yok</translation>
+        <source>no response for 8 s</source>
+        <translation>8 saniyedir yanıt yok</translation>
     </message>
 </context>
 <context>
@@ -6516,7 +6486,7 @@
     </message>
     <message>
         <source>Released</source>
-        <translation>Serbest bırakıldı</translation>
+        <translation>Kaldırıldı</translation>
     </message>
     <message>
         <source>Alarm 1</source>
@@ -6539,24 +6509,16 @@
         <translation>Uyarı</translation>
     </message>
     <message>
-        <source>Waiting</source>
+        <source>Pending</source>
         <translation>Bekliyor</translation>
     </message>
     <message>
-        <source>Not current</source>
+        <source>Out of date</source>
         <translation>Güncel değil</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::ShelveDialog</name>
-    <message>
-        <source>Shelve the alarm</source>
-        <translation>Alarmı ertele</translation>
-    </message>
-    <message>
-        <source>%1. It is silent for everybody, and comes back by itself.</source>
-        <translation>%1. Herkes için susar ve kendiliğinden geri gelir.</translation>
-    </message>
     <message numerus="yes">
         <source>%n minutes</source>
         <translation>
@@ -6570,179 +6532,59 @@
         </translation>
     </message>
     <message>
-        <source>For how long</source>
-        <translation>Ne kadar süre</translation>
+        <source>Snooze alarm</source>
+        <translation>Alarmı ertele</translation>
     </message>
     <message>
-        <source>Why, for whoever looks at it next</source>
-        <translation>Neden, bir sonraki bakan için</translation>
+        <source>%1. The alarm is hidden for all operators until the snooze ends.</source>
+        <translation>%1. Alarm, süre dolana kadar tüm operatörler için gizlenir.</translation>
     </message>
     <message>
-        <source>Shelve it</source>
+        <source>Duration</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Snooze</source>
         <translation>Ertele</translation>
     </message>
     <message>
-        <source>Write why it may be silent.</source>
-        <translation>Neden susabileceğini yazın.</translation>
+        <source>Enter a reason.</source>
+        <translation>Gerekçe girin.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::SignInPage</name>
     <message>
-        <source>Sign in as a demo person</source>
-        <translation>Deneme kişisi olarak oturum aç</translation>
-    </message>
-    <message>
-        <source>Only in a demo workspace. Another person gets a window of their own.</source>
-        <translation>Yalnız deneme çalışma alanında. Başka biri kendi penceresini alır.</translation>
-    </message>
-    <message>
-        <source>A workspace on this computer</source>
-        <translation>Bu bilgisayarda bir çalışma alanı</translation>
-    </message>
-    <message>
-        <source>A database of your organisation</source>
-        <translation>Kurumunuzun bir veritabanı</translation>
-    </message>
-    <message>
-        <source>Its database and its engine run here, as long as a window is open.</source>
-        <translation>Veritabanı ve motoru, bir pencere açık olduğu sürece burada çalışır.</translation>
-    </message>
-    <message>
-        <source>Your login and its role are kept by PostgreSQL; this window keeps no password.</source>
-        <translation>Kullanıcınızı ve rolünü PostgreSQL tutar; bu pencere parola saklamaz.</translation>
-    </message>
-    <message>
-        <source>People are added by the owner of the workspace with tekild admin operator add.</source>
-        <translation>Kişileri çalışma alanının sahibi tekild admin operator add ile ekler.</translation>
-    </message>
-    <message>
-        <source>Whoever owns this computer&apos;s account can do everything in this workspace: rules for two people hold here against mistakes, on a server against people.</source>
-        <translation>Bu bilgisayarın hesabına sahip olan bu çalışma alanında her şeyi yapabilir: iki kişilik kurallar burada hatalara, sunucuda kişilere karşı geçerlidir.</translation>
-    </message>
-    <message>
-        <source>Who signs in?</source>
-        <translation>Kim oturum açıyor?</translation>
-    </message>
-    <message>
-        <source>Write your login.</source>
-        <translation>Kullanıcı adınızı yazın.</translation>
-    </message>
-    <message>
         <source>The workspace is not ready yet.</source>
         <translation>Çalışma alanı henüz hazır değil.</translation>
-    </message>
-    <message>
-        <source>Wait until the line below says so.</source>
-        <translation>Alttaki satır hazır diyene kadar bekleyin.</translation>
     </message>
     <message>
         <source>Signing in…</source>
         <translation>Oturum açılıyor…</translation>
     </message>
     <message>
-        <source>The database does not answer.</source>
-        <translation>Veritabanı yanıt vermiyor.</translation>
-    </message>
-    <message>
-        <source>Try now</source>
-        <translation>Şimdi dene</translation>
-    </message>
-    <message>
-        <source>This console and the database do not fit.</source>
-        <translation>Bu konsol ile veritabanı uyuşmuyor.</translation>
-    </message>
-    <message>
-        <source>The database speaks version %1, this console %2. Update the older one.</source>
-        <translation>Veritabanı %1, bu konsol %2 sürümünü konuşuyor. Eski olanı güncelleyin.</translation>
-    </message>
-    <message>
-        <source>Login or password is wrong.</source>
-        <translation>Kullanıcı adı ya da parola yanlış.</translation>
-    </message>
-    <message>
-        <source>This login is no operator here.</source>
-        <translation>Bu kullanıcı burada operatör değil.</translation>
-    </message>
-    <message>
-        <source>An admin can make it one.</source>
-        <translation>Bir yönetici operatör yapabilir.</translation>
-    </message>
-    <message>
         <source>This login is disabled.</source>
-        <translation>Bu kullanıcı kapatılmış.</translation>
-    </message>
-    <message>
-        <source>An admin can enable it.</source>
-        <translation>Bir yönetici açabilir.</translation>
-    </message>
-    <message>
-        <source>This is no Tekil database.</source>
-        <translation>Bu bir Tekil veritabanı değil.</translation>
-    </message>
-    <message>
-        <source>Look at the database&apos;s name, or migrate it with tekild migrate.</source>
-        <translation>Veritabanının adına bakın ya da tekild migrate ile kurun.</translation>
-    </message>
-    <message>
-        <source>The connection cannot be read.</source>
-        <translation>Bağlantı okunamıyor.</translation>
-    </message>
-    <message>
-        <source>The server refused this sign-in.</source>
-        <translation>Sunucu bu oturumu geri çevirdi.</translation>
-    </message>
-    <message>
-        <source>No engine runs here</source>
-        <translation>Burada motor çalışmıyor</translation>
-    </message>
-    <message>
-        <source>No engine runs here · %1</source>
-        <translation>Burada motor çalışmıyor · %1</translation>
-    </message>
-    <message>
-        <source>The workspace is being made</source>
-        <translation>Çalışma alanı kuruluyor</translation>
-    </message>
-    <message>
-        <source>The workspace starts</source>
-        <translation>Çalışma alanı başlıyor</translation>
-    </message>
-    <message>
-        <source>The database is brought up to date</source>
-        <translation>Veritabanı güncelleniyor</translation>
+        <translation>Bu kullanıcı devre dışı.</translation>
     </message>
     <message>
         <source>Engine running</source>
         <translation>Motor çalışıyor</translation>
     </message>
     <message>
-        <source>Joined: the engine runs in another program</source>
-        <translation>Katılındı: motor başka bir programda çalışıyor</translation>
-    </message>
-    <message>
-        <source>Engine drains</source>
-        <translation>Motor kapanıyor, yeni ödeme almıyor</translation>
-    </message>
-    <message>
         <source>Engine stopped</source>
         <translation>Motor durdu</translation>
-    </message>
-    <message>
-        <source>Engine does not run: %1</source>
-        <translation>Motor çalışmıyor: %1</translation>
     </message>
     <message>
         <source>schema %1</source>
         <translation>şema %1</translation>
     </message>
     <message>
-        <source>goes on after an unclean end: %1 under way, %2 unknown</source>
-        <translation>düzensiz kapanıştan sonra sürdürüyor: %1 yolda, %2 bilinmiyor</translation>
-    </message>
-    <message>
         <source>One payment, one effect.</source>
-        <translation>Tek ödeme, tek etki.</translation>
+        <translation>Tek ödeme, tek tahsilat.</translation>
     </message>
     <message>
         <source>Workspace</source>
@@ -6751,14 +6593,6 @@
     <message>
         <source>Database</source>
         <translation>Veritabanı</translation>
-    </message>
-    <message>
-        <source>demo workspace on this computer</source>
-        <translation>bu bilgisayardaki deneme çalışma alanı</translation>
-    </message>
-    <message>
-        <source>workspace on this computer</source>
-        <translation>bu bilgisayardaki çalışma alanı</translation>
     </message>
     <message>
         <source>another database</source>
@@ -6778,7 +6612,7 @@
     </message>
     <message>
         <source>host=… dbname=… or service=…</source>
-        <translation>host=… dbname=… ya da service=…</translation>
+        <translation>host=… dbname=… veya service=…</translation>
     </message>
     <message>
         <source>Sign in</source>
@@ -6797,24 +6631,8 @@
         <translation>Yeniden dene</translation>
     </message>
     <message>
-        <source>It is tried again by itself, try %1.</source>
-        <translation>Kendiliğinden yeniden deneniyor, deneme %1.</translation>
-    </message>
-    <message>
-        <source>Write the password again.</source>
-        <translation>Parolayı yeniden yazın.</translation>
-    </message>
-    <message>
-        <source>Another program is at work in the workspace</source>
-        <translation>Çalışma alanında başka bir program iş görüyor</translation>
-    </message>
-    <message>
         <source>Locked. %1 is signed in.</source>
-        <translation>Kilitli. %1 oturumu açık.</translation>
-    </message>
-    <message>
-        <source>What was open is still open.</source>
-        <translation>Açık olanlar hâlâ açık.</translation>
+        <translation>Ekran kilitli. Oturum: %1.</translation>
     </message>
     <message>
         <source>Unlock</source>
@@ -6829,70 +6647,222 @@
         <translation>%1 (test)</translation>
     </message>
     <message>
-        <source>Another one…</source>
-        <translation>Başka biri…</translation>
+        <source>Sign in as a demo operator</source>
+        <translation>Demo operatörüyle oturum aç</translation>
     </message>
     <message>
-        <source>Known connections</source>
-        <translation>Bilinen bağlantılar</translation>
+        <source>Demo workspaces only. Each operator gets a separate window.</source>
+        <translation>Yalnızca demo çalışma alanında. Her operatör için ayrı pencere açılır.</translation>
     </message>
     <message>
-        <source>Forget</source>
-        <translation>Unut</translation>
+        <source>Local workspace</source>
+        <translation>Yerel çalışma alanı</translation>
     </message>
     <message>
-        <source>A test system</source>
-        <translation>Bir test sistemi</translation>
+        <source>Your organisation&apos;s database</source>
+        <translation>Kurum veritabanı</translation>
     </message>
     <message>
-        <source>empty: as your password file (~/.pgpass) says</source>
-        <translation>boş: parola dosyanızda (~/.pgpass) yazan</translation>
+        <source>The database and the engine run on this computer while a window is open.</source>
+        <translation>Veritabanı ve motor, pencere açık kaldığı sürece bu bilgisayarda çalışır.</translation>
     </message>
     <message>
-        <source>%1 has locked this window.</source>
+        <source>PostgreSQL manages your login and role. The console does not save your password.</source>
+        <translation>Kullanıcınız ve rolünüz PostgreSQL&apos;de tanımlıdır. Konsol parolanızı kaydetmez.</translation>
+    </message>
+    <message>
+        <source>The workspace owner adds operators with tekild admin operator add.</source>
+        <translation>Operatörleri çalışma alanının sahibi tekild admin operator add komutuyla ekler.</translation>
+    </message>
+    <message>
+        <source>This computer&apos;s owner can bypass dual approval. Use a database server to enforce it.</source>
+        <translation>Bu bilgisayarın sahibi çift onayı atlayabilir. Çift onayı zorunlu kılmak için veritabanı sunucusu kullanın.</translation>
+    </message>
+    <message>
+        <source>Unlock to continue where you left off.</source>
+        <translation>Kaldığınız yerden devam etmek için kilidi açın.</translation>
+    </message>
+    <message>
+        <source>Other…</source>
+        <translation>Diğer…</translation>
+    </message>
+    <message>
+        <source>A login is required.</source>
+        <translation>Kullanıcı adı zorunludur.</translation>
+    </message>
+    <message>
+        <source>Enter your login.</source>
+        <translation>Kullanıcı adınızı girin.</translation>
+    </message>
+    <message>
+        <source>%1 locked this window.</source>
         <translation>Bu pencereyi %1 kilitledi.</translation>
     </message>
     <message>
-        <source>Write the password.</source>
-        <translation>Parolayı yazın.</translation>
+        <source>Enter your password.</source>
+        <translation>Parolanızı girin.</translation>
+    </message>
+    <message>
+        <source>Wait for the status below to show that it is running.</source>
+        <translation>Aşağıdaki durum satırında çalıştığı görünene kadar bekleyin.</translation>
+    </message>
+    <message>
+        <source>The database is not responding.</source>
+        <translation>Veritabanı yanıt vermiyor.</translation>
+    </message>
+    <message>
+        <source>Retrying automatically (attempt %1).</source>
+        <translation>Otomatik olarak yeniden deneniyor (%1. deneme).</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Şimdi dene</translation>
+    </message>
+    <message>
+        <source>The console and database versions are incompatible.</source>
+        <translation>Konsol ve veritabanı sürümleri uyumsuz.</translation>
+    </message>
+    <message>
+        <source>The database has version %1 and the console has %2. Upgrade the older one.</source>
+        <translation>Veritabanı sürümü %1, konsol sürümü %2. Eski olanı güncelleyin.</translation>
+    </message>
+    <message>
+        <source>Incorrect login or password.</source>
+        <translation>Kullanıcı adı veya parola hatalı.</translation>
+    </message>
+    <message>
+        <source>Enter your password again.</source>
+        <translation>Parolanızı yeniden girin.</translation>
+    </message>
+    <message>
+        <source>This login is not an operator.</source>
+        <translation>Bu kullanıcı operatör olarak tanımlı değil.</translation>
+    </message>
+    <message>
+        <source>Ask an admin to add it.</source>
+        <translation>Tanımlama için yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>Ask an admin to enable it.</source>
+        <translation>Etkinleştirilmesi için yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>This is not a Tekil database.</source>
+        <translation>Bu bir Tekil veritabanı değil.</translation>
+    </message>
+    <message>
+        <source>Check the database name, or set it up with tekild migrate.</source>
+        <translation>Veritabanı adını kontrol edin veya tekild migrate ile kurun.</translation>
+    </message>
+    <message>
+        <source>The connection string is not valid.</source>
+        <translation>Bağlantı dizesi geçersiz.</translation>
+    </message>
+    <message>
+        <source>The server refused the sign-in.</source>
+        <translation>Sunucu oturum açma isteğini reddetti.</translation>
+    </message>
+    <message>
+        <source>No local engine</source>
+        <translation>Yerel motor yok</translation>
+    </message>
+    <message>
+        <source>No local engine · %1</source>
+        <translation>Yerel motor yok · %1</translation>
+    </message>
+    <message>
+        <source>Another process is using the workspace</source>
+        <translation>Çalışma alanını başka bir süreç kullanıyor</translation>
+    </message>
+    <message>
+        <source>Creating the workspace</source>
+        <translation>Çalışma alanı oluşturuluyor</translation>
+    </message>
+    <message>
+        <source>Starting the workspace</source>
+        <translation>Çalışma alanı başlatılıyor</translation>
+    </message>
+    <message>
+        <source>Upgrading the database</source>
+        <translation>Veritabanı güncelleniyor</translation>
+    </message>
+    <message>
+        <source>Engine running in another process</source>
+        <translation>Motor başka bir süreçte çalışıyor</translation>
+    </message>
+    <message>
+        <source>Engine draining</source>
+        <translation>Motor kapanıyor</translation>
+    </message>
+    <message>
+        <source>Engine not running: %1</source>
+        <translation>Motor çalışmıyor: %1</translation>
+    </message>
+    <message>
+        <source>recovering from an unclean shutdown: %1 in flight, %2 Unknown</source>
+        <translation>beklenmedik kapanma sonrası kurtarma: %1 işlemde, %2 belirsiz</translation>
+    </message>
+    <message>
+        <source>local demo workspace</source>
+        <translation>yerel demo çalışma alanı</translation>
+    </message>
+    <message>
+        <source>local workspace</source>
+        <translation>yerel çalışma alanı</translation>
+    </message>
+    <message>
+        <source>Saved connections</source>
+        <translation>Kayıtlı bağlantılar</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Kaldır</translation>
+    </message>
+    <message>
+        <source>Test environment</source>
+        <translation>Test ortamı</translation>
+    </message>
+    <message>
+        <source>/.pgpass</source>
+        <translation>~/.pgpass için boş bırakın</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::StandingBand</name>
     <message>
-        <source>Try now</source>
-        <translation>Şimdi dene</translation>
-    </message>
-    <message>
         <source>Sign in again</source>
         <translation>Yeniden oturum aç</translation>
     </message>
     <message>
-        <source>Start it again</source>
-        <translation>Yeniden başlat</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Ayrıntılar</translation>
+    </message>
+    <message>
+        <source>Retry now</source>
+        <translation>Şimdi dene</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Yeniden başlat</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::StateDiagram</name>
     <message>
         <source>State diagram</source>
-        <translation>Durum çizgesi</translation>
-    </message>
-    <message>
-        <source>%1, the current state since %2</source>
-        <translation>%1, %2 anından beri geçerli durum</translation>
-    </message>
-    <message>
-        <source>%1, passed at %2</source>
-        <translation>%1, %2 anında geçildi</translation>
+        <translation>Durum diyagramı</translation>
     </message>
     <message>
         <source>%1, still possible, %2</source>
-        <translation>%1, hâlâ olabilir, %2</translation>
+        <translation>%1, olası durum, %2</translation>
+    </message>
+    <message>
+        <source>%1, current state since %2</source>
+        <translation>%1, güncel durum, başlangıç %2</translation>
+    </message>
+    <message>
+        <source>%1, entered at %2</source>
+        <translation>%1, geçiş %2</translation>
     </message>
 </context>
 <context>
@@ -6905,8 +6875,8 @@
 <context>
     <name>tekil::ui::TabbedPage</name>
     <message>
-        <source>Parts of the page</source>
-        <translation>Sayfanın bölümleri</translation>
+        <source>Page tabs</source>
+        <translation>Sayfa sekmeleri</translation>
     </message>
 </context>
 <context>
@@ -6920,10 +6890,10 @@
         <translation>Tümü</translation>
     </message>
     <message numerus="yes">
-        <source>%1 idle, %n events folded</source>
+        <source>%1 idle, %n events collapsed</source>
         <comment>how long, how many</comment>
         <translation>
-            <numerusform>%1 boş, %n olay katlandı</numerusform>
+            <numerusform>%1 hareketsiz, %n olay gizlendi</numerusform>
         </translation>
     </message>
 </context>
@@ -6939,7 +6909,7 @@
     </message>
     <message>
         <source>Polling</source>
-        <translation>Yoklama</translation>
+        <translation>Periyodik</translation>
     </message>
     <message>
         <source>Connecting</source>
@@ -6950,20 +6920,20 @@
         <translation>Yeniden bağlanıyor</translation>
     </message>
     <message>
-        <source>Wrong version</source>
-        <translation>Yanlış sürüm</translation>
-    </message>
-    <message>
         <source>Signed out</source>
         <translation>Oturum kapalı</translation>
     </message>
     <message>
-        <source>Go on</source>
-        <translation>Sürdür</translation>
-    </message>
-    <message>
         <source>Pause</source>
         <translation>Duraklat</translation>
+    </message>
+    <message>
+        <source>Version mismatch</source>
+        <translation>Sürüm uyumsuz</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Sürdür</translation>
     </message>
 </context>
 <context>
@@ -6977,20 +6947,20 @@
         <translation>Kaldır</translation>
     </message>
     <message>
-        <source>name for what is shown now, then Enter</source>
-        <translation>şimdi gösterilen için bir ad, sonra Enter</translation>
-    </message>
-    <message>
-        <source>Save as a view</source>
-        <translation>Görünüm olarak kaydet</translation>
-    </message>
-    <message>
         <source>Saved views</source>
         <translation>Kayıtlı görünümler</translation>
     </message>
     <message>
         <source>Saved views, %1</source>
         <translation>Kayıtlı görünümler, %1</translation>
+    </message>
+    <message>
+        <source>Name this view, then press Enter</source>
+        <translation>Görünüm adını yazıp Enter&apos;a basın</translation>
+    </message>
+    <message>
+        <source>Save view</source>
+        <translation>Görünümü kaydet</translation>
     </message>
 </context>
 <context>
@@ -7000,143 +6970,143 @@
         <translation>Onaylar</translation>
     </message>
     <message>
-        <source>No request is chosen.</source>
-        <translation>Seçili talep yok.</translation>
-    </message>
-    <message>
-        <source>Requests are made from the record of a payment.</source>
-        <translation>Talepler bir ödemenin kaydından yapılır.</translation>
-    </message>
-    <message>
-        <source>Nothing else waits.</source>
-        <translation>Başka bekleyen yok.</translation>
-    </message>
-    <message>
-        <source>No request waits.</source>
-        <translation>Bekleyen talep yok.</translation>
-    </message>
-    <message>
-        <source>Nothing else waits for you.</source>
-        <translation>Sizi bekleyen başka bir şey yok.</translation>
-    </message>
-    <message>
-        <source>Nothing waits for you.</source>
-        <translation>Sizi bekleyen bir şey yok.</translation>
-    </message>
-    <message>
-        <source>Requests are decided by finance.</source>
-        <translation>Taleplere finans karar verir.</translation>
-    </message>
-    <message>
-        <source>You have no open request.</source>
-        <translation>Açık talebiniz yok.</translation>
-    </message>
-    <message>
-        <source>Another person decides your requests.</source>
-        <translation>Taleplerinize başka biri karar verir.</translation>
-    </message>
-    <message>
-        <source>Ask for a reversal from the record of a payment.</source>
-        <translation>Ters kaydı bir ödemenin kaydından talep edin.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The last %n, newest first.</source>
-        <translation>
-            <numerusform>Son %n talep, en yenisi üstte.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was decided yet.</source>
-        <translation>Henüz karar verilmedi.</translation>
-    </message>
-    <message>
-        <source>Nothing of this has moved any money.</source>
-        <translation>Bunların hiçbiri para hareket ettirmedi.</translation>
-    </message>
-    <message>
-        <source>No request has expired.</source>
-        <translation>Süresi dolan talep yok.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n for you</source>
-        <translation>
-            <numerusform>%n karar bekliyor</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n wait</source>
-        <translation>
-            <numerusform>%n bekliyor</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of yours</source>
-        <translation>
-            <numerusform>%n talebiniz açık</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>For you</source>
-        <translation>Bekleyen</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Bekleyen</translation>
-    </message>
-    <message>
-        <source>Yours</source>
-        <translation>Sizin</translation>
-    </message>
-    <message>
         <source>Decided</source>
-        <translation>Karar verilen</translation>
+        <translation>Sonuçlanan</translation>
     </message>
     <message>
         <source>Expired</source>
         <translation>Süresi dolan</translation>
     </message>
     <message>
-        <source>Which requests</source>
-        <translation>Hangi talepler</translation>
-    </message>
-    <message>
         <source>request</source>
         <translation>talep</translation>
+    </message>
+    <message>
+        <source>No request selected.</source>
+        <translation>Talep seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Create a request from a payment&apos;s details.</source>
+        <translation>Talepler ödeme ayrıntısından oluşturulur.</translation>
+    </message>
+    <message>
+        <source>No requests need your approval.</source>
+        <translation>Onayınızı bekleyen talep yok.</translation>
+    </message>
+    <message>
+        <source>No pending requests.</source>
+        <translation>Onay bekleyen talep yok.</translation>
+    </message>
+    <message>
+        <source>Finance approves requests.</source>
+        <translation>Talepleri finans onaylar.</translation>
+    </message>
+    <message>
+        <source>You have no open requests.</source>
+        <translation>Açık talebiniz yok.</translation>
+    </message>
+    <message>
+        <source>Request a refund from a payment&apos;s details.</source>
+        <translation>İadeyi ödeme ayrıntısından talep edebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>No decided requests yet.</source>
+        <translation>Henüz karara bağlanan talep yok.</translation>
+    </message>
+    <message>
+        <source>No expired requests.</source>
+        <translation>Süresi dolan talep yok.</translation>
+    </message>
+    <message>
+        <source>No other requests need your approval.</source>
+        <translation>Onayınızı bekleyen başka talep yok.</translation>
+    </message>
+    <message>
+        <source>No other pending requests.</source>
+        <translation>Onay bekleyen başka talep yok.</translation>
+    </message>
+    <message>
+        <source>Another operator must approve your requests.</source>
+        <translation>Taleplerinizi başka bir operatör onaylar.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Latest %n, newest first.</source>
+        <translation>
+            <numerusform>Son %n talep, yeniden eskiye.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These requests moved no money.</source>
+        <translation>Bu taleplerde para hareketi olmadı.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n to approve</source>
+        <translation>
+            <numerusform>%n talep onayınızda</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending</source>
+        <translation>
+            <numerusform>%n talep onay bekliyor</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of yours open</source>
+        <translation>
+            <numerusform>%n talebiniz açık</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To approve</source>
+        <translation>Onayımda</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Bekleyen</translation>
+    </message>
+    <message>
+        <source>Mine</source>
+        <translation>Taleplerim</translation>
+    </message>
+    <message>
+        <source>Request filter</source>
+        <translation>Talep filtresi</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::actions::ReasonDialog</name>
     <message>
-        <source>Reject the request</source>
-        <translation>Talebi reddet</translation>
-    </message>
-    <message>
-        <source>Send the request back</source>
-        <translation>Talebi geri gönder</translation>
-    </message>
-    <message>
-        <source>%1, asked for by %2. Nothing moves.</source>
-        <translation>%1, talep eden %2. Para hareketi olmaz.</translation>
-    </message>
-    <message>
-        <source>Why is it rejected?</source>
-        <translation>Neden reddediliyor?</translation>
-    </message>
-    <message>
-        <source>What must be changed?</source>
-        <translation>Ne değişmeli?</translation>
-    </message>
-    <message>
         <source>Reject %1</source>
         <translation>Reddet: %1</translation>
     </message>
     <message>
-        <source>Send it back to %1</source>
-        <translation>%1 kişisine geri gönder</translation>
+        <source>Reject request</source>
+        <translation>Talebi reddet</translation>
     </message>
     <message>
-        <source>Write some words for the person who asked.</source>
-        <translation>Talep eden kişi için birkaç söz yazın.</translation>
+        <source>Send back request</source>
+        <translation>Talebi geri gönder</translation>
+    </message>
+    <message>
+        <source>%1, requested by %2. No money is moved.</source>
+        <translation>%1, talep eden %2. Para hareketi olmaz.</translation>
+    </message>
+    <message>
+        <source>Reason for rejection</source>
+        <translation>Ret gerekçesi</translation>
+    </message>
+    <message>
+        <source>Required changes</source>
+        <translation>İstenen düzeltmeler</translation>
+    </message>
+    <message>
+        <source>Send back to %1</source>
+        <translation>Geri gönder: %1</translation>
+    </message>
+    <message>
+        <source>Enter a comment for the requester.</source>
+        <translation>Talep eden için açıklama girin.</translation>
     </message>
 </context>
 <context>
@@ -7150,44 +7120,12 @@
         <translation>%1 dosyasını aç</translation>
     </message>
     <message>
-        <source>The request could not be read.</source>
-        <translation>Talep okunamadı.</translation>
-    </message>
-    <message>
-        <source>There is no such request.</source>
-        <translation>Böyle bir talep yok.</translation>
-    </message>
-    <message>
-        <source>Waits for you</source>
-        <translation>Sizi bekliyor</translation>
-    </message>
-    <message>
-        <source>What this is about has changed since the request.</source>
-        <translation>Bunun konusu talepten sonra değişti.</translation>
-    </message>
-    <message>
-        <source>It would not do what was asked for any more. Reject it or send it back.</source>
-        <translation>Artık talep edileni yapmazdı. Reddedin ya da geri gönderin.</translation>
-    </message>
-    <message>
-        <source>No entries are written</source>
-        <translation>Kayıt yazılmaz</translation>
-    </message>
-    <message>
-        <source>Entries that will be written</source>
-        <translation>Yazılacak kayıtlar</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>Gerekçe</translation>
     </message>
     <message>
         <source>Evidence</source>
         <translation>Kanıt</translation>
-    </message>
-    <message>
-        <source>None was attached.</source>
-        <translation>Eklenmemiş.</translation>
     </message>
     <message>
         <source>History</source>
@@ -7198,54 +7136,13 @@
         <translation>motor</translation>
     </message>
     <message>
-        <source>Not connected: what is shown may be old, and nothing can be decided.</source>
-        <translation>Bağlı değil: gösterilen eski olabilir ve karar verilemez.</translation>
-    </message>
-    <message>
-        <source>You made this request; another person must decide.</source>
-        <translation>Bu talebi siz yaptınız; başka biri karar vermeli.</translation>
-    </message>
-    <message>
-        <source>You have approved it; another decider must follow.</source>
-        <translation>Siz onayladınız; bir karar veren daha gerekir.</translation>
-    </message>
-    <message>
-        <source>It is above what your role may decide.</source>
-        <translation>Rolünüzün karar verebileceğinin üzerinde.</translation>
-    </message>
-    <message>
         <source>Approve %1</source>
         <comment>what is approved, with amount and object</comment>
         <translation>Onayla: %1</translation>
     </message>
     <message>
-        <source>You decide as %1. A refund cannot be taken back; a reversal cannot be reversed.</source>
-        <translation>%1 olarak karar veriyorsunuz. İade geri alınamaz; ters kayıt ters çevrilemez.</translation>
-    </message>
-    <message>
-        <source>You decide as %1. It cannot be taken back.</source>
-        <translation>%1 olarak karar veriyorsunuz. Geri alınamaz.</translation>
-    </message>
-    <message>
-        <source>Unchanged since the request, version %1</source>
-        <translation>Talepten beri değişmedi, sürüm %1</translation>
-    </message>
-    <message>
-        <source>effect %1</source>
-        <comment>a hash</comment>
-        <translation>etki %1</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
-        <translation>Hiçbir şey değiştirilmedi.</translation>
-    </message>
-    <message>
-        <source>What changes</source>
-        <translation>Ne değişir</translation>
-    </message>
-    <message>
-        <source>Open the payment</source>
-        <translation>Ödemeyi aç</translation>
+        <translation>Değişiklik yapılmadı.</translation>
     </message>
     <message>
         <source>Send back…</source>
@@ -7256,10 +7153,6 @@
         <translation>Reddet…</translation>
     </message>
     <message>
-        <source>Withdraw the request</source>
-        <translation>Talebi geri çek</translation>
-    </message>
-    <message>
         <source>Request</source>
         <translation>Talep</translation>
     </message>
@@ -7268,155 +7161,140 @@
         <translation>Aynı ödeme</translation>
     </message>
     <message>
-        <source>No other request.</source>
-        <translation>Başka talep yok.</translation>
+        <source>Entries to be posted</source>
+        <translation>Oluşacak muhasebe kayıtları</translation>
     </message>
     <message>
-        <source>Entries that were written</source>
-        <translation>Yazılan kayıtlar</translation>
+        <source>Posted entries</source>
+        <translation>Oluşan muhasebe kayıtları</translation>
     </message>
     <message>
-        <source>Entries that were asked for, and not written</source>
-        <translation>Talep edilen, yazılmayan kayıtlar</translation>
+        <source>Requested entries, not posted</source>
+        <translation>Talep edilen kayıtlar (muhasebeleşmedi)</translation>
     </message>
     <message>
-        <source>What has changed</source>
-        <translation>Ne değişti</translation>
+        <source>Could not load the request.</source>
+        <translation>Talep yüklenemedi.</translation>
     </message>
     <message>
-        <source>What was asked for, and has not changed</source>
-        <translation>Talep edilen, değişmeyen</translation>
+        <source>Request not found.</source>
+        <translation>Talep bulunamadı.</translation>
     </message>
     <message>
-        <source>The chosen request is still being read.</source>
-        <translation>Seçilen istek henüz okunuyor.</translation>
+        <source>Needs your approval</source>
+        <translation>Onayınızı bekliyor</translation>
     </message>
     <message>
-        <source>Open the file</source>
+        <source>The record has changed since this request was made.</source>
+        <translation>İlgili kayıt talepten sonra değişti.</translation>
+    </message>
+    <message>
+        <source>Approving it would have a different effect. Reject it or send it back.</source>
+        <translation>Onay artık farklı bir sonuç doğurur. Talebi reddedin veya geri gönderin.</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Değişiklikler</translation>
+    </message>
+    <message>
+        <source>Applied changes</source>
+        <translation>Uygulanan değişiklikler</translation>
+    </message>
+    <message>
+        <source>Requested changes, not applied</source>
+        <translation>Talep edilen değişiklikler (uygulanmadı)</translation>
+    </message>
+    <message>
+        <source>Entries are posted as each payment is resolved</source>
+        <translation>Kayıtlar her ödeme sonuçlandıkça oluşur</translation>
+    </message>
+    <message>
+        <source>No entries are posted</source>
+        <translation>Muhasebe kaydı oluşmaz</translation>
+    </message>
+    <message>
+        <source>Open file</source>
         <translation>Dosyayı aç</translation>
     </message>
     <message>
-        <source>Open the case</source>
+        <source>Open case</source>
         <translation>Vakayı aç</translation>
     </message>
     <message>
-        <source>Entries are written as each payment ends</source>
-        <translation>Kayıtlar, her ödeme bitince yazılır</translation>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>None attached.</source>
+        <translation>Ek yok.</translation>
+    </message>
+    <message>
+        <source>No other requests.</source>
+        <translation>Başka talep yok.</translation>
+    </message>
+    <message>
+        <source>Not connected. This request may be out of date, and approval is unavailable.</source>
+        <translation>Bağlantı yok. Talep güncel olmayabilir; şu anda onay verilemez.</translation>
+    </message>
+    <message>
+        <source>The selected request is still loading.</source>
+        <translation>Seçilen talep yükleniyor.</translation>
+    </message>
+    <message>
+        <source>You cannot approve your own request.</source>
+        <translation>Kendi talebinizi onaylayamazsınız.</translation>
+    </message>
+    <message>
+        <source>You approved this request. It needs another approver.</source>
+        <translation>Talebi onayladınız. Bir onay daha gerekiyor.</translation>
+    </message>
+    <message>
+        <source>The amount exceeds your approval limit.</source>
+        <translation>Tutar onay limitinizi aşıyor.</translation>
+    </message>
+    <message>
+        <source>You are approving as %1. A refund cannot be undone.</source>
+        <translation>%1 olarak onay veriyorsunuz. İade geri alınamaz.</translation>
+    </message>
+    <message>
+        <source>You are approving as %1. This cannot be undone.</source>
+        <translation>%1 olarak onay veriyorsunuz. Bu işlem geri alınamaz.</translation>
+    </message>
+    <message>
+        <source>Unchanged since requested, version %1</source>
+        <translation>Talepten sonra değişmedi, sürüm %1</translation>
+    </message>
+    <message>
+        <source>checksum %1</source>
+        <comment>a hash</comment>
+        <translation>özet değeri %1</translation>
+    </message>
+    <message>
+        <source>Withdraw request</source>
+        <translation>Talebi geri çek</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
     <message>
-        <source>Invoice %1 of %2, %3. Left to give back: %4.</source>
-        <translation>%2 işyerinin %1 faturası, %3. İade edilebilecek kalan: %4.</translation>
-    </message>
-    <message>
-        <source>Invoice %1 of %2, %3 at %4.</source>
-        <translation>%2 işyerinin %1 faturası, %4 üzerinden %3.</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>Gerekçe</translation>
-    </message>
-    <message>
-        <source>Explain for the person who decides</source>
-        <translation>Karar verecek kişi için açıklayın</translation>
-    </message>
-    <message>
-        <source>Amount to give back</source>
-        <translation>İade edilecek tutar</translation>
-    </message>
-    <message>
-        <source>Amount that was charged</source>
-        <translation>Tahsil edilen tutar</translation>
     </message>
     <message>
         <source>Evidence</source>
         <translation>Kanıt</translation>
     </message>
     <message>
-        <source>What it says, and where it can be looked up</source>
-        <translation>Ne dediği ve nereden bakılabileceği</translation>
-    </message>
-    <message>
         <source>Attach file…</source>
         <translation>Dosya ekle…</translation>
-    </message>
-    <message>
-        <source>What will happen</source>
-        <translation>Ne olacak</translation>
-    </message>
-    <message>
-        <source>Choose a reason</source>
-        <translation>Bir gerekçe seçin</translation>
     </message>
     <message>
         <source>None</source>
         <translation>Yok</translation>
     </message>
     <message>
-        <source>Choose what it is</source>
-        <translation>Ne olduğunu seçin</translation>
-    </message>
-    <message>
-        <source>Write it like %1.</source>
-        <translation>%1 gibi yazın.</translation>
-    </message>
-    <message>
-        <source>Only %1 is left to give back.</source>
-        <translation>İade edilebilecek yalnızca %1 kaldı.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an amount; write it like %2.</source>
-        <translation>“%1” bir tutar değil; %2 gibi yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not written as here; write it like %2.</source>
-        <translation>“%1” buradaki yazıma uymuyor; %2 gibi yazın.</translation>
-    </message>
-    <message>
-        <source>“%1” is not written as here; write %2 if that is what you mean.</source>
-        <translation>“%1” buradaki yazıma uymuyor; kastınız buysa %2 yazın.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has %n decimals.</source>
-        <translation>
-            <numerusform>%1 için ondalık basamak sayısı %n.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has %n decimals; write %2 if that is what you mean.</source>
-        <translation>
-            <numerusform>%1 için ondalık basamak sayısı %n; kastınız buysa %2 yazın.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It must be more than nothing.</source>
-        <translation>Sıfırdan fazla olmalı.</translation>
-    </message>
-    <message>
-        <source>It is more than any payment can be.</source>
-        <translation>Bir ödemenin olabileceğinden fazla.</translation>
-    </message>
-    <message>
-        <source>What it would do could not be read.</source>
-        <translation>Ne yapacağı okunamadı.</translation>
-    </message>
-    <message>
-        <source>It is shown here as soon as the form can be read.</source>
-        <translation>Form okunabilince burada gösterilir.</translation>
-    </message>
-    <message>
-        <source>Nothing moves now: another person decides. You cannot approve your own request.</source>
-        <translation>Şimdi para hareketi olmaz: başka biri karar verir. Kendi talebinizi onaylayamazsınız.</translation>
-    </message>
-    <message>
         <source>Sending…</source>
         <translation>Gönderiliyor…</translation>
-    </message>
-    <message>
-        <source>Send it again</source>
-        <translation>Yeniden gönder</translation>
     </message>
     <message>
         <source>Close</source>
@@ -7428,7 +7306,7 @@
     </message>
     <message>
         <source>attach %1</source>
-        <translation>%1 dosyasını ekleme</translation>
+        <translation>dosya ekleme (%1)</translation>
     </message>
     <message>
         <source>Attach evidence</source>
@@ -7439,36 +7317,128 @@
         <translation>Kanıt (*.pdf *.png *.csv)</translation>
     </message>
     <message>
-        <source>on its way…</source>
-        <translation>yolda…</translation>
-    </message>
-    <message>
-        <source>Take %1 off</source>
-        <translation>%1 dosyasını çıkar</translation>
-    </message>
-    <message>
-        <source>Choose a reason.</source>
-        <translation>Bir gerekçe seçin.</translation>
-    </message>
-    <message>
-        <source>Write some words for the person who decides.</source>
-        <translation>Karar verecek kişi için birkaç söz yazın.</translation>
-    </message>
-    <message>
-        <source>Choose what it is.</source>
-        <translation>Ne olduğunu seçin.</translation>
-    </message>
-    <message>
-        <source>Say what proves it, or attach a file.</source>
-        <translation>Neyin kanıtladığını yazın ya da dosya ekleyin.</translation>
-    </message>
-    <message>
         <source>Attach the file.</source>
         <translation>Dosyayı ekleyin.</translation>
     </message>
     <message>
         <source>invoice %1</source>
         <translation>fatura %1</translation>
+    </message>
+    <message>
+        <source>Invoice %1 from %2, %3. Refundable: %4.</source>
+        <translation>%2 işyerinin %1 faturası, %3. İade edilebilir tutar: %4.</translation>
+    </message>
+    <message>
+        <source>Invoice %1 from %2, %3 through %4.</source>
+        <translation>%2 işyerinin %1 faturası, %4 üzerinden %3.</translation>
+    </message>
+    <message>
+        <source>Refund amount</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Charged amount</source>
+        <translation>Tahsil edilen tutar</translation>
+    </message>
+    <message>
+        <source>Comment for the approver</source>
+        <translation>Onaycı için açıklama</translation>
+    </message>
+    <message>
+        <source>Summary and source of the evidence</source>
+        <translation>Kanıtın özeti ve kaynağı</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Önizleme</translation>
+    </message>
+    <message>
+        <source>Select a reason</source>
+        <translation>Gerekçe seçin</translation>
+    </message>
+    <message>
+        <source>Select the evidence type</source>
+        <translation>Kanıt türünü seçin</translation>
+    </message>
+    <message>
+        <source>Enter an amount such as %1.</source>
+        <translation>Tutarı %1 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>At most %1 can be refunded.</source>
+        <translation>En çok %1 iade edilebilir.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid amount. Use the format %2.</source>
+        <translation>“%1” geçerli bir tutar değil. %2 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>“%1” has the wrong separators. Use the format %2.</source>
+        <translation>“%1” içindeki ayraçlar hatalı. %2 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>“%1” has the wrong separators. Did you mean %2?</source>
+        <translation>“%1” içindeki ayraçlar hatalı. %2 mi demek istediniz?</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %n decimal places.</source>
+        <translation>
+            <numerusform>%1 tutarları %n ondalık basamaklıdır.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %n decimal places. Did you mean %2?</source>
+        <translation>
+            <numerusform>%1 tutarları %n ondalık basamaklıdır. %2 mi demek istediniz?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter an amount above zero.</source>
+        <translation>Sıfırdan büyük bir tutar girin.</translation>
+    </message>
+    <message>
+        <source>The amount is too large.</source>
+        <translation>Tutar çok büyük.</translation>
+    </message>
+    <message>
+        <source>Could not load the preview.</source>
+        <translation>Önizleme yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>Complete the form to see the preview.</source>
+        <translation>Önizleme için formu doldurun.</translation>
+    </message>
+    <message>
+        <source>No money moves until another operator approves. You cannot approve your own request.</source>
+        <translation>Para hareketleri ikinci onay gerektirir. Kendi talebinizi onaylayamazsınız.</translation>
+    </message>
+    <message>
+        <source>Resend</source>
+        <translation>Yeniden gönder</translation>
+    </message>
+    <message>
+        <source>uploading…</source>
+        <translation>yükleniyor…</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 ekini kaldır</translation>
+    </message>
+    <message>
+        <source>Select a reason.</source>
+        <translation>Gerekçe seçin.</translation>
+    </message>
+    <message>
+        <source>Enter a comment for the approver.</source>
+        <translation>Onaycı için açıklama girin.</translation>
+    </message>
+    <message>
+        <source>Select the evidence type.</source>
+        <translation>Kanıt türünü seçin.</translation>
+    </message>
+    <message>
+        <source>Describe the evidence or attach a file.</source>
+        <translation>Kanıtı açıklayın veya dosya ekleyin.</translation>
     </message>
 </context>
 <context>
@@ -7560,68 +7530,32 @@
 <context>
     <name>tekil::ui::ledger::AccountDetail</name>
     <message>
-        <source>No account is chosen.</source>
-        <translation>Seçili hesap yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list, or find one with Ctrl+K.</source>
-        <translation>Listeden seçin ya da Ctrl+K ile bulun.</translation>
-    </message>
-    <message>
         <source>Ledger</source>
-        <translation>Defter</translation>
+        <translation>Hareketler</translation>
     </message>
     <message>
         <source>Reservations</source>
         <translation>Blokeler</translation>
     </message>
     <message>
-        <source>Account %1 is being read</source>
-        <translation>%1 hesabı okunuyor</translation>
-    </message>
-    <message>
-        <source>There is no account %1.</source>
-        <translation>%1 diye bir hesap yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list.</source>
-        <translation>Listeden seçin.</translation>
-    </message>
-    <message>
         <source>newest first</source>
-        <translation>en yeni önce</translation>
+        <translation>yeniden eskiye</translation>
     </message>
     <message>
         <source>oldest first</source>
-        <translation>en eski önce</translation>
+        <translation>eskiden yeniye</translation>
     </message>
     <message>
         <source>more than %1 entries</source>
-        <translation>%1&apos;den çok kayıt</translation>
+        <translation>%1 adetten fazla kayıt</translation>
     </message>
     <message>
         <source>before %1, %2</source>
         <translation>%1 öncesi, %2</translation>
     </message>
     <message>
-        <source>before %1: posted %2</source>
-        <translation>%1 öncesi: kayıtlı %2</translation>
-    </message>
-    <message>
-        <source>Nothing was ever posted here.</source>
-        <translation>Buraya hiç kayıt yazılmadı.</translation>
-    </message>
-    <message>
         <source>The balance is zero.</source>
         <translation>Bakiye sıfır.</translation>
-    </message>
-    <message>
-        <source>Nothing was posted before %1.</source>
-        <translation>%1 öncesinde kayıt yok.</translation>
-    </message>
-    <message>
-        <source>The balance was zero then.</source>
-        <translation>Bakiye o zaman sıfırdı.</translation>
     </message>
     <message>
         <source>Show all entries</source>
@@ -7629,23 +7563,7 @@
     </message>
     <message>
         <source>posted by %1</source>
-        <translation>yazan %1</translation>
-    </message>
-    <message>
-        <source>Open account %1</source>
-        <translation>%1 hesabını aç</translation>
-    </message>
-    <message>
-        <source>Ledger %1 entries</source>
-        <translation>Defter %1 kayıt</translation>
-    </message>
-    <message>
-        <source>Ledger %1 entries and more</source>
-        <translation>Defter %1 kayıt ve fazlası</translation>
-    </message>
-    <message>
-        <source>Ledger %1 of %2 entries</source>
-        <translation>Defter %1 / %2 kayıt</translation>
+        <translation>kaydeden %1</translation>
     </message>
     <message>
         <source>Account</source>
@@ -7657,15 +7575,67 @@
     </message>
     <message>
         <source>As of</source>
-        <translation>İtibarıyla</translation>
-    </message>
-    <message>
-        <source>A day, or a day and a time: 2026-03-04 14:00, today, yesterday</source>
-        <translation>Bir gün ya da gün ve saat: 04.03.2026 14:00, bugün, dün</translation>
+        <translation>Bakiye tarihi</translation>
     </message>
     <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>No account selected.</source>
+        <translation>Hesap seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list, or search with Ctrl+K.</source>
+        <translation>Listeden seçin veya Ctrl+K ile arayın.</translation>
+    </message>
+    <message>
+        <source>Loading account %1</source>
+        <translation>%1 numaralı hesap yükleniyor</translation>
+    </message>
+    <message>
+        <source>Account %1 not found.</source>
+        <translation>%1 numaralı hesap bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>before %1: balance %2</source>
+        <translation>%1 öncesi: bakiye %2</translation>
+    </message>
+    <message>
+        <source>This account has no entries.</source>
+        <translation>Bu hesapta hareket yok.</translation>
+    </message>
+    <message>
+        <source>No entries before %1.</source>
+        <translation>%1 öncesinde hareket yok.</translation>
+    </message>
+    <message>
+        <source>The balance was zero at that time.</source>
+        <translation>O tarihte bakiye sıfırdı.</translation>
+    </message>
+    <message>
+        <source>View account %1</source>
+        <translation>%1 numaralı hesabı göster</translation>
+    </message>
+    <message>
+        <source>Entries: %1</source>
+        <translation>%1 kayıt</translation>
+    </message>
+    <message>
+        <source>Entries: %1 or more</source>
+        <translation>En az %1 kayıt</translation>
+    </message>
+    <message>
+        <source>Entries: %1 of %2</source>
+        <translation>%1 / %2 kayıt</translation>
+    </message>
+    <message>
+        <source>A date, with an optional time: 2026-03-04 14:00, today, yesterday</source>
+        <translation>Tarih veya tarih ve saat: 04.03.2026 14:00, bugün, dün</translation>
     </message>
 </context>
 <context>
@@ -7692,36 +7662,20 @@
         <translation>şimdi</translation>
     </message>
     <message>
-        <source>There are no accounts yet.</source>
-        <translation>Henüz hesap yok.</translation>
-    </message>
-    <message>
-        <source>One is opened with tekild admin account open.</source>
-        <translation>tekild admin account open ile açılır.</translation>
-    </message>
-    <message>
         <source>No account matches %1.</source>
         <translation>%1 ile eşleşen hesap yok.</translation>
     </message>
     <message>
-        <source>Clear the filter with Esc to see all.</source>
-        <translation>Hepsini görmek için süzgeci Esc ile temizleyin.</translation>
-    </message>
-    <message>
         <source>Clear filter</source>
-        <translation>Süzgeci temizle</translation>
+        <translation>Filtreyi temizle</translation>
     </message>
     <message>
         <source>more than %1</source>
-        <translation>%1&apos;den çok</translation>
+        <translation>%1 üzeri</translation>
     </message>
     <message>
         <source>%1 of %2%3 accounts</source>
         <translation>%1 / %2%3 hesap</translation>
-    </message>
-    <message>
-        <source>%1 accounts and more</source>
-        <translation>%1 hesap ve fazlası</translation>
     </message>
     <message>
         <source>Account %1</source>
@@ -7733,18 +7687,34 @@
     </message>
     <message>
         <source>Number, owner, currency</source>
-        <translation>Numara, sahibi, para birimi</translation>
+        <translation>Hesap no, hesap sahibi, para birimi</translation>
     </message>
     <message>
         <source>account: owner: kind: currency: state:</source>
         <translation>account: owner: kind: currency: state:</translation>
+    </message>
+    <message>
+        <source>No accounts yet.</source>
+        <translation>Henüz hesap yok.</translation>
+    </message>
+    <message>
+        <source>Open one with tekild admin account open.</source>
+        <translation>tekild admin account open komutuyla hesap açabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Press Esc to clear the filter.</source>
+        <translation>Filtreyi temizlemek için Esc&apos;ye basın.</translation>
+    </message>
+    <message>
+        <source>%1 or more accounts</source>
+        <translation>En az %1 hesap</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::ledger::BalanceBlock</name>
     <message>
         <source>Posted</source>
-        <translation>Kayıtlı</translation>
+        <translation>Bakiye</translation>
     </message>
     <message>
         <source>Reserved</source>
@@ -7755,16 +7725,16 @@
         <translation>Kullanılabilir</translation>
     </message>
     <message>
-        <source>no share to show</source>
-        <translation>gösterilecek pay yok</translation>
-    </message>
-    <message>
         <source>available %1</source>
         <translation>kullanılabilir %1</translation>
     </message>
     <message>
         <source>reserved %1</source>
         <translation>bloke %1</translation>
+    </message>
+    <message>
+        <source>no balance to chart</source>
+        <translation>gösterilecek bakiye yok</translation>
     </message>
 </context>
 <context>
@@ -7907,16 +7877,12 @@
         <translation>Listeden bir mesaj seçin.</translation>
     </message>
     <message>
-        <source>No message is selected.</source>
-        <translation>Seçili mesaj yok.</translation>
+        <source>No message selected.</source>
+        <translation>Mesaj seçilmedi.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::messages::MessageSource</name>
-    <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
     <message>
         <source>Stage</source>
         <translation>Aşama</translation>
@@ -7939,7 +7905,7 @@
     </message>
     <message>
         <source>Age</source>
-        <translation>Yaş</translation>
+        <translation>Süre</translation>
     </message>
     <message>
         <source>Attempts</source>
@@ -7956,6 +7922,10 @@
     <message>
         <source>Next attempt</source>
         <translation>Sonraki deneme</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
     </message>
 </context>
 <context>
@@ -8015,20 +7985,8 @@
         <translation>%1 filtresine uyan mesaj yok.</translation>
     </message>
     <message>
-        <source>Clear the filter</source>
-        <translation>Filtreyi temizle</translation>
-    </message>
-    <message>
-        <source>No message is parked.</source>
-        <translation>Askıda mesaj yok.</translation>
-    </message>
-    <message>
         <source>A message is parked when its automatic retries run out.</source>
         <translation>Otomatik denemeleri tükenen mesajlar askıya alınır.</translation>
-    </message>
-    <message>
-        <source>No message is waiting.</source>
-        <translation>Bekleyen mesaj yok.</translation>
     </message>
     <message>
         <source>Delivered webhooks appear in each payment&apos;s timeline.</source>
@@ -8059,10 +8017,6 @@
         <translation>En çok %1 mesaj seçin.</translation>
     </message>
     <message>
-        <source>No message is selected.</source>
-        <translation>Seçili mesaj yok.</translation>
-    </message>
-    <message>
         <source>Parked</source>
         <translation>Askıda</translation>
     </message>
@@ -8073,6 +8027,22 @@
     <message>
         <source>Filter, for example %1</source>
         <translation>Filtre, örneğin %1</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>No parked messages.</source>
+        <translation>Askıda mesaj yok.</translation>
+    </message>
+    <message>
+        <source>No waiting messages.</source>
+        <translation>Bekleyen mesaj yok.</translation>
+    </message>
+    <message>
+        <source>No message selected.</source>
+        <translation>Mesaj seçilmedi.</translation>
     </message>
 </context>
 <context>
@@ -8122,16 +8092,12 @@
 <context>
     <name>tekil::ui::metrics::AlarmsPanel</name>
     <message>
-        <source>State</source>
-        <translation>Durum</translation>
-    </message>
-    <message>
         <source>Priority</source>
         <translation>Öncelik</translation>
     </message>
     <message>
         <source>Alarm and peak value</source>
-        <translation>Alarm ve tepe değeri</translation>
+        <translation>Alarm ve en yüksek değer</translation>
     </message>
     <message>
         <source>Raised</source>
@@ -8176,6 +8142,10 @@
     <message>
         <source>Show charts</source>
         <translation>Grafikleri göster</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
     </message>
 </context>
 <context>
@@ -8299,10 +8269,6 @@
         <translation>Eşik</translation>
     </message>
     <message>
-        <source>Awaiting approval</source>
-        <translation>Onay bekleyen</translation>
-    </message>
-    <message>
         <source>Delay</source>
         <translation>Bekleme</translation>
     </message>
@@ -8317,10 +8283,6 @@
     <message>
         <source>Alarm thresholds</source>
         <translation>Alarm eşikleri</translation>
-    </message>
-    <message>
-        <source>An admin or finance user requests a change, and another finance user approves it.</source>
-        <translation>Değişikliği yönetici veya finans kullanıcısı talep eder, başka bir finans kullanıcısı onaylar.</translation>
     </message>
     <message>
         <source>Show request</source>
@@ -8342,6 +8304,14 @@
         <source>≤ %1 for %2</source>
         <translation>%2 boyunca ≤ %1</translation>
     </message>
+    <message>
+        <source>Pending approval</source>
+        <translation>Onay bekleyen</translation>
+    </message>
+    <message>
+        <source>An admin or finance operator requests a change, and another finance operator approves it.</source>
+        <translation>Değişikliği yönetici veya finans operatörü talep eder, başka bir finans operatörü onaylar.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::overview::BooksLine</name>
@@ -8357,15 +8327,15 @@
         <source>Engines</source>
         <translation>Motorlar</translation>
     </message>
-    <message>
-        <source>No engine was at work here in the last day.</source>
-        <translation>Son bir günde burada çalışan motor olmadı.</translation>
-    </message>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
-            <numerusform>%n tane daha</numerusform>
+            <numerusform>%n motor daha</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No engine has run in the last 24 hours.</source>
+        <translation>Son 24 saatte hiçbir motor çalışmadı.</translation>
     </message>
 </context>
 <context>
@@ -8375,57 +8345,57 @@
         <translation>Genel bakış</translation>
     </message>
     <message>
-        <source>The overview could not be read.</source>
-        <translation>Genel bakış okunamadı.</translation>
-    </message>
-    <message>
-        <source>What is shown is older. It is read again every second. %1</source>
-        <translation>Görünenler daha eski. Saniyede bir yeniden okunur. %1</translation>
-    </message>
-    <message>
         <source>as of %1</source>
         <translation>%1 itibarıyla</translation>
-    </message>
-    <message>
-        <source>all engines, now and the last minute</source>
-        <translation>bütün motorlar, şu an ve son dakika</translation>
-    </message>
-    <message>
-        <source>is being read</source>
-        <translation>okunuyor</translation>
     </message>
     <message>
         <source>%1 payments</source>
         <translation>%1 ödeme</translation>
     </message>
+    <message>
+        <source>Showing older data. Retrying every second. %1</source>
+        <translation>Veriler güncel değil. Saniyede bir yeniden deneniyor. %1</translation>
+    </message>
+    <message>
+        <source>Retrying every second. %1</source>
+        <translation>Saniyede bir yeniden deneniyor. %1</translation>
+    </message>
+    <message>
+        <source>Could not load the overview.</source>
+        <translation>Genel bakış yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>all engines, now and in the last minute</source>
+        <translation>tüm motorlar, anlık ve son bir dakika</translation>
+    </message>
+    <message>
+        <source>loading</source>
+        <translation>yükleniyor</translation>
+    </message>
     <message numerus="yes">
-        <source>%n engines run</source>
+        <source>%n engines running</source>
         <translation>
             <numerusform>%n motor çalışıyor</numerusform>
         </translation>
     </message>
     <message>
-        <source>Payments now</source>
-        <translation>Ödemeler şu an</translation>
+        <source>Live payments</source>
+        <translation>Anlık ödemeler</translation>
     </message>
     <message>
-        <source>flow of the last minute; line width follows the flow</source>
-        <translation>son dakikanın akışı; çizgi kalınlığı akışı izler</translation>
-    </message>
-    <message>
-        <source>It is read again every second. %1</source>
-        <translation>Her saniye yeniden okunur. %1</translation>
+        <source>last minute; thicker lines carry more payments</source>
+        <translation>son bir dakika; çizgi kalınlığı ödeme adedini gösterir</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::payments::CustomerBlock</name>
     <message>
-        <source>To tell the customer</source>
-        <translation>Müşteriye söylenecek</translation>
+        <source>Message for the customer</source>
+        <translation>Müşteriye verilecek bilgi</translation>
     </message>
     <message>
-        <source>Copy the sentence in %1</source>
-        <translation>%1 cümleyi kopyala</translation>
+        <source>Copy the message in %1</source>
+        <translation>%1 metni kopyala</translation>
     </message>
 </context>
 <context>
@@ -8440,27 +8410,15 @@
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>Your role does not read it.</source>
-        <translation>Rolünüz bunu göremez.</translation>
+        <source>Hidden for your role.</source>
+        <translation>Görüntüleme yetkiniz yok.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentInspector</name>
     <message>
-        <source>No payment is selected.</source>
-        <translation>Seçili ödeme yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list, or find one with Ctrl+K.</source>
-        <translation>Listeden seçin ya da Ctrl+K ile bulun.</translation>
-    </message>
-    <message>
         <source>Copy summary</source>
         <translation>Özeti kopyala</translation>
-    </message>
-    <message>
-        <source>There is no payment with this id.</source>
-        <translation>Bu kimlikte ödeme yok.</translation>
     </message>
     <message>
         <source>for %1</source>
@@ -8480,38 +8438,6 @@
         <translation>hesap %1</translation>
     </message>
     <message>
-        <source>proof: charged</source>
-        <translation>kanıt: tahsil</translation>
-    </message>
-    <message>
-        <source>proof: not charged</source>
-        <translation>kanıt: tahsil yok</translation>
-    </message>
-    <message>
-        <source>none written</source>
-        <translation>yazılmadı</translation>
-    </message>
-    <message>
-        <source>none written; if charged:</source>
-        <translation>yazılmadı; tahsil edilirse:</translation>
-    </message>
-    <message>
-        <source>What the merchant asked for</source>
-        <translation>İşyerinin istediği</translation>
-    </message>
-    <message>
-        <source>Stored answer, the same for every repeat</source>
-        <translation>Saklı yanıt, her tekrara aynı</translation>
-    </message>
-    <message>
-        <source>Stored answer</source>
-        <translation>Saklı yanıt</translation>
-    </message>
-    <message>
-        <source>Nothing has been sent to a provider.</source>
-        <translation>Sağlayıcıya hiçbir şey gönderilmedi.</translation>
-    </message>
-    <message>
         <source>Attempt %1 · %2</source>
         <translation>Deneme %1 · %2</translation>
     </message>
@@ -8522,26 +8448,6 @@
     <message>
         <source>Started</source>
         <translation>Başlangıç</translation>
-    </message>
-    <message>
-        <source>Took</source>
-        <translation>Süre</translation>
-    </message>
-    <message>
-        <source>Send before</source>
-        <translation>Son gönderme</translation>
-    </message>
-    <message>
-        <source>Sent</source>
-        <translation>Gönderilen</translation>
-    </message>
-    <message>
-        <source>Came back</source>
-        <translation>Gelen</translation>
-    </message>
-    <message>
-        <source>Your role does not read what was sent and what came back.</source>
-        <translation>Rolünüz gönderileni ve geleni göremez.</translation>
     </message>
     <message>
         <source>Summary</source>
@@ -8560,60 +8466,124 @@
         <translation>Geçmiş</translation>
     </message>
     <message>
-        <source>Parts of the payment</source>
-        <translation>Ödemenin bölümleri</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Ayrıntı paneli</translation>
-    </message>
-    <message>
-        <source>A request for it is open already.</source>
-        <translation>Bunun için zaten açık bir talep var.</translation>
-    </message>
-    <message>
-        <source>All of it was given back.</source>
-        <translation>Tamamı iade edildi.</translation>
-    </message>
-    <message>
-        <source>Request reversal…</source>
-        <translation>Ters kayıt talep et…</translation>
-    </message>
-    <message>
-        <source>Request: charged…</source>
-        <translation>Talep: tahsil edildi…</translation>
-    </message>
-    <message>
-        <source>Request: not charged…</source>
-        <translation>Talep: tahsil edilmedi…</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Göster</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be asked for.</source>
-        <translation>Bağlı değil: şu an talep edilemez.</translation>
     </message>
     <message>
         <source>Customer&apos;s payments</source>
         <translation>Müşterinin ödemeleri</translation>
     </message>
     <message>
-        <source>The payment is being read.</source>
-        <translation>Ödeme okunuyor.</translation>
-    </message>
-    <message>
-        <source>This payment cannot be read now.</source>
-        <translation>Bu ödeme şu anda okunamıyor.</translation>
-    </message>
-    <message>
-        <source>It is read as soon as the database answers.</source>
-        <translation>Veritabanı yanıt verir vermez okunur.</translation>
-    </message>
-    <message>
         <source>Payment %1</source>
         <translation>Ödeme %1</translation>
+    </message>
+    <message>
+        <source>No payment selected.</source>
+        <translation>Ödeme seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list, or search with Ctrl+K.</source>
+        <translation>Listeden seçin veya Ctrl+K ile arayın.</translation>
+    </message>
+    <message>
+        <source>Loading the payment…</source>
+        <translation>Ödeme yükleniyor…</translation>
+    </message>
+    <message>
+        <source>Could not load the payment.</source>
+        <translation>Ödeme yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>It will load when the database responds.</source>
+        <translation>Veritabanı yanıt verince yüklenecek.</translation>
+    </message>
+    <message>
+        <source>No payment has this ID.</source>
+        <translation>Bu kimlikle ödeme bulunamadı.</translation>
+    </message>
+    <message>
+        <source>if charged</source>
+        <translation>tahsil edildiyse</translation>
+    </message>
+    <message>
+        <source>if not charged</source>
+        <translation>edilmediyse</translation>
+    </message>
+    <message>
+        <source>none posted</source>
+        <translation>kayıt yok</translation>
+    </message>
+    <message>
+        <source>none posted; if charged:</source>
+        <translation>kayıt yok; tahsil edilirse:</translation>
+    </message>
+    <message>
+        <source>Merchant&apos;s request</source>
+        <translation>İşyerinin isteği</translation>
+    </message>
+    <message>
+        <source>Stored response, returned for every retry</source>
+        <translation>Kayıtlı yanıt, her tekrarda aynen döner</translation>
+    </message>
+    <message>
+        <source>Stored response</source>
+        <translation>Kayıtlı yanıt</translation>
+    </message>
+    <message>
+        <source>No request has been sent to a provider.</source>
+        <translation>Sağlayıcıya istek gönderilmedi.</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Send deadline</source>
+        <translation>Son gönderim</translation>
+    </message>
+    <message>
+        <source>Request body</source>
+        <translation>İstek gövdesi</translation>
+    </message>
+    <message>
+        <source>Response body</source>
+        <translation>Yanıt gövdesi</translation>
+    </message>
+    <message>
+        <source>Your role cannot view request and response bodies.</source>
+        <translation>İstek ve yanıt içeriğini görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Not connected. Requests are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda talep oluşturulamaz.</translation>
+    </message>
+    <message>
+        <source>A request for this payment is already open.</source>
+        <translation>Bu ödeme için zaten açık bir talep var.</translation>
+    </message>
+    <message>
+        <source>The payment is fully refunded.</source>
+        <translation>Ödemenin tamamı iade edildi.</translation>
+    </message>
+    <message>
+        <source>Payment tabs</source>
+        <translation>Ödeme sekmeleri</translation>
+    </message>
+    <message>
+        <source>Request refund…</source>
+        <translation>İade talep et…</translation>
+    </message>
+    <message>
+        <source>Mark as charged…</source>
+        <translation>Tahsil edildi…</translation>
+    </message>
+    <message>
+        <source>Mark as not charged…</source>
+        <translation>Tahsil edilmedi…</translation>
+    </message>
+    <message>
+        <source>Details panel</source>
+        <translation>Ayrıntı paneli</translation>
     </message>
 </context>
 <context>
@@ -8624,59 +8594,23 @@
     </message>
     <message>
         <source>newest first</source>
-        <translation>en yeni önce</translation>
-    </message>
-    <message>
-        <source>There are no payments yet.</source>
-        <translation>Henüz ödeme yok.</translation>
-    </message>
-    <message>
-        <source>They appear here as soon as a merchant sends one.</source>
-        <translation>Bir işyeri gönderir göndermez burada görünürler.</translation>
-    </message>
-    <message>
-        <source>No unknown payments.</source>
-        <translation>Belirsiz ödeme yok.</translation>
+        <translation>yeniden eskiye</translation>
     </message>
     <message>
         <source>Every payment has a known outcome.</source>
-        <translation>Her ödemenin sonucu belli.</translation>
+        <translation>Tüm ödemelerin sonucu belli.</translation>
     </message>
     <message>
         <source>Clear filter</source>
-        <translation>Süzgeci temizle</translation>
+        <translation>Filtreyi temizle</translation>
     </message>
     <message>
         <source>No payment matches %1.</source>
         <translation>%1 ile eşleşen ödeme yok.</translation>
     </message>
     <message>
-        <source>Clear the filter with Esc to see all.</source>
-        <translation>Hepsini görmek için süzgeci Esc ile temizleyin.</translation>
-    </message>
-    <message>
-        <source>%1 match</source>
-        <translation>%1 eşleşme</translation>
-    </message>
-    <message>
-        <source>more than %1 match</source>
-        <translation>%1 üstü eşleşme</translation>
-    </message>
-    <message>
         <source>%1 of %2%3 payments</source>
-        <translation>%2%3 ödemenin %1 tanesi</translation>
-    </message>
-    <message>
-        <source>%1 payments and more</source>
-        <translation>%1 ödeme ve fazlası</translation>
-    </message>
-    <message>
-        <source>operation</source>
-        <translation>işlem</translation>
-    </message>
-    <message>
-        <source>key</source>
-        <translation>anahtar</translation>
+        <translation>%1 / %2%3 ödeme</translation>
     </message>
     <message>
         <source>invoice</source>
@@ -8706,12 +8640,8 @@
         <translation>tutar</translation>
     </message>
     <message>
-        <source>reference</source>
-        <translation>referans</translation>
-    </message>
-    <message>
         <source>field:value, for example state:unknown or amount&gt;%1</source>
-        <translation>alan:değer, örneğin state:belirsiz ya da amount&gt;%1</translation>
+        <translation>alan:değer, örneğin state:belirsiz veya amount&gt;%1</translation>
     </message>
     <message>
         <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case:</source>
@@ -8722,8 +8652,48 @@
         <translation>iade</translation>
     </message>
     <message>
-        <source>had paid it when this key came</source>
-        <translation>bu anahtar geldiğinde ödenmişti</translation>
+        <source>No payments yet.</source>
+        <translation>Henüz ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Payments appear here when a merchant sends one.</source>
+        <translation>İşyerlerinin gönderdiği ödemeler burada listelenir.</translation>
+    </message>
+    <message>
+        <source>No Unknown payments.</source>
+        <translation>Belirsiz ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Press Esc to clear the filter.</source>
+        <translation>Filtreyi temizlemek için Esc&apos;ye basın.</translation>
+    </message>
+    <message>
+        <source>%1 found</source>
+        <translation>%1 sonuç</translation>
+    </message>
+    <message>
+        <source>more than %1 found</source>
+        <translation>%1 üzeri sonuç</translation>
+    </message>
+    <message>
+        <source>%1 or more payments</source>
+        <translation>En az %1 ödeme</translation>
+    </message>
+    <message>
+        <source>already paid this key&apos;s invoice</source>
+        <translation>bu anahtarın faturasını daha önce ödedi</translation>
+    </message>
+    <message>
+        <source>provider reference</source>
+        <translation>sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>payment ID</source>
+        <translation>ödeme kimliği</translation>
+    </message>
+    <message>
+        <source>idempotency key</source>
+        <translation>idempotency anahtarı</translation>
     </message>
 </context>
 <context>
@@ -8733,44 +8703,32 @@
         <translation>Bloke</translation>
     </message>
     <message>
-        <source>none was made</source>
-        <translation>yapılmadı</translation>
-    </message>
-    <message>
         <source>since %1</source>
-        <translation>%1 anından beri</translation>
+        <translation>başlangıç %1</translation>
     </message>
     <message>
-        <source>freed by proof only</source>
-        <translation>yalnız kanıtla kalkar</translation>
+        <source>none</source>
+        <translation>yok</translation>
     </message>
     <message>
-        <source>spent %1</source>
-        <translation>harcandı %1</translation>
+        <source>until the outcome is known</source>
+        <translation>sonuç belli olana kadar</translation>
     </message>
     <message>
-        <source>freed %1</source>
+        <source>finalized %1</source>
+        <translation>kesinleşti %1</translation>
+    </message>
+    <message>
+        <source>released %1</source>
         <translation>kaldırıldı %1</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::CaseDetail</name>
     <message>
-        <source>No case is selected.</source>
-        <translation>Seçili vaka yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list.</source>
-        <translation>Listeden birini seçin.</translation>
-    </message>
-    <message>
-        <source>There is no case with this number.</source>
-        <translation>Bu numarada vaka yok.</translation>
-    </message>
-    <message>
         <source>was due %1</source>
         <comment>a day</comment>
-        <translation>son günü %1 idi</translation>
+        <translation>son gün geçti: %1</translation>
     </message>
     <message>
         <source>due %1</source>
@@ -8784,11 +8742,11 @@
     </message>
     <message>
         <source>Resolved</source>
-        <translation>Çözüldü</translation>
+        <translation>Sonuçlandı</translation>
     </message>
     <message>
         <source>Overdue</source>
-        <translation>Günü geçti</translation>
+        <translation>Gecikti</translation>
     </message>
     <message>
         <source>Open</source>
@@ -8803,37 +8761,13 @@
         <translation>fatura %1</translation>
     </message>
     <message>
-        <source>A request waits.</source>
-        <translation>Bir istek bekliyor.</translation>
-    </message>
-    <message>
         <source>%1, by %2</source>
         <comment>what was asked for, who</comment>
         <translation>%1, %2</translation>
     </message>
     <message>
-        <source>Here</source>
-        <translation>Burada</translation>
-    </message>
-    <message>
-        <source>The provider</source>
-        <translation>Sağlayıcı</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
-        <source>A request waits for a decision already.</source>
-        <translation>Zaten karar bekleyen bir istek var.</translation>
-    </message>
-    <message>
-        <source>What was told</source>
-        <translation>Söylenenler</translation>
-    </message>
-    <message>
         <source>Show request</source>
-        <translation>İsteği göster</translation>
+        <translation>Talebi göster</translation>
     </message>
     <message>
         <source>Open payment</source>
@@ -8842,6 +8776,42 @@
     <message>
         <source>Open file</source>
         <translation>Dosyayı aç</translation>
+    </message>
+    <message>
+        <source>Case not found.</source>
+        <translation>Vaka bulunamadı.</translation>
+    </message>
+    <message>
+        <source>A request is pending approval.</source>
+        <translation>Onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Tekil</source>
+        <translation>Tekil</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>No case selected.</source>
+        <translation>Vaka seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>Provider reports</source>
+        <translation>Sağlayıcı bildirimleri</translation>
     </message>
 </context>
 <context>
@@ -8856,101 +8826,101 @@
     </message>
     <message>
         <source>Overdue</source>
-        <translation>Günü geçmiş</translation>
-    </message>
-    <message>
-        <source>With you</source>
-        <translation>Sizde</translation>
+        <translation>Geciken</translation>
     </message>
     <message>
         <source>Resolved</source>
-        <translation>Çözülmüş</translation>
+        <translation>Sonuçlanan</translation>
     </message>
     <message>
         <source>No open cases.</source>
         <translation>Açık vaka yok.</translation>
     </message>
     <message>
-        <source>The books agree with what the providers have told.</source>
-        <translation>Defter, sağlayıcıların söyledikleriyle uyuşuyor.</translation>
-    </message>
-    <message>
-        <source>No case was resolved yet.</source>
-        <translation>Henüz çözülen vaka yok.</translation>
-    </message>
-    <message>
         <source>Show open cases</source>
         <translation>Açık vakaları göster</translation>
-    </message>
-    <message>
-        <source>No case is overdue.</source>
-        <translation>Günü geçmiş vaka yok.</translation>
-    </message>
-    <message>
-        <source>You have taken no case.</source>
-        <translation>Üstlendiğiniz vaka yok.</translation>
-    </message>
-    <message>
-        <source>There is no such case.</source>
-        <translation>Böyle bir vaka yok.</translation>
-    </message>
-    <message>
-        <source>Give back</source>
-        <translation>Geri ver</translation>
-    </message>
-    <message>
-        <source>Take</source>
-        <translation>Üstlen</translation>
     </message>
     <message>
         <source>Select a case.</source>
         <translation>Bir vaka seçin.</translation>
     </message>
     <message>
-        <source>Take it before you hand it over.</source>
-        <translation>Devretmeden önce üstlenin.</translation>
-    </message>
-    <message>
-        <source>Given back.</source>
-        <translation>Geri verildi.</translation>
-    </message>
-    <message>
-        <source>Taken. It is with you.</source>
-        <translation>Üstlenildi. Sizde.</translation>
-    </message>
-    <message>
-        <source>The note stands at the case.</source>
-        <translation>Not vakada duruyor.</translation>
-    </message>
-    <message>
-        <source>Handed over to %1.</source>
-        <translation>%1 kişisine devredildi.</translation>
-    </message>
-    <message>
-        <source>Asked for. Another person decides it under Approvals.</source>
-        <translation>İstendi. Onaylar sayfasında başka bir kişi karar verir.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cases, exact</source>
-        <translation>
-            <numerusform>%n vaka, kesin</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cases and more</source>
-        <translation>%1 vaka ve fazlası</translation>
-    </message>
-    <message>
         <source>Add note…</source>
         <translation>Not ekle…</translation>
     </message>
     <message>
-        <source>Hand over…</source>
-        <translation>Devret…</translation>
+        <source>Assigned to me</source>
+        <translation>Bana atanan</translation>
     </message>
     <message>
-        <source>Which cases</source>
-        <translation>Hangi vakalar</translation>
+        <source>The ledger matches the imported provider data.</source>
+        <translation>Defter, içe aktarılan sağlayıcı verileriyle tutuyor.</translation>
+    </message>
+    <message>
+        <source>No resolved cases yet.</source>
+        <translation>Henüz sonuçlanan vaka yok.</translation>
+    </message>
+    <message>
+        <source>No overdue cases.</source>
+        <translation>Geciken vaka yok.</translation>
+    </message>
+    <message>
+        <source>No cases are assigned to you.</source>
+        <translation>Size atanmış vaka yok.</translation>
+    </message>
+    <message>
+        <source>Case not found.</source>
+        <translation>Vaka bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Unassign</source>
+        <translation>Atamayı kaldır</translation>
+    </message>
+    <message>
+        <source>Assign to me</source>
+        <translation>Üzerime al</translation>
+    </message>
+    <message>
+        <source>Assign the case to yourself before you reassign it.</source>
+        <translation>Başkasına atamadan önce vakayı üzerinize alın.</translation>
+    </message>
+    <message>
+        <source>Unassigned.</source>
+        <translation>Atama kaldırıldı.</translation>
+    </message>
+    <message>
+        <source>Assigned to you.</source>
+        <translation>Vaka size atandı.</translation>
+    </message>
+    <message>
+        <source>Note added.</source>
+        <translation>Not eklendi.</translation>
+    </message>
+    <message>
+        <source>Reassigned to %1.</source>
+        <translation>Yeni sorumlu: %1.</translation>
+    </message>
+    <message>
+        <source>Request submitted. Another operator must approve it.</source>
+        <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cases in total</source>
+        <translation>
+            <numerusform>Toplam %n vaka</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more cases</source>
+        <translation>En az %1 vaka</translation>
+    </message>
+    <message>
+        <source>Reassign…</source>
+        <translation>Başkasına ata…</translation>
+    </message>
+    <message>
+        <source>Case filter</source>
+        <translation>Vaka filtresi</translation>
     </message>
 </context>
 <context>
@@ -8963,10 +8933,6 @@
 <context>
     <name>tekil::ui::reconciliation::CountLine</name>
     <message>
-        <source>%1 known from %2</source>
-        <translation>%1 satır %2 dosyasından biliniyor</translation>
-    </message>
-    <message>
         <source>Read</source>
         <translation>Okunan</translation>
     </message>
@@ -8975,32 +8941,28 @@
         <translation>Yeni</translation>
     </message>
     <message>
-        <source>Known</source>
-        <translation>Bilinen</translation>
-    </message>
-    <message>
         <source>Skipped</source>
         <translation>Atlanan</translation>
     </message>
     <message>
         <source>Rejected</source>
-        <translation>Okunamayan</translation>
+        <translation>Reddedilen</translation>
     </message>
     <message>
-        <source>Not taken</source>
-        <translation>Alınmayan</translation>
+        <source>Duplicate</source>
+        <translation>Mükerrer</translation>
+    </message>
+    <message>
+        <source>Not imported</source>
+        <translation>Aktarılmayan</translation>
+    </message>
+    <message>
+        <source>%1 already imported from %2</source>
+        <translation>%1 satır daha önce %2 ile aktarıldı</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::FileDetail</name>
-    <message>
-        <source>No file is selected.</source>
-        <translation>Seçili dosya yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list, or import one with Ctrl+O.</source>
-        <translation>Listeden birini seçin ya da Ctrl+O ile içe aktarın.</translation>
-    </message>
     <message>
         <source>Lines</source>
         <translation>Satırlar</translation>
@@ -9011,124 +8973,132 @@
     </message>
     <message>
         <source>Rejected</source>
-        <translation>Okunamayan</translation>
-    </message>
-    <message>
-        <source>Nothing is open.</source>
-        <translation>Açık bir şey yok.</translation>
-    </message>
-    <message>
-        <source>Every line of it is settled.</source>
-        <translation>Her satırı kapandı.</translation>
-    </message>
-    <message>
-        <source>No line of it was taken.</source>
-        <translation>Hiçbir satırı alınmadı.</translation>
-    </message>
-    <message>
-        <source>Every record could be read.</source>
-        <translation>Her kayıt okunabildi.</translation>
-    </message>
-    <message>
-        <source>There is no such file.</source>
-        <translation>Böyle bir dosya yok.</translation>
-    </message>
-    <message>
-        <source>No line of it counts.</source>
-        <translation>Hiçbir satırı sayılmaz.</translation>
-    </message>
-    <message>
-        <source>What follows waits.</source>
-        <translation>Sonucu bekliyor.</translation>
-    </message>
-    <message>
-        <source>What follows waits for a decision.</source>
-        <translation>Sonucu karar bekliyor.</translation>
-    </message>
-    <message>
-        <source>Ask for its release.</source>
-        <translation>Serbest bırakılmasını isteyin.</translation>
-    </message>
-    <message>
-        <source>What its release does</source>
-        <translation>Serbest bırakılınca olacaklar</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
-        <source>Parts of the file</source>
-        <translation>Dosyanın bölümleri</translation>
-    </message>
-    <message>
-        <source>Proof</source>
-        <translation>Kanıt</translation>
+        <translation>Reddedilen</translation>
     </message>
     <message>
         <source>Show request</source>
-        <translation>İsteği göster</translation>
+        <translation>Talebi göster</translation>
     </message>
     <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
     </message>
     <message>
-        <source>Ask for its release…</source>
-        <translation>Serbest bırakılmasını iste…</translation>
+        <source>No open lines.</source>
+        <translation>Açık satır yok.</translation>
+    </message>
+    <message>
+        <source>All lines are reconciled.</source>
+        <translation>Tüm satırlarda mutabakat sağlandı.</translation>
+    </message>
+    <message>
+        <source>No lines were imported.</source>
+        <translation>Hiçbir satır aktarılmadı.</translation>
+    </message>
+    <message>
+        <source>No rejected rows.</source>
+        <translation>Reddedilen satır yok.</translation>
+    </message>
+    <message>
+        <source>File not found.</source>
+        <translation>Dosya bulunamadı.</translation>
+    </message>
+    <message>
+        <source>None of its lines were imported.</source>
+        <translation>Hiçbir satırı işleme alınmadı.</translation>
+    </message>
+    <message>
+        <source>Approval required.</source>
+        <translation>Onay gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Pending approval.</source>
+        <translation>Onay bekliyor.</translation>
+    </message>
+    <message>
+        <source>Request approval to apply this file.</source>
+        <translation>Dosyanın işlenmesi için onaya gönderin.</translation>
+    </message>
+    <message>
+        <source>Effects on approval</source>
+        <translation>Onaydan sonraki etkiler</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>File tabs</source>
+        <translation>Dosya sekmeleri</translation>
+    </message>
+    <message>
+        <source>Validation</source>
+        <translation>Doğrulama</translation>
+    </message>
+    <message>
+        <source>Request approval…</source>
+        <translation>Onaya gönder…</translation>
+    </message>
+    <message>
+        <source>No file selected.</source>
+        <translation>Dosya seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list, or import one with Ctrl+O.</source>
+        <translation>Listeden seçin veya Ctrl+O ile içe aktarın.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::FilesPanel</name>
     <message>
-        <source>No file waits for anybody.</source>
-        <translation>Kimseyi bekleyen dosya yok.</translation>
-    </message>
-    <message>
-        <source>Everything that providers told is settled.</source>
-        <translation>Sağlayıcıların söylediği her şey kapandı.</translation>
-    </message>
-    <message>
         <source>Show all files</source>
-        <translation>Bütün dosyaları göster</translation>
+        <translation>Tüm dosyaları göster</translation>
     </message>
     <message>
         <source>No settlement files have been imported.</source>
-        <translation>Henüz mutabakat dosyası alınmadı.</translation>
+        <translation>Henüz mutabakat dosyası içe aktarılmadı.</translation>
     </message>
     <message>
         <source>Drop one here or press Ctrl+O.</source>
-        <translation>Buraya bırakın ya da Ctrl+O&apos;ya basın.</translation>
+        <translation>Dosyayı buraya sürükleyin veya Ctrl+O&apos;ya basın.</translation>
     </message>
     <message>
         <source>Import a file…</source>
         <translation>Dosya içe aktar…</translation>
     </message>
-    <message numerus="yes">
-        <source>%n files, exact</source>
-        <translation>
-            <numerusform>%n dosya, kesin</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 files and more</source>
-        <translation>%1 dosya ve fazlası</translation>
-    </message>
     <message>
         <source>All</source>
-        <translation>Hepsi</translation>
-    </message>
-    <message>
-        <source>Waiting for somebody</source>
-        <translation>Birini bekleyenler</translation>
-    </message>
-    <message>
-        <source>Which files</source>
-        <translation>Hangi dosyalar</translation>
+        <translation>Tümü</translation>
     </message>
     <message>
         <source>Files</source>
         <translation>Dosyalar</translation>
+    </message>
+    <message>
+        <source>No files need attention.</source>
+        <translation>İşlem bekleyen dosya yok.</translation>
+    </message>
+    <message>
+        <source>All imported lines are reconciled.</source>
+        <translation>Aktarılan tüm satırlarda mutabakat sağlandı.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n files in total</source>
+        <translation>
+            <numerusform>Toplam %n dosya</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more files</source>
+        <translation>En az %1 dosya</translation>
+    </message>
+    <message>
+        <source>Needs attention</source>
+        <translation>İşlem bekleyen</translation>
+    </message>
+    <message>
+        <source>File filter</source>
+        <translation>Dosya filtresi</translation>
     </message>
 </context>
 <context>
@@ -9181,96 +9151,8 @@
 <context>
     <name>tekil::ui::reconciliation::ImportPanel</name>
     <message>
-        <source>Records that cannot be read</source>
-        <translation>Okunamayan kayıtlar</translation>
-    </message>
-    <message>
         <source>First lines of the file</source>
         <translation>Dosyanın ilk satırları</translation>
-    </message>
-    <message>
-        <source>Every record could be read.</source>
-        <translation>Her kayıt okunabildi.</translation>
-    </message>
-    <message>
-        <source>No line of it could be read.</source>
-        <translation>Hiçbir satırı okunamadı.</translation>
-    </message>
-    <message>
-        <source>Reading it</source>
-        <translation>Okunuyor</translation>
-    </message>
-    <message>
-        <source>Sending it: %1 of %2</source>
-        <translation>Gönderiliyor: %1 / %2</translation>
-    </message>
-    <message>
-        <source>The database holds it against its SHA-256</source>
-        <translation>Veritabanı SHA-256 özetiyle karşılaştırıyor</translation>
-    </message>
-    <message>
-        <source>No connection: it goes on where it was as soon as there is one</source>
-        <translation>Bağlantı yok: gelince kaldığı yerden sürer</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read.</source>
-        <translation>%1 okunamıyor.</translation>
-    </message>
-    <message>
-        <source>The database did not take it.</source>
-        <translation>Veritabanı onu almadı.</translation>
-    </message>
-    <message>
-        <source>Imported %1 by %2. Nothing was changed.</source>
-        <comment>a day, a person</comment>
-        <translation>%1 tarihinde %2 içe aktarmış. Hiçbir şey değişmedi.</translation>
-    </message>
-    <message>
-        <source>The same content came as %1 of %2.</source>
-        <comment>a file&apos;s name, a provider</comment>
-        <translation>Aynı içerik %2 sağlayıcısının %1 dosyasıyla gelmişti.</translation>
-    </message>
-    <message>
-        <source>It was stopped. Nothing was changed.</source>
-        <translation>Durduruldu. Hiçbir şey değişmedi.</translation>
-    </message>
-    <message>
-        <source>The engine could not look at it.</source>
-        <translation>Motor ona bakamadı.</translation>
-    </message>
-    <message>
-        <source>This content was imported before. Nothing was changed.</source>
-        <translation>Bu içerik daha önce alınmış. Hiçbir şey değişmedi.</translation>
-    </message>
-    <message>
-        <source>The engine could not import it. Nothing was changed.</source>
-        <translation>Motor onu içe aktaramadı. Hiçbir şey değişmedi.</translation>
-    </message>
-    <message>
-        <source>It was not imported.</source>
-        <translation>İçe aktarılmadı.</translation>
-    </message>
-    <message>
-        <source>Imported. What follows from it waits for another person.</source>
-        <translation>İçe aktarıldı. Sonucu başka bir kişiyi bekliyor.</translation>
-    </message>
-    <message>
-        <source>Ask for its release: somebody else of finance decides.</source>
-        <translation>Serbest bırakılmasını isteyin: finanstan başka biri karar verir.</translation>
-    </message>
-    <message>
-        <source>Imported. Nothing follows from it that has to wait.</source>
-        <translation>İçe aktarıldı. Beklemesi gereken bir sonucu yok.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more to come</source>
-        <translation>
-            <numerusform>%n tane daha var</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Asking for an engine</source>
-        <translation>Motor isteniyor</translation>
     </message>
     <message>
         <source>Lines</source>
@@ -9278,7 +9160,7 @@
     </message>
     <message>
         <source>Rejected</source>
-        <translation>Okunamayan</translation>
+        <translation>Reddedilen</translation>
     </message>
     <message numerus="yes">
         <source>Import %n lines</source>
@@ -9291,34 +9173,8 @@
         <translation>Sonraki dosya</translation>
     </message>
     <message>
-        <source>Do not import it</source>
-        <translation>Vazgeç</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Kapat</translation>
-    </message>
-    <message>
-        <source>Choose another provider or profile, and read it again.</source>
-        <translation>Başka bir sağlayıcı ya da profil seçip yeniden okutun.</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
-        <source>Nothing is being imported</source>
-        <translation>İçe aktarılan bir şey yok</translation>
-    </message>
-    <message>
-        <source>At work on %1</source>
-        <comment>a file</comment>
-        <translation>%1 üzerinde çalışılıyor</translation>
-    </message>
-    <message>
-        <source>%1 was read and not imported</source>
-        <comment>a file</comment>
-        <translation>%1 okundu, içe aktarılmadı</translation>
     </message>
     <message>
         <source>Provider</source>
@@ -9329,40 +9185,12 @@
         <translation>Profil</translation>
     </message>
     <message>
-        <source>Read it again</source>
-        <translation>Yeniden okut</translation>
-    </message>
-    <message>
-        <source>Which records</source>
-        <translation>Hangi kayıtlar</translation>
-    </message>
-    <message>
-        <source>Ask for its release…</source>
-        <translation>Serbest bırakılmasını iste…</translation>
-    </message>
-    <message>
-        <source>Show the file</source>
-        <translation>Dosyayı göster</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>Durdur</translation>
     </message>
     <message>
         <source>Import</source>
         <translation>İçe aktarma</translation>
-    </message>
-    <message>
-        <source>The file cannot be imported as it was read.</source>
-        <translation>Dosya bu haliyle içe aktarılamıyor.</translation>
-    </message>
-    <message>
-        <source>The file did not pass validation. None of its lines would count.</source>
-        <translation>Dosya doğrulamadan geçmedi. Hiçbir satırı işleme alınmaz.</translation>
-    </message>
-    <message>
-        <source>Map the file&apos;s columns, or choose another provider or profile and read it again.</source>
-        <translation>Dosyanın sütunlarını eşleyin ya da başka bir sağlayıcı veya profil seçip yeniden okutun.</translation>
     </message>
     <message>
         <source>Sheet</source>
@@ -9373,20 +9201,162 @@
         <translation>Sütunları eşle…</translation>
     </message>
     <message>
-        <source>Detect</source>
-        <translation>Otomatik</translation>
+        <source>Rejected rows</source>
+        <translation>Reddedilen satırlar</translation>
     </message>
     <message>
-        <source>Choose the provider of this file.</source>
+        <source>No rejected rows.</source>
+        <translation>Reddedilen satır yok.</translation>
+    </message>
+    <message>
+        <source>No lines could be read.</source>
+        <translation>Hiçbir satır okunamadı.</translation>
+    </message>
+    <message>
+        <source>Reading the file</source>
+        <translation>Dosya okunuyor</translation>
+    </message>
+    <message>
+        <source>Uploading: %1 of %2</source>
+        <translation>Yükleniyor: %1 / %2</translation>
+    </message>
+    <message>
+        <source>Verifying the SHA-256 checksum</source>
+        <translation>SHA-256 özeti doğrulanıyor</translation>
+    </message>
+    <message>
+        <source>Not connected. The upload resumes when the connection returns</source>
+        <translation>Bağlantı yok. Bağlantı kurulunca yükleme devam eder</translation>
+    </message>
+    <message>
+        <source>Cannot read %1.</source>
+        <translation>%1 okunamıyor.</translation>
+    </message>
+    <message>
+        <source>The upload failed.</source>
+        <translation>Yükleme başarısız oldu.</translation>
+    </message>
+    <message>
+        <source>Already imported on %1 by %2. Nothing was changed.</source>
+        <comment>a day, a person</comment>
+        <translation>Daha önce içe aktarılmış (%1, %2). Değişiklik yapılmadı.</translation>
+    </message>
+    <message>
+        <source>The same content was imported as %1 for %2.</source>
+        <comment>a file&apos;s name, a provider</comment>
+        <translation>Aynı içerik %2 için %1 adıyla aktarılmış.</translation>
+    </message>
+    <message>
+        <source>Import cancelled. Nothing was changed.</source>
+        <translation>Aktarım iptal edildi. Değişiklik yapılmadı.</translation>
+    </message>
+    <message>
+        <source>Select the provider of this file.</source>
         <translation>Bu dosyanın sağlayıcısını seçin.</translation>
     </message>
     <message>
-        <source>Choose the sheet to import.</source>
+        <source>Select the sheet to import.</source>
         <translation>İçe aktarılacak sayfayı seçin.</translation>
     </message>
     <message>
-        <source>Choose the profile of this file.</source>
+        <source>Select the profile of this file.</source>
         <translation>Bu dosyanın profilini seçin.</translation>
+    </message>
+    <message>
+        <source>The preview failed.</source>
+        <translation>Önizleme oluşturulamadı.</translation>
+    </message>
+    <message>
+        <source>The file cannot be imported with these settings.</source>
+        <translation>Dosya bu ayarlarla içe aktarılamıyor.</translation>
+    </message>
+    <message>
+        <source>This file has already been imported. Nothing was changed.</source>
+        <translation>Bu dosya daha önce içe aktarılmış. Değişiklik yapılmadı.</translation>
+    </message>
+    <message>
+        <source>The file failed validation. None of its lines would be imported.</source>
+        <translation>Dosya doğrulamadan geçmedi. Hiçbir satırı işleme alınmaz.</translation>
+    </message>
+    <message>
+        <source>The import failed. Nothing was changed.</source>
+        <translation>İçe aktarma başarısız oldu. Değişiklik yapılmadı.</translation>
+    </message>
+    <message>
+        <source>The file was not imported.</source>
+        <translation>Dosya içe aktarılmadı.</translation>
+    </message>
+    <message>
+        <source>Imported. Approval is required to apply the results.</source>
+        <translation>İçe aktarıldı. Sonuçların işlenmesi için onay gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Request approval from another finance operator.</source>
+        <translation>Başka bir finans operatörünün onayına gönderin.</translation>
+    </message>
+    <message>
+        <source>Imported. No approval is required.</source>
+        <translation>İçe aktarıldı. Onay gerekmiyor.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more files queued</source>
+        <translation>
+            <numerusform>Sırada %n dosya daha var</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Submitting the file</source>
+        <translation>Dosya sıraya alınıyor</translation>
+    </message>
+    <message>
+        <source>Cancel import</source>
+        <translation>Vazgeç</translation>
+    </message>
+    <message>
+        <source>Map the file&apos;s columns, or select another provider or profile and preview again.</source>
+        <translation>Sütunları eşleyin ya da başka bir sağlayıcı veya profil seçip yeniden önizleyin.</translation>
+    </message>
+    <message>
+        <source>Select another provider or profile and preview again.</source>
+        <translation>Başka bir sağlayıcı veya profil seçip yeniden önizleyin.</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>No import in progress</source>
+        <translation>Süren aktarım yok</translation>
+    </message>
+    <message>
+        <source>Processing %1</source>
+        <comment>a file</comment>
+        <translation>%1 işleniyor</translation>
+    </message>
+    <message>
+        <source>%1 previewed, not imported</source>
+        <comment>a file</comment>
+        <translation>%1 önizlendi, içe aktarılmadı</translation>
+    </message>
+    <message>
+        <source>Preview again</source>
+        <translation>Yeniden önizle</translation>
+    </message>
+    <message>
+        <source>Auto-detect</source>
+        <translation>Otomatik algıla</translation>
+    </message>
+    <message>
+        <source>Row filter</source>
+        <translation>Satır filtresi</translation>
+    </message>
+    <message>
+        <source>Request approval…</source>
+        <translation>Onaya gönder…</translation>
+    </message>
+    <message>
+        <source>Show file</source>
+        <translation>Dosyayı göster</translation>
     </message>
 </context>
 <context>
@@ -9466,145 +9436,93 @@
 <context>
     <name>tekil::ui::reconciliation::MatchDialog</name>
     <message>
-        <source>Payments that fit</source>
-        <translation>Uyan ödemeler</translation>
-    </message>
-    <message>
-        <source>Find a payment</source>
-        <translation>Ödeme bul</translation>
-    </message>
-    <message>
         <source>Match to a payment</source>
         <translation>Ödemeyle eşleştir</translation>
     </message>
     <message>
-        <source>Which payment is the charge of %1 at %2?</source>
+        <source>Match to a deposit</source>
+        <translation>Hesaba girişle eşleştir</translation>
+    </message>
+    <message>
+        <source>Matching deposits</source>
+        <translation>Uygun hesap girişleri</translation>
+    </message>
+    <message>
+        <source>Matching payments</source>
+        <translation>Uygun ödemeler</translation>
+    </message>
+    <message>
+        <source>Search deposits</source>
+        <translation>Hesap girişi ara</translation>
+    </message>
+    <message>
+        <source>Search payments</source>
+        <translation>Ödeme ara</translation>
+    </message>
+    <message>
+        <source>Select the bank deposit for this %1 payout.</source>
+        <comment>a provider</comment>
+        <translation>Bu %1 hakedişine ait hesap girişini seçin.</translation>
+    </message>
+    <message>
+        <source>Select the payment for the %1 charge at %2.</source>
         <comment>an amount, a provider</comment>
-        <translation>%1 tutarlı %2 tahsilatı hangi ödemenin?</translation>
+        <translation>%1 tutarlı %2 tahsilatının ait olduğu ödemeyi seçin.</translation>
     </message>
     <message>
-        <source>Invoice, or a payment&apos;s id</source>
-        <translation>Fatura ya da ödemenin kimliği</translation>
+        <source>Part of the bank reference</source>
+        <translation>Banka referansının bir kısmı</translation>
     </message>
     <message>
-        <source>No unknown payment has this amount.</source>
+        <source>Invoice or payment ID</source>
+        <translation>Fatura no veya ödeme kimliği</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Devam</translation>
+    </message>
+    <message>
+        <source>Could not load the candidates.</source>
+        <translation>Adaylar yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>No results for %1.</source>
+        <translation>%1 için sonuç bulunamadı.</translation>
+    </message>
+    <message>
+        <source>All deposits are already matched to payouts.</source>
+        <translation>Tüm hesap girişleri hakedişlerle eşleşmiş.</translation>
+    </message>
+    <message>
+        <source>No Unknown payment has this amount.</source>
         <translation>Bu tutarda belirsiz ödeme yok.</translation>
     </message>
     <message>
-        <source>Write the invoice of the payment that you mean.</source>
-        <translation>Kastettiğiniz ödemenin faturasını yazın.</translation>
-    </message>
-    <message>
-        <source>Deposits that fit</source>
-        <translation>Uyan yatırmalar</translation>
-    </message>
-    <message>
-        <source>Find a deposit</source>
-        <translation>Yatırma bul</translation>
-    </message>
-    <message>
-        <source>Match to a deposit</source>
-        <translation>Yatırmayla eşleştir</translation>
-    </message>
-    <message>
-        <source>As which deposit did the payout of %1 come?</source>
-        <comment>a provider</comment>
-        <translation>%1 sağlayıcısının ödediği hangi yatırmayla geldi?</translation>
-    </message>
-    <message>
-        <source>A part of the bank&apos;s reference</source>
-        <translation>Banka referansının bir parçası</translation>
-    </message>
-    <message>
-        <source>Go on with this one</source>
-        <translation>Bununla sürdür</translation>
-    </message>
-    <message>
-        <source>What fits could not be read.</source>
-        <translation>Uyanlar okunamadı.</translation>
-    </message>
-    <message>
-        <source>Nothing is named %1.</source>
-        <translation>%1 adında bir şey yok.</translation>
-    </message>
-    <message>
-        <source>Every deposit is known to be a payout.</source>
-        <translation>Her yatırmanın hangi ödeme olduğu biliniyor.</translation>
+        <source>Enter the payment&apos;s invoice number.</source>
+        <translation>Ödemenin fatura numarasını girin.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::PayoutDetail</name>
     <message>
-        <source>No payout is selected.</source>
-        <translation>Seçili ödenen para yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list.</source>
-        <translation>Listeden seçin.</translation>
-    </message>
-    <message>
-        <source>This payout is not there any more.</source>
-        <translation>Bu ödenen para artık yok.</translation>
-    </message>
-    <message>
         <source>Its file was withdrawn.</source>
-        <translation>Dosyası geri alındı.</translation>
-    </message>
-    <message>
-        <source>Payout of %1</source>
-        <translation>%1 ödemesi</translation>
-    </message>
-    <message>
-        <source>Paid out</source>
-        <translation>Ödenen</translation>
-    </message>
-    <message>
-        <source>Has come</source>
-        <translation>Gelen</translation>
+        <translation>Dosyası geri çekildi.</translation>
     </message>
     <message>
         <source>Written off</source>
-        <translation>Zarar yazıldı</translation>
+        <translation>Zarar yazılan</translation>
     </message>
     <message>
         <source>Expected by</source>
-        <translation>Beklendiği gün</translation>
+        <translation>Beklenen tarih</translation>
     </message>
     <message>
         <source>Merchant no.</source>
-        <translation>Üye işyeri no.</translation>
+        <translation>İşyeri no</translation>
     </message>
     <message>
         <source>Card scheme</source>
         <translation>Kart şeması</translation>
-    </message>
-    <message>
-        <source>Told by</source>
-        <translation>Bildiren</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
-        <source>A request waits for a decision already.</source>
-        <translation>Zaten karar bekleyen bir istek var.</translation>
-    </message>
-    <message>
-        <source>On the bank account</source>
-        <translation>Banka hesabında</translation>
-    </message>
-    <message>
-        <source>A request to take the match back waits.</source>
-        <translation>Eşleştirmeyi geri alma isteği bekliyor.</translation>
-    </message>
-    <message>
-        <source>It is decided under Approvals.</source>
-        <translation>Onaylar sayfasında karar verilir.</translation>
-    </message>
-    <message>
-        <source>Take the match back…</source>
-        <translation>Eşleştirmeyi geri al…</translation>
     </message>
     <message>
         <source>Open case</source>
@@ -9614,104 +9532,156 @@
         <source>Open file</source>
         <translation>Dosyayı aç</translation>
     </message>
+    <message>
+        <source>This payout no longer exists.</source>
+        <translation>Bu hakediş artık mevcut değil.</translation>
+    </message>
+    <message>
+        <source>Payout from %1</source>
+        <translation>%1 hakedişi</translation>
+    </message>
+    <message>
+        <source>Received</source>
+        <translation>Hesaba geçen</translation>
+    </message>
+    <message>
+        <source>Source file</source>
+        <translation>Kaynak dosya</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Bank deposits</source>
+        <translation>Hesap girişleri</translation>
+    </message>
+    <message>
+        <source>A request to unmatch is pending approval.</source>
+        <translation>Eşleştirmeyi kaldırma talebi onay bekliyor.</translation>
+    </message>
+    <message>
+        <source>Find it on the Approvals page.</source>
+        <translation>Talebi Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Unmatch…</source>
+        <translation>Eşleştirmeyi kaldır…</translation>
+    </message>
+    <message>
+        <source>No payout selected.</source>
+        <translation>Hakediş seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::PayoutsPanel</name>
     <message>
         <source>Payouts</source>
-        <translation>Ödenenler</translation>
+        <translation>Hakedişler</translation>
     </message>
     <message>
         <source>Show all payouts</source>
-        <translation>Bütün ödenenleri göster</translation>
-    </message>
-    <message>
-        <source>Every payout has come as it should.</source>
-        <translation>Ödenen her para olması gerektiği gibi geldi.</translation>
-    </message>
-    <message>
-        <source>No payout is awaited.</source>
-        <translation>Beklenen ödeme yok.</translation>
-    </message>
-    <message>
-        <source>No provider has told of a payout yet.</source>
-        <translation>Henüz hiçbir sağlayıcı para yatırdığını bildirmedi.</translation>
-    </message>
-    <message>
-        <source>They come with settlement files, and are looked for in the bank&apos;s statements.</source>
-        <translation>Mutabakat dosyalarıyla gelir ve bankanın ekstrelerinde aranırlar.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payouts, exact</source>
-        <translation>
-            <numerusform>%n ödenen para, kesin</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 payouts and more</source>
-        <translation>%1 ve daha çok ödenen para</translation>
+        <translation>Tüm hakedişleri göster</translation>
     </message>
     <message>
         <source>All</source>
         <translation>Tümü</translation>
     </message>
     <message>
-        <source>Not come yet</source>
-        <translation>Henüz gelmedi</translation>
+        <source>No late, underpaid or overpaid payouts.</source>
+        <translation>Geciken, eksik veya fazla ödenen hakediş yok.</translation>
     </message>
     <message>
-        <source>Late, less or more</source>
-        <translation>Geciken, eksik ya da fazla</translation>
+        <source>No payouts are expected.</source>
+        <translation>Beklenen hakediş yok.</translation>
     </message>
     <message>
-        <source>Which payouts</source>
-        <translation>Hangi ödenenler</translation>
+        <source>No payouts yet.</source>
+        <translation>Henüz hakediş yok.</translation>
+    </message>
+    <message>
+        <source>Payouts come from settlement files and are matched to bank statements.</source>
+        <translation>Hakedişler mutabakat dosyalarından alınır ve banka ekstreleriyle eşleştirilir.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payouts in total</source>
+        <translation>
+            <numerusform>Toplam %n hakediş</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more payouts</source>
+        <translation>En az %1 hakediş</translation>
+    </message>
+    <message>
+        <source>Not received</source>
+        <translation>Beklenen</translation>
+    </message>
+    <message>
+        <source>Late or mismatched</source>
+        <translation>Geciken veya farklı</translation>
+    </message>
+    <message>
+        <source>Payout filter</source>
+        <translation>Hakediş filtresi</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::PreviewPane</name>
     <message>
-        <source>What its release does</source>
-        <translation>Serbest bırakılınca olacaklar</translation>
-    </message>
-    <message>
-        <source>What would follow</source>
-        <translation>Ardından olacaklar</translation>
-    </message>
-    <message>
-        <source>Nothing was read yet.</source>
-        <translation>Henüz bir şey okunmadı.</translation>
-    </message>
-    <message>
-        <source>The file&apos;s own proof stands here as soon as an engine has read it.</source>
-        <translation>Bir motor okur okumaz dosyanın kendi kanıtı burada durur.</translation>
-    </message>
-    <message>
         <source>Provider</source>
         <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Effects on approval</source>
+        <translation>Onaydan sonraki etkiler</translation>
+    </message>
+    <message>
+        <source>Expected effects</source>
+        <translation>Beklenen etkiler</translation>
+    </message>
+    <message>
+        <source>No preview yet.</source>
+        <translation>Henüz önizleme yok.</translation>
+    </message>
+    <message>
+        <source>The validation results appear here after an engine reads the file.</source>
+        <translation>Dosya okunduktan sonra doğrulama sonuçları burada gösterilir.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProfileDetail</name>
     <message>
-        <source>The profile&apos;s text</source>
-        <translation>Profilin metni</translation>
-    </message>
-    <message>
-        <source>No profile is selected.</source>
-        <translation>Seçili profil yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list.</source>
-        <translation>Listeden birini seçin.</translation>
-    </message>
-    <message>
-        <source>with the engine</source>
-        <translation>motorla birlikte</translation>
-    </message>
-    <message>
         <source>version %1, %2 by %3</source>
         <translation>sürüm %1, %2, %3</translation>
+    </message>
+    <message>
+        <source>Profile definition</source>
+        <translation>Profil tanımı</translation>
+    </message>
+    <message>
+        <source>No profile selected.</source>
+        <translation>Profil seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>included with Tekil</source>
+        <translation>Tekil ile birlikte gelir</translation>
     </message>
 </context>
 <context>
@@ -9721,40 +9691,8 @@
         <translation>Yeni profil</translation>
     </message>
     <message>
-        <source>Change the profile %1</source>
-        <translation>%1 profilini değiştir</translation>
-    </message>
-    <message>
-        <source>It begins with the text of %1.</source>
-        <translation>%1 profilinin metniyle başlar.</translation>
-    </message>
-    <message>
-        <source>Files that were read by the versions before stay as they are.</source>
-        <translation>Önceki sürümlerin okuduğu dosyalar olduğu gibi kalır.</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Ad</translation>
-    </message>
-    <message>
-        <source>How the source writes its files</source>
-        <translation>Kaynağın dosyalarını nasıl yazdığı</translation>
-    </message>
-    <message>
-        <source>Save and check</source>
-        <translation>Kaydet ve denetle</translation>
-    </message>
-    <message>
-        <source>Write a name: a-z, 0-9 and -.</source>
-        <translation>Bir ad yazın: a-z, 0-9 ve -.</translation>
-    </message>
-    <message>
-        <source>Saved. An engine looks at it…</source>
-        <translation>Kaydedildi. Bir motor bakıyor…</translation>
-    </message>
-    <message>
-        <source>Saved. No engine that reads settlement files runs; one looks at it once it does.</source>
-        <translation>Kaydedildi. Mutabakat dosyası okuyan motor çalışmıyor; çalışınca bakacak.</translation>
     </message>
     <message>
         <source>Close</source>
@@ -9764,6 +9702,38 @@
         <source>Saving…</source>
         <translation>Kaydediliyor…</translation>
     </message>
+    <message>
+        <source>Edit profile %1</source>
+        <translation>%1 profilini düzenle</translation>
+    </message>
+    <message>
+        <source>Based on %1.</source>
+        <translation>%1 profili temel alındı.</translation>
+    </message>
+    <message>
+        <source>Files imported with earlier versions do not change.</source>
+        <translation>Önceki sürümlerle aktarılan dosyalar değişmez.</translation>
+    </message>
+    <message>
+        <source>Profile definition (TOML)</source>
+        <translation>Profil tanımı (TOML)</translation>
+    </message>
+    <message>
+        <source>Save and validate</source>
+        <translation>Kaydet ve doğrula</translation>
+    </message>
+    <message>
+        <source>Enter a name using a-z, 0-9 and -.</source>
+        <translation>a-z, 0-9 ve - karakterleriyle bir ad girin.</translation>
+    </message>
+    <message>
+        <source>Saved. Validating…</source>
+        <translation>Kaydedildi. Doğrulanıyor…</translation>
+    </message>
+    <message>
+        <source>Saved. It will be validated when an engine with the reconcile role is running.</source>
+        <translation>Kaydedildi. reconcile rolünde bir motor çalışınca doğrulanacak.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProfilesPanel</name>
@@ -9772,24 +9742,8 @@
         <translation>Profiller</translation>
     </message>
     <message>
-        <source>There are no profiles yet.</source>
-        <translation>Henüz profil yok.</translation>
-    </message>
-    <message>
-        <source>They come with the first engine that reads settlement files.</source>
-        <translation>Mutabakat dosyası okuyan ilk motorla gelirler.</translation>
-    </message>
-    <message>
-        <source>Not connected: nothing can be done now.</source>
-        <translation>Bağlantı yok: şimdi bir şey yapılamaz.</translation>
-    </message>
-    <message>
         <source>Select a profile.</source>
         <translation>Bir profil seçin.</translation>
-    </message>
-    <message>
-        <source>A shipped profile stays as it is: make a new one from it.</source>
-        <translation>Birlikte gelen profil olduğu gibi kalır: ondan yenisini yapın.</translation>
     </message>
     <message numerus="yes">
         <source>%n profiles</source>
@@ -9798,137 +9752,153 @@
         </translation>
     </message>
     <message>
-        <source>Change…</source>
-        <translation>Değiştir…</translation>
+        <source>No profiles yet.</source>
+        <translation>Henüz profil yok.</translation>
     </message>
     <message>
-        <source>New from this one…</source>
-        <translation>Bundan yenisi…</translation>
+        <source>The built-in profiles appear when an engine with the reconcile role starts.</source>
+        <translation>Hazır profiller, reconcile rolünde bir motor başlatılınca listelenir.</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>Built-in profiles cannot be edited. Duplicate it first.</source>
+        <translation>Hazır profiller düzenlenemez. Önce kopyasını oluşturun.</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Düzenle…</translation>
+    </message>
+    <message>
+        <source>Duplicate…</source>
+        <translation>Kopyala…</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProofBlock</name>
     <message>
-        <source>The file says</source>
-        <translation>Dosya diyor</translation>
-    </message>
-    <message>
-        <source>Its lines say</source>
-        <translation>Satırları diyor</translation>
-    </message>
-    <message>
-        <source>Lines that settle something</source>
-        <translation>Bir şeyi kapatan satırlar</translation>
-    </message>
-    <message>
-        <source>Money in it</source>
-        <translation>İçindeki para</translation>
-    </message>
-    <message>
         <source>Notes</source>
         <translation>Notlar</translation>
+    </message>
+    <message>
+        <source>Declared</source>
+        <translation>Beyan edilen</translation>
+    </message>
+    <message>
+        <source>Calculated</source>
+        <translation>Hesaplanan</translation>
+    </message>
+    <message>
+        <source>Matched lines</source>
+        <translation>Eşleşen satırlar</translation>
+    </message>
+    <message>
+        <source>Totals</source>
+        <translation>Toplamlar</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProposalDetail</name>
-    <message>
-        <source>No proposal is selected.</source>
-        <translation>Seçili öneri yok.</translation>
-    </message>
-    <message>
-        <source>Choose one in the list.</source>
-        <translation>Listeden birini seçin.</translation>
-    </message>
-    <message>
-        <source>Proposed</source>
-        <translation>Önerildi</translation>
-    </message>
-    <message>
-        <source>This may be %1.</source>
-        <comment>a payment, or payouts</comment>
-        <translation>Bu, %1 olabilir.</translation>
-    </message>
     <message>
         <source>%1, line %2</source>
         <comment>a file&apos;s name</comment>
         <translation>%1, satır %2</translation>
     </message>
     <message>
-        <source>It counts only once two people have confirmed it.</source>
-        <translation>Ancak iki kişi onaylayınca sayılır.</translation>
-    </message>
-    <message>
-        <source>Day</source>
-        <translation>Gün</translation>
-    </message>
-    <message>
         <source>Reference</source>
         <translation>Referans</translation>
     </message>
     <message>
-        <source>In the file</source>
-        <translation>Dosyada</translation>
+        <source>No suggestion selected.</source>
+        <translation>Öneri seçilmedi.</translation>
     </message>
     <message>
-        <source>Here</source>
-        <translation>Burada</translation>
+        <source>Select one in the list.</source>
+        <translation>Listeden seçin.</translation>
+    </message>
+    <message>
+        <source>Suggested</source>
+        <translation>Önerildi</translation>
+    </message>
+    <message>
+        <source>Possible match: %1.</source>
+        <comment>a payment, or payouts</comment>
+        <translation>Olası eşleşme: %1.</translation>
+    </message>
+    <message>
+        <source>The match takes effect after dual approval.</source>
+        <translation>Eşleştirme çift onaydan sonra geçerli olur.</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Dosya</translation>
+    </message>
+    <message>
+        <source>Tekil</source>
+        <translation>Tekil</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ProposalsPanel</name>
     <message>
-        <source>Proposals</source>
-        <translation>Öneriler</translation>
-    </message>
-    <message>
-        <source>Nothing is proposed.</source>
-        <translation>Öneri yok.</translation>
-    </message>
-    <message>
-        <source>What fits without doubt is matched by itself.</source>
-        <translation>Kuşkusuz uyanlar kendiliğinden eşleşir.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n proposals</source>
-        <translation>
-            <numerusform>%n öneri</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a proposal.</source>
-        <translation>Bir öneri seçin.</translation>
-    </message>
-    <message>
-        <source>A request waits for a decision already.</source>
-        <translation>Zaten karar bekleyen bir istek var.</translation>
-    </message>
-    <message>
-        <source>Asked for. Another person decides it under Approvals.</source>
-        <translation>İstendi. Onaylar sayfasında başka bir kişi karar verir.</translation>
-    </message>
-    <message>
-        <source>Refuse the match</source>
-        <translation>Eşleşmeyi reddet</translation>
-    </message>
-    <message>
-        <source>It is never proposed again.</source>
-        <translation>Bir daha önerilmez.</translation>
-    </message>
-    <message>
-        <source>Refuse it</source>
-        <translation>Reddet</translation>
-    </message>
-    <message>
         <source>Confirm…</source>
-        <translation>Onayla…</translation>
-    </message>
-    <message>
-        <source>Refuse…</source>
-        <translation>Reddet…</translation>
+        <translation>Eşleştir…</translation>
     </message>
     <message>
         <source>Open payment</source>
         <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>No suggested matches.</source>
+        <translation>Eşleştirme önerisi yok.</translation>
+    </message>
+    <message>
+        <source>Exact matches are applied automatically.</source>
+        <translation>Kesin eşleşmeler otomatik olarak işlenir.</translation>
+    </message>
+    <message>
+        <source>Select a suggestion.</source>
+        <translation>Bir öneri seçin.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Request submitted. Another operator must approve it.</source>
+        <translation>Talep onaya gönderildi. Başka bir operatörün onayı gerekiyor.</translation>
+    </message>
+    <message>
+        <source>Reject match</source>
+        <translation>Eşleştirmeyi reddet</translation>
+    </message>
+    <message>
+        <source>This match will not be suggested again.</source>
+        <translation>Bu eşleştirme bir daha önerilmez.</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Reddet</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Reddet…</translation>
+    </message>
+    <message>
+        <source>Suggestions</source>
+        <translation>Öneriler</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n suggestions</source>
+        <translation>
+            <numerusform>%n öneri</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9936,10 +9906,6 @@
     <message>
         <source>Reconciliation</source>
         <translation>Mutabakat</translation>
-    </message>
-    <message>
-        <source>Only files can be imported, no folders.</source>
-        <translation>Yalnız dosyalar içe aktarılır, klasörler değil.</translation>
     </message>
     <message numerus="yes">
         <source>Drop to import %n files</source>
@@ -9951,16 +9917,10 @@
         <source>Import settlement files</source>
         <translation>Mutabakat dosyalarını içe aktar</translation>
     </message>
-    <message numerus="yes">
-        <source>%n cases wait</source>
-        <translation>
-            <numerusform>%n vaka bekliyor</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 at risk</source>
         <comment>an amount</comment>
-        <translation>%1 riskte</translation>
+        <translation>riskteki tutar %1</translation>
     </message>
     <message>
         <source>Import…</source>
@@ -9975,8 +9935,18 @@
         <translation>mutabakat dosyası</translation>
     </message>
     <message>
-        <source>Look at them</source>
-        <translation>Bak</translation>
+        <source>Folders cannot be imported. Drop files instead.</source>
+        <translation>Klasör içe aktarılamaz. Dosyaları sürükleyin.</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Önizle</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n open cases</source>
+        <translation>
+            <numerusform>%n açık vaka</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10004,124 +9974,90 @@
 </context>
 <context>
     <name>tekil::ui::recovery::CauseList</name>
-    <message numerus="yes">
-        <source>%n payments, one cause</source>
-        <translation>
-            <numerusform>%n ödeme, tek neden</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Single cases</source>
-        <translation>Tekil durumlar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments, each needs its own look</source>
-        <translation>
-            <numerusform>%n ödeme, her birine ayrı bakmak gerekir</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Causes</source>
         <translation>Nedenler</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments, same cause</source>
+        <translation>
+            <numerusform>%n ödeme, aynı neden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other causes</source>
+        <translation>Diğer nedenler</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments to review individually</source>
+        <translation>
+            <numerusform>Tek tek incelenecek %n ödeme</numerusform>
+        </translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::recovery::HandOverDialog</name>
     <message>
-        <source>Hand over</source>
-        <translation>Devret</translation>
+        <source>Reassign</source>
+        <translation>Başkasına ata</translation>
     </message>
     <message>
-        <source>To whom</source>
-        <translation>Kime</translation>
+        <source>New assignee</source>
+        <translation>Yeni sorumlu</translation>
     </message>
     <message>
-        <source>The people could not be read.</source>
-        <translation>Kişiler okunamadı.</translation>
+        <source>Could not load the operators.</source>
+        <translation>Operatörler yüklenemedi.</translation>
     </message>
     <message>
-        <source>Nobody else works on the desk.</source>
-        <translation>Devredebileceğiniz başka kimse yok.</translation>
+        <source>No other operator can be assigned.</source>
+        <translation>Atanabilecek başka operatör yok.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::recovery::NoteDialog</name>
     <message>
-        <source>Add a note</source>
+        <source>Add note</source>
         <translation>Not ekle</translation>
     </message>
     <message>
-        <source>Note for whoever looks at it next</source>
-        <translation>Bir sonraki bakan için not</translation>
+        <source>Note</source>
+        <translation>Not</translation>
     </message>
     <message>
-        <source>Add the note</source>
-        <translation>Notu ekle</translation>
-    </message>
-    <message>
-        <source>Write the note.</source>
-        <translation>Notu yazın.</translation>
+        <source>Enter a note.</source>
+        <translation>Not girin.</translation>
     </message>
 </context>
 <context>
     <name>tekil::ui::recovery::PaymentsPanel</name>
     <message>
         <source>Oldest first</source>
-        <translation>Önce en eski</translation>
+        <translation>Eskiden yeniye</translation>
     </message>
     <message>
         <source>Newest first</source>
-        <translation>Önce en yeni</translation>
+        <translation>Yeniden eskiye</translation>
     </message>
     <message>
         <source>Largest first</source>
-        <translation>Önce en büyük</translation>
+        <translation>Büyükten küçüğe</translation>
     </message>
     <message>
         <source>Smallest first</source>
-        <translation>Önce en küçük</translation>
-    </message>
-    <message>
-        <source>Most money × age first</source>
-        <translation>Önce en çok tutar × süre</translation>
-    </message>
-    <message>
-        <source>Order: %1</source>
-        <translation>Sıra: %1</translation>
-    </message>
-    <message>
-        <source>Nothing unknown is left here.</source>
-        <translation>Burada belirsiz ödeme kalmadı.</translation>
-    </message>
-    <message>
-        <source>Show all unknown payments again.</source>
-        <translation>Bütün belirsiz ödemeleri yeniden gösterin.</translation>
+        <translation>Küçükten büyüğe</translation>
     </message>
     <message>
         <source>Show all</source>
         <translation>Tümünü göster</translation>
     </message>
     <message>
-        <source>No unknown payments.</source>
-        <translation>Belirsiz ödeme yok.</translation>
-    </message>
-    <message>
         <source>Every payment has a known outcome.</source>
-        <translation>Her ödemenin sonucu biliniyor.</translation>
+        <translation>Tüm ödemelerin sonucu belli.</translation>
     </message>
     <message>
         <source>Select one payment to resolve it.</source>
         <translation>Sonuçlandırmak için tek ödeme seçin.</translation>
-    </message>
-    <message>
-        <source>A request for it is open already.</source>
-        <translation>Bunun için zaten açık bir talep var.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of one cause</source>
-        <translation>
-            <numerusform>tek nedenden %n</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n selected</source>
@@ -10130,52 +10066,8 @@
         </translation>
     </message>
     <message>
-        <source>Ask for the oldest %1 now</source>
-        <translation>En eski %1 ödemeyi şimdi sor</translation>
-    </message>
-    <message>
-        <source>Ask for all %1 now</source>
-        <translation>%1 ödemenin hepsini şimdi sor</translation>
-    </message>
-    <message>
-        <source>Ask now</source>
-        <translation>Şimdi sor</translation>
-    </message>
-    <message>
-        <source>Give back</source>
-        <translation>Geri bırak</translation>
-    </message>
-    <message>
-        <source>Take the oldest %1</source>
-        <translation>En eski %1 ödemeyi üstlen</translation>
-    </message>
-    <message>
-        <source>Take all %1</source>
-        <translation>%1 ödemenin hepsini üstlen</translation>
-    </message>
-    <message>
-        <source>Take</source>
-        <translation>Üstlen</translation>
-    </message>
-    <message>
-        <source>The list is being read.</source>
-        <translation>Liste okunuyor.</translation>
-    </message>
-    <message>
-        <source>What was selected has left the list.</source>
-        <translation>Seçtikleriniz listeden çıktı.</translation>
-    </message>
-    <message>
-        <source>Select payments, or a cause.</source>
-        <translation>Ödemeleri ya da bir nedeni seçin.</translation>
-    </message>
-    <message>
         <source>Select at most %1 payments.</source>
         <translation>En çok %1 ödeme seçin.</translation>
-    </message>
-    <message>
-        <source>Nothing was done.</source>
-        <translation>Hiçbir şey yapılmadı.</translation>
     </message>
     <message>
         <source>Invoice %1</source>
@@ -10191,23 +10083,13 @@
         <source>invoice %1</source>
         <translation>fatura %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n payments, exact</source>
-        <translation>
-            <numerusform>%n ödeme, kesin</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 payments and more</source>
-        <translation>%1 ödeme ve fazlası</translation>
-    </message>
     <message>
         <source>Unknown payments</source>
         <translation>Belirsiz ödemeler</translation>
     </message>
     <message>
         <source>field:value, for example provider:bank or amount&gt;%1</source>
-        <translation>alan:değer, örneğin provider:bank ya da amount&gt;%1</translation>
+        <translation>alan:değer, örneğin provider:bank veya amount&gt;%1</translation>
     </message>
     <message>
         <source>invoice: key: merchant: provider: currency: amount&gt; created: id:</source>
@@ -10218,20 +10100,104 @@
         <translation>Not ekle…</translation>
     </message>
     <message>
-        <source>Hand over…</source>
-        <translation>Devret…</translation>
-    </message>
-    <message>
-        <source>Resolve as charged…</source>
-        <translation>Tahsil edildi olarak sonuçlandır…</translation>
-    </message>
-    <message>
-        <source>Resolve as not charged…</source>
-        <translation>Tahsil edilmedi olarak sonuçlandır…</translation>
-    </message>
-    <message>
         <source>Payments</source>
         <translation>Ödemeler</translation>
+    </message>
+    <message>
+        <source>Highest amount × age first</source>
+        <translation>Tutar × süreye göre</translation>
+    </message>
+    <message>
+        <source>Sort: %1</source>
+        <translation>Sıralama: %1</translation>
+    </message>
+    <message>
+        <source>No Unknown payments match.</source>
+        <translation>Filtreye uyan belirsiz ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Clear the filter to see all Unknown payments.</source>
+        <translation>Tüm belirsiz ödemeler için filtreyi temizleyin.</translation>
+    </message>
+    <message>
+        <source>No Unknown payments.</source>
+        <translation>Belirsiz ödeme yok.</translation>
+    </message>
+    <message>
+        <source>A request for this payment is already open.</source>
+        <translation>Bu ödeme için zaten açık bir talep var.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n with the same cause</source>
+        <translation>
+            <numerusform>aynı nedenli %n ödeme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Inquire oldest %1</source>
+        <translation>En eski %1 ödemeyi sorgula</translation>
+    </message>
+    <message>
+        <source>Inquire all %1</source>
+        <translation>%1 ödemeyi sorgula</translation>
+    </message>
+    <message>
+        <source>Inquire now</source>
+        <translation>Sorgula</translation>
+    </message>
+    <message>
+        <source>Unassign</source>
+        <translation>Atamayı kaldır</translation>
+    </message>
+    <message>
+        <source>Assign oldest %1 to me</source>
+        <translation>En eski %1 ödemeyi üzerime al</translation>
+    </message>
+    <message>
+        <source>Assign all %1 to me</source>
+        <translation>%1 ödemeyi üzerime al</translation>
+    </message>
+    <message>
+        <source>Assign to me</source>
+        <translation>Üzerime al</translation>
+    </message>
+    <message>
+        <source>The list is loading.</source>
+        <translation>Liste yükleniyor.</translation>
+    </message>
+    <message>
+        <source>The selected payments are no longer listed.</source>
+        <translation>Seçilen ödemeler artık listede değil.</translation>
+    </message>
+    <message>
+        <source>Select payments or a cause.</source>
+        <translation>Ödeme veya neden seçin.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed.</source>
+        <translation>Değişiklik yapılmadı.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments in total</source>
+        <translation>
+            <numerusform>Toplam %n ödeme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more payments</source>
+        <translation>En az %1 ödeme</translation>
+    </message>
+    <message>
+        <source>Reassign…</source>
+        <translation>Başkasına ata…</translation>
+    </message>
+    <message>
+        <source>Mark as charged…</source>
+        <translation>Tahsil edildi…</translation>
+    </message>
+    <message>
+        <source>Mark as not charged…</source>
+        <translation>Tahsil edilmedi…</translation>
     </message>
 </context>
 <context>
@@ -10262,11 +10228,11 @@
     </message>
     <message>
         <source>Merchant</source>
-        <translation>Üye iş yeri</translation>
+        <translation>İşyeri</translation>
     </message>
     <message>
         <source>Refund ID</source>
-        <translation>İade no</translation>
+        <translation>İade kimliği</translation>
     </message>
     <message>
         <source>Contact the provider</source>
@@ -10327,7 +10293,7 @@
     </message>
     <message>
         <source>over the limit</source>
-        <translation>sınırın üzerinde</translation>
+        <translation>limit aşıldı</translation>
     </message>
     <message>
         <source>Under 5 min</source>
@@ -10350,12 +10316,12 @@
         <translation>24 sa üzeri</translation>
     </message>
     <message>
-        <source>Money at risk</source>
-        <translation>Risk altındaki para</translation>
+        <source>%1: not available</source>
+        <translation>%1: bilinmiyor</translation>
     </message>
     <message>
-        <source>%1: not known</source>
-        <translation>%1: bilinmiyor</translation>
+        <source>Amount at risk</source>
+        <translation>Riskteki tutar</translation>
     </message>
 </context>
 <context>
@@ -10365,9 +10331,9 @@
         <translation>Belirsiz</translation>
     </message>
     <message numerus="yes">
-        <source>%n payments wait for proof</source>
+        <source>%n payments awaiting an outcome</source>
         <translation>
-            <numerusform>%n ödeme kanıt bekliyor</numerusform>
+            <numerusform>%n ödeme sonuç bekliyor</numerusform>
         </translation>
     </message>
 </context>

@@ -163,7 +163,7 @@ void ApprovalsPage::followRows()
     if (model()->rowOf(opened) < 0 && model()->rowCount() > 0 && (isNewTab || opened.isEmpty()))
         table()->select(model()->recordId(0));
     else if (opened.isEmpty())
-        detail()->showNothing(tr("No request is chosen."), tr("Requests are made from the record of a payment."));
+        detail()->showNothing(tr("No request selected."), tr("Create a request from a payment's details."));
     else if (table()->currentId() != opened)
         table()->select(opened);
 }
@@ -179,12 +179,12 @@ EmptyText ApprovalsPage::emptyText() const
     switch (tab()) {
     case Tab::ForMe:
         if (decides())
-            return {AllDone, tr("Nothing waits for you."), {}, {}};
-        return {AllDone, tr("No request waits."), tr("Requests are decided by finance."), {}};
+            return {AllDone, tr("No requests need your approval."), {}, {}};
+        return {AllDone, tr("No pending requests."), tr("Finance approves requests."), {}};
     case Tab::Mine:
-        return {AllDone, tr("You have no open request."), tr("Ask for a reversal from the record of a payment."), {}};
-    case Tab::Decided: return {NothingYet, tr("Nothing was decided yet."), {}, {}};
-    case Tab::Expired: return {NothingYet, tr("No request has expired."), {}, {}};
+        return {AllDone, tr("You have no open requests."), tr("Request a refund from a payment's details."), {}};
+    case Tab::Decided: return {NothingYet, tr("No decided requests yet."), {}, {}};
+    case Tab::Expired: return {NothingYet, tr("No expired requests."), {}, {}};
     }
     return {};
 }
@@ -195,35 +195,35 @@ QString ApprovalsPage::footnote() const
         return {};
     switch (tab()) {
     case Tab::ForMe:
-        return decides() ? tr("Nothing else waits for you.")
-                         : tr("Nothing else waits.") + u' ' + tr("Requests are decided by finance.");
-    case Tab::Mine: return tr("Another person decides your requests.");
-    case Tab::Decided: return tr("The last %n, newest first.", nullptr, model()->rowCount());
-    case Tab::Expired: return tr("Nothing of this has moved any money.");
+        return decides() ? tr("No other requests need your approval.")
+                         : tr("No other pending requests.") + u' ' + tr("Finance approves requests.");
+    case Tab::Mine: return tr("Another operator must approve your requests.");
+    case Tab::Decided: return tr("Latest %n, newest first.", nullptr, model()->rowCount());
+    case Tab::Expired: return tr("These requests moved no money.");
     }
     return {};
 }
 
 QString ApprovalsPage::countText(std::int64_t /*count*/, bool /*isExact*/) const
 {
-    return decides() ? tr("%n for you", nullptr, m_waiting) : tr("%n wait", nullptr, m_waiting);
+    return decides() ? tr("%n to approve", nullptr, m_waiting) : tr("%n pending", nullptr, m_waiting);
 }
 
 QStringList ApprovalsPage::statusParts() const
 {
     QStringList parts = ListPage::statusParts();
     if (m_mine > 0)
-        parts << tr("%n of yours", nullptr, m_mine);
+        parts << tr("%n of yours open", nullptr, m_mine);
     return parts;
 }
 
 void ApprovalsPage::retranslate()
 {
-    m_tabs->setTabText(static_cast<int>(Tab::ForMe), decides() ? tr("For you") : tr("Waiting"));
-    m_tabs->setTabText(static_cast<int>(Tab::Mine), tr("Yours"));
+    m_tabs->setTabText(static_cast<int>(Tab::ForMe), decides() ? tr("To approve") : tr("Pending"));
+    m_tabs->setTabText(static_cast<int>(Tab::Mine), tr("Mine"));
     m_tabs->setTabText(static_cast<int>(Tab::Decided), tr("Decided"));
     m_tabs->setTabText(static_cast<int>(Tab::Expired), tr("Expired"));
-    m_tabs->setAccessibleName(tr("Which requests"));
+    m_tabs->setAccessibleName(tr("Request filter"));
     m_footnote->setText(footnote());
 }
 

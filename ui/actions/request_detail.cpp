@@ -190,11 +190,11 @@ Tense tenseOf(RequestState state)
 QString entriesTitle(Tense tense)
 {
     switch (tense) {
-    case Tense::Ahead: return RequestDetail::tr("Entries that will be written");
-    case Tense::Done: return RequestDetail::tr("Entries that were written");
+    case Tense::Ahead: return RequestDetail::tr("Entries to be posted");
+    case Tense::Done: return RequestDetail::tr("Posted entries");
     case Tense::Never: break;
     }
-    return RequestDetail::tr("Entries that were asked for, and not written");
+    return RequestDetail::tr("Requested entries, not posted");
 }
 
 // What stands beside the effect: read and pressed, so it is made anew only where it says something else. The effect's
@@ -424,7 +424,7 @@ void RequestDetail::answer(const QString& requestId, const Answer& got)
     m_failure->setVisible(got.failed());
     if (got.failed()) {
         const Problem problem = problemOf(*got.error);
-        const QString what = tr("The request could not be read."), wayOut = problem.whatToDo + u' ' + problem.code;
+        const QString what = tr("Could not load the request."), wayOut = problem.whatToDo + u' ' + problem.code;
         m_failure->setText(what, wayOut);
         if (!m_record || m_record->head.id != requestId)
             showNothing(what, wayOut);
@@ -432,7 +432,7 @@ void RequestDetail::answer(const QString& requestId, const Answer& got)
     }
     std::optional<RequestRecord> read = recordOf(got);
     if (!read)
-        return showNothing(tr("There is no such request."), requestId);
+        return showNothing(tr("Request not found."), requestId);
     if (m_record == read)
         return;
     const bool isSideSame = m_record && sideOf(*m_record) == sideOf(*read);
@@ -471,7 +471,7 @@ void RequestDetail::tick()
                       : head.endedUs > 0           ? formatter().full(head.endedUs)
                                                    : QString());
     const bool forMe = head.mayDecide && waitsForDecision(head.state);
-    m_state->setState(shapeOf(head.state), forMe ? tr("Waits for you") : stateWord(head.state));
+    m_state->setState(shapeOf(head.state), forMe ? tr("Needs your approval") : stateWord(head.state));
 }
 
 void RequestDetail::showEffect()
@@ -479,8 +479,8 @@ void RequestDetail::showEffect()
     const bool open = waitsForDecision(m_record->head.state);
     const bool changed = open && !isSameEffect(m_record->head, m_record->now);
     m_changed->setVisible(changed);
-    m_changed->setText(tr("What this is about has changed since the request."),
-                       tr("It would not do what was asked for any more. Reject it or send it back."));
+    m_changed->setText(tr("The record has changed since this request was made."),
+                       tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
     const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
@@ -496,17 +496,17 @@ void RequestDetail::showEffect()
     m_postings->setPostings(view.postings, view.sums, view.balanced);
     m_postings->setVisible(!view.postings.isEmpty());
     const Tense tense = tenseOf(m_record->head.state);
-    m_changesTitle->setText(tense == Tense::Ahead  ? tr("What changes")
-                            : tense == Tense::Done ? tr("What has changed")
-                                                   : tr("What was asked for, and has not changed"));
+    m_changesTitle->setText(tense == Tense::Ahead  ? tr("Changes")
+                            : tense == Tense::Done ? tr("Applied changes")
+                                                   : tr("Requested changes, not applied"));
     m_entriesTitle->setText(actionKind(m_record->head.kind).object == ActionObject::File
-                                ? tr("Entries are written as each payment ends")
-                            : view.postings.isEmpty() ? tr("No entries are written")
+                                ? tr("Entries are posted as each payment is resolved")
+                            : view.postings.isEmpty() ? tr("No entries are posted")
                                                       : entriesTitle(tense));
     m_entriesWhen->setText(tense == Tense::Ahead ? view.when : QString());
     const QString& kind = m_record->head.kind;
     const bool isFile = actionKind(kind).object == ActionObject::File, isCase = isAboutCase(m_record->head);
-    m_openPayment->setText(isFile ? tr("Open the file") : isCase ? tr("Open the case") : tr("Open the payment"));
+    m_openPayment->setText(isFile ? tr("Open file") : isCase ? tr("Open case") : tr("Open payment"));
     m_openPayment->setVisible(isFile || isCase || !m_record->head.invoice.isEmpty());
 }
 
@@ -528,7 +528,7 @@ void RequestDetail::showSide()
     if (!m_record->evidenceText.isEmpty())
         m_side->addWidget(wrapped(m_record->evidenceText, Face::Second, QFont::Normal, Ink::Second));
     if (m_record->evidenceKind.isEmpty())
-        m_side->addWidget(wrapped(tr("None was attached."), Face::Second, QFont::Normal, Ink::Second));
+        m_side->addWidget(wrapped(tr("None attached."), Face::Second, QFont::Normal, Ink::Second));
     for (const EvidenceFile& file : m_record->files) {
         auto* card = new EvidenceCard(file);
         connect(card->openButton(), &Button::clicked, this, [this, file] { openEvidence(file); });
@@ -540,7 +540,7 @@ void RequestDetail::showSide()
         for (const RequestHead& other : m_record->others)
             m_side->addWidget(wrapped(otherLine(other), Face::Second, QFont::Normal, Ink::Second));
         if (m_record->others.isEmpty())
-            m_side->addWidget(wrapped(tr("No other request."), Face::Second, QFont::Normal, Ink::Second));
+            m_side->addWidget(wrapped(tr("No other requests."), Face::Second, QFont::Normal, Ink::Second));
     }
     heading(tr("History"));
     auto* facts = new FactsList;
@@ -559,20 +559,20 @@ QString RequestDetail::blockedBy() const
 {
     const RequestHead& head = m_record->head;
     if (!m_session->state().reads())
-        return tr("Not connected: what is shown may be old, and nothing can be decided.");
+        return tr("Not connected. This request may be out of date, and approval is unavailable.");
     if (head.id != m_wanted)
-        return tr("The chosen request is still being read.");
+        return tr("The selected request is still loading.");
     if (!waitsForDecision(head.state))
         return stateSentence(*m_record);
     if (head.isMine)
-        return tr("You made this request; another person must decide.");
+        return tr("You cannot approve your own request.");
     if (const QString why = whyNot(m_session->facts().role, u"finance"_s); !why.isEmpty())
         return why;
     if (head.state == RequestState::SentBack)
         return stateSentence(*m_record);
     if (!head.mayDecide)
-        return head.decidersSoFar > 0 ? tr("You have approved it; another decider must follow.")
-                                      : tr("It is above what your role may decide.");
+        return head.decidersSoFar > 0 ? tr("You approved this request. It needs another approver.")
+                                      : tr("The amount exceeds your approval limit.");
     return {};
 }
 
@@ -595,14 +595,13 @@ void RequestDetail::showFooter()
     m_withdraw->setEnabled(m_session->state().reads() && !underWay && head.id == m_wanted);
     m_note->setText(!blocked.isEmpty() ? blocked
                     : head.kind == u"reverse_payment"_s
-                        ? tr("You decide as %1. A refund cannot be taken back; a reversal cannot be reversed.")
-                              .arg(m_session->facts().login)
-                        : tr("You decide as %1. It cannot be taken back.").arg(m_session->facts().login));
+                        ? tr("You are approving as %1. A refund cannot be undone.").arg(m_session->facts().login)
+                        : tr("You are approving as %1. This cannot be undone.").arg(m_session->facts().login));
     m_note->setToolTip(m_note->text());
     m_unchanged->setText(!open || !m_record->now.contains(u"effectHash"_s) || m_changed->isVisibleTo(this)
                              ? QString()
-                             : tr("Unchanged since the request, version %1").arg(head.objectVersion));
-    m_hash->setText(tr("effect %1", "a hash").arg(shortHash(head.effectHash)));
+                             : tr("Unchanged since requested, version %1").arg(head.objectVersion));
+    m_hash->setText(tr("checksum %1", "a hash").arg(shortHash(head.effectHash)));
     m_hash->setToolTip(head.effectHash);
 }
 
@@ -670,7 +669,7 @@ void RequestDetail::retranslate()
 {
     m_sendBack->setText(tr("Send back…"));
     m_reject->setText(tr("Reject…"));
-    m_withdraw->setText(tr("Withdraw the request"));
+    m_withdraw->setText(tr("Withdraw request"));
     setAccessibleName(tr("Request"));
     if (m_record) {
         showRecord();

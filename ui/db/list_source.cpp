@@ -76,7 +76,7 @@ void ListSource::send(Asked& asked)
             this,
             [this, id = request.id] {
                 if (m_asked.remove(id) > 0)
-                    Q_EMIT pageFailed({id, tr("The filter cannot be read."), tr("Write it again, or clear it."), {}});
+                    Q_EMIT pageFailed({id, tr("The filter is not valid."), tr("Correct or clear the filter."), {}});
             },
             Qt::QueuedConnection);
         return;

@@ -20,17 +20,16 @@ Problem problemOf(const Error& error)
     const QString code = QString::fromStdString(error.sqlState);
     const QString detail = QString::fromStdString(error.detail);
     if (code == u"57014"_s && error.detail == kStoppedByReader)
-        return {Words::tr("You stopped the search."), Words::tr("Narrow the filter, or try again."), {}};
+        return {Words::tr("Search cancelled."), Words::tr("Narrow the filter, or try again."), {}};
     if (code == u"57014"_s)
-        return {Words::tr("Stopped: the search took longer than 5 s."),
+        return {Words::tr("The search reached its 5 s timeout."),
                 Words::tr("Nothing was changed. Narrow the filter, or try again."), code};
     if (error.code == ErrorCode::PermissionDenied)
-        return {Words::tr("Your role may not read this."), Words::tr("Ask an admin to look at your role."), code};
+        return {Words::tr("Your role cannot view this data."), Words::tr("Ask an admin for access."), code};
     if (error.code == ErrorCode::DatabaseUnavailable)
-        return {Words::tr("The connection was lost while reading."),
-                Words::tr("Nothing was changed. It is read again when the connection is back."), code};
-    return {Words::tr("The database could not answer."), Words::tr("Nothing was changed. It said: %1").arg(detail),
-            code};
+        return {Words::tr("The database connection was lost."),
+                Words::tr("Nothing was changed. The data reloads when the connection returns."), code};
+    return {Words::tr("The database query failed."), Words::tr("Nothing was changed. Details: %1").arg(detail), code};
 }
 
 } // namespace tekil::ui

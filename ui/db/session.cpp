@@ -262,7 +262,7 @@ void Session::watch()
 {
     const auto now = bootTime();
     if (m_state.reads() && now - m_heardAt > kSilence) {
-        onLost(tr("no answer for 8 s"));
+        onLost(tr("no response for 8 s"));
         m_listener->wire().breakOff();
     }
     for (Worker* one : m_workers) {

@@ -73,7 +73,7 @@ QString growthText(std::int64_t bytes)
 QVector<Column> instanceColumns()
 {
     return {
-        {u"state"_s, Text::tr("State"), ColumnKind::State, 128},
+        {u"state"_s, Text::tr("Status"), ColumnKind::State, 128},
         {u"readiness"_s, Text::tr("Readiness"), ColumnKind::State, 148},
         {u"engine"_s, Text::tr("Engine"), ColumnKind::Key, 200},
         {u"heartbeat"_s, Text::tr("Heartbeat"), ColumnKind::Age, 92},

@@ -118,7 +118,7 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
     retranslate();
-    showNotice(tr("No account is chosen."), tr("Choose one in the list, or find one with Ctrl+K."));
+    showNotice(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
 }
 
 AccountDetail::~AccountDetail()
@@ -253,7 +253,7 @@ void AccountDetail::open(std::int64_t accountId)
     m_wanted = accountId;
     m_record.reset();
     hideLegs();
-    showNotice(tr("Account %1 is being read").arg(accountId), {});
+    showNotice(tr("Loading account %1").arg(accountId), {});
     const LedgerScope scope{m_wanted, m_untilUs};
     m_model->startOver({scope.text(), m_table->sortColumn(), m_table->sortOrder()});
     ask();
@@ -306,7 +306,7 @@ void AccountDetail::answer(std::int64_t accountId, const Answer& got)
     std::optional<AccountRecord> read = recordOf(got.rows);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("There is no account %1.").arg(accountId), tr("Choose one in the list."));
+        return showNotice(tr("Account %1 not found.").arg(accountId), tr("Select one in the list."));
     }
     m_record = std::move(read);
     showRecord();
@@ -384,17 +384,17 @@ void AccountDetail::showAsOf()
     if (m_model->rowCount() > 0)
         balance = amountAt(*m_model, 0, m_model->columnOf(u"balance"_s))->minor;
     m_ledgerScope->setText(
-        tr("before %1: posted %2").arg(moment, formatter().money(balance, m_record->exponent, m_record->currency)));
+        tr("before %1: balance %2").arg(moment, formatter().money(balance, m_record->exponent, m_record->currency)));
 }
 
 void AccountDetail::showEmptyText()
 {
     if (m_untilUs == 0)
         return m_table->setEmptyText(
-            {EmptyText::Kind::NothingYet, tr("Nothing was ever posted here."), tr("The balance is zero."), {}});
+            {EmptyText::Kind::NothingYet, tr("This account has no entries."), tr("The balance is zero."), {}});
     m_table->setEmptyText({EmptyText::Kind::NothingMatches,
-                           tr("Nothing was posted before %1.").arg(formatter().full(m_untilUs)),
-                           tr("The balance was zero then."), tr("Show all entries")});
+                           tr("No entries before %1.").arg(formatter().full(m_untilUs)),
+                           tr("The balance was zero at that time."), tr("Show all entries")});
 }
 
 void AccountDetail::applyAsOf(const QString& text)
@@ -448,7 +448,7 @@ void AccountDetail::showLegs(const Rows& rows)
     m_payment = payment.toString();
     m_toPayment->setVisible(payment.isValid());
     m_other = others.size() == 1 ? others.front() : 0;
-    m_toOther->setText(tr("Open account %1").arg(m_other));
+    m_toOther->setText(tr("View account %1").arg(m_other));
     m_toOther->setVisible(m_other != 0);
     m_legsPanel->show();
 }
@@ -474,10 +474,10 @@ QString AccountDetail::statusPart() const
     const QString shown = formatter().count(m_model->rowCount());
     const auto total = m_model->total();
     if (m_untilUs != 0)
-        return total && total->exact ? tr("Ledger %1 entries").arg(shown) : tr("Ledger %1 entries and more").arg(shown);
+        return total && total->exact ? tr("Entries: %1").arg(shown) : tr("Entries: %1 or more").arg(shown);
     if (m_record->check.minor.isEmpty())
-        return tr("Ledger %1 entries and more").arg(shown);
-    return tr("Ledger %1 of %2 entries").arg(shown, formatter().count(m_record->check.entries));
+        return tr("Entries: %1 or more").arg(shown);
+    return tr("Entries: %1 of %2").arg(shown, formatter().count(m_record->check.entries));
 }
 
 void AccountDetail::retranslate()
@@ -489,7 +489,7 @@ void AccountDetail::retranslate()
     m_table->mainView()->setAccessibleName(tr("Ledger"));
     m_asOf->setPlaceholderText(tr("as of 2026-03-04 14:00"));
     m_asOf->setAccessibleName(tr("As of"));
-    m_asOf->setToolTip(tr("A day, or a day and a time: 2026-03-04 14:00, today, yesterday"));
+    m_asOf->setToolTip(tr("A date, with an optional time: 2026-03-04 14:00, today, yesterday"));
     m_toPayment->setText(tr("Open payment"));
 }
 
@@ -502,7 +502,7 @@ void AccountDetail::changeEvent(QEvent* event)
     m_held->relabel();
     retranslate();
     if (m_wanted == 0)
-        return showNotice(tr("No account is chosen."), tr("Choose one in the list, or find one with Ctrl+K."));
+        return showNotice(tr("No account selected."), tr("Select one in the list, or search with Ctrl+K."));
     m_model->refresh(); // rows say some things in words; the old ones stay until the new are there
     if (m_record)
         showRecord();

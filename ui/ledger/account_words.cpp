@@ -45,14 +45,14 @@ QString modeSentence(const AccountRecord& record)
     const bool overdraws = record.mayOverdraw;
     switch (record.mode) {
     case PostingMode::Plain: break;
-    case PostingMode::Sharded: return Words::tr("sharded in %1, may not be overdrawn").arg(record.shards);
+    case PostingMode::Sharded: return Words::tr("%1 shards, no overdraft").arg(record.shards);
     case PostingMode::AppendOnly:
         return record.unfoldedMinor == 0
-                   ? Words::tr("append-only, all credits folded")
-                   : Words::tr("append-only, %1 of it not folded in yet")
+                   ? Words::tr("append-only, all credits consolidated")
+                   : Words::tr("append-only, %1 not yet consolidated")
                          .arg(formatter().money(record.unfoldedMinor, record.exponent, record.currency));
     }
-    return overdraws ? Words::tr("plain account, may be overdrawn") : Words::tr("plain account, may not be overdrawn");
+    return overdraws ? Words::tr("standard account, overdraft allowed") : Words::tr("standard account, no overdraft");
 }
 
 } // namespace
@@ -84,7 +84,7 @@ QString entryWord(const QString& kind)
     if (kind == u"funding"_s)
         return Words::tr("funding");
     if (kind == u"reversal"_s)
-        return Words::tr("reversal");
+        return Words::tr("refund");
     if (kind == u"resolution"_s)
         return Words::tr("resolution");
     if (kind == u"transfer"_s)
@@ -139,7 +139,7 @@ QString holdsOf(const AccountRecord& record)
         parts << Words::tr("%n active, %1", "reservations and their sum", static_cast<int>(record.held.size()))
                      .arg(formatter().money(record.reservedMinor, record.exponent, record.currency));
     if (!record.ended.isEmpty())
-        parts << Words::tr("%n ended lately", "reservations", static_cast<int>(record.ended.size()));
+        parts << Words::tr("%n recently ended", "reservations", static_cast<int>(record.ended.size()));
     return parts.join(u" · "_s);
 }
 
@@ -149,9 +149,9 @@ QString outcomeOf(const Hold& hold, std::int64_t nowUs)
     switch (hold.state) {
     case ReservationState::Active:
         if (hold.isRefund)
-            return Words::tr("refund is %1").arg(state);
-        return hold.holder == PaymentState::Unknown ? Words::tr("proof only: payment is %1").arg(state)
-                                                    : Words::tr("payment is %1").arg(state);
+            return Words::tr("refund %1").arg(state);
+        return hold.holder == PaymentState::Unknown ? Words::tr("awaiting outcome: payment %1").arg(state)
+                                                    : Words::tr("payment %1").arg(state);
     case ReservationState::Finalized:
         return hold.isRefund ? Words::tr("refunded %1").arg(moment) : Words::tr("completed %1").arg(moment);
     case ReservationState::Released:
@@ -183,15 +183,14 @@ QString checkSentence(const AccountRecord& record)
 {
     const QString stored = money(record.postedMinor, record);
     switch (checkStateOf(record)) {
-    case CheckState::Equal: return Words::tr("Running balance equals the stored balance %1").arg(stored);
+    case CheckState::Equal: return Words::tr("Running balance matches the stored balance %1").arg(stored);
     case CheckState::Wrong:
         return record.check.minor.isEmpty() || record.check.minor == record.postedMinor
-                   ? Words::tr("The books do not balance here: the stored balance %1 is not what the entries say")
-                         .arg(stored)
-                   : Words::tr("The stored balance %1 is not what the entries say: %2")
+                   ? Words::tr("Out of balance: the stored balance %1 does not match the entries").arg(stored)
+                   : Words::tr("The stored balance %1 does not match the sum of entries, %2")
                          .arg(stored, money(record.check.minor, record));
-    case CheckState::Unsure: return Words::tr("The entries are being added up anew");
-    case CheckState::TooMany: return Words::tr("Not checked now: no engine has added up its entries lately");
+    case CheckState::Unsure: return Words::tr("Recalculating the balance");
+    case CheckState::TooMany: return Words::tr("Not checked: no engine has verified this account recently");
     }
     return {};
 }
@@ -200,7 +199,7 @@ QString checkNote(const AccountRecord& record)
 {
     if (checkStateOf(record) == CheckState::TooMany)
         return {};
-    return Words::tr("%1 checked %2", "entries, and when")
+    return Words::tr("%1 checked at %2", "entries, and when")
         .arg(entriesText(record.check.entries), formatter().shortTime(record.check.checkedUs));
 }
 
@@ -209,13 +208,14 @@ QString sentenceOf(const AccountFilterProblem& problem)
     using Kind = AccountFilterProblem::Kind;
     switch (problem.kind) {
     case Kind::NotAField:
-        return Words::tr("“%1” is not a field; there are account, owner, kind, currency and state.").arg(problem.word);
-    case Kind::ValueMissing: return Words::tr("“%1:” wants a value after the colon.").arg(problem.word);
-    case Kind::NotANumber: return Words::tr("“%1” is not an account; write 101 or 101..199.").arg(problem.word);
-    case Kind::NotAKind: return Words::tr("“%1” is not a kind: customer, merchant or system.").arg(problem.word);
+        return Words::tr("“%1” is not a field. Use account, owner, kind, currency or state.").arg(problem.word);
+    case Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word);
+    case Kind::NotANumber: return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word);
+    case Kind::NotAKind:
+        return Words::tr("“%1” is not an account kind. Use customer, merchant or system.").arg(problem.word);
     case Kind::NotACurrency: return Words::tr("“%1” is not a currency.").arg(problem.word);
-    case Kind::NotAState: return Words::tr("“%1” is not a state: open or closed.").arg(problem.word);
-    case Kind::Twice: return Words::tr("“%1” says again what another word says.").arg(problem.word);
+    case Kind::NotAState: return Words::tr("“%1” is not a status. Use open or closed.").arg(problem.word);
+    case Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word);
     }
     return {};
 }
@@ -223,8 +223,8 @@ QString sentenceOf(const AccountFilterProblem& problem)
 QString sentenceOf(AsOfProblem problem)
 {
     switch (problem) {
-    case AsOfProblem::NotAMoment: return Words::tr("Write a day, or a day and a time: 2026-03-04 14:00.");
-    case AsOfProblem::InTheFuture: return Words::tr("This has not come yet.");
+    case AsOfProblem::NotAMoment: return Words::tr("Enter a date, with an optional time: 2026-03-04 14:00.");
+    case AsOfProblem::InTheFuture: return Words::tr("This date is in the future.");
     }
     return {};
 }

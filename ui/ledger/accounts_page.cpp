@@ -96,12 +96,10 @@ void AccountsPage::showBooks()
 EmptyText AccountsPage::emptyText() const
 {
     if (filter().isEmpty())
-        return {EmptyText::Kind::NothingYet,
-                tr("There are no accounts yet."),
-                tr("One is opened with tekild admin account open."),
-                {}};
+        return {
+            EmptyText::Kind::NothingYet, tr("No accounts yet."), tr("Open one with tekild admin account open."), {}};
     return {EmptyText::Kind::NothingMatches, tr("No account matches %1.").arg(filter()),
-            tr("Clear the filter with Esc to see all."), tr("Clear filter")};
+            tr("Press Esc to clear the filter."), tr("Clear filter")};
 }
 
 QString AccountsPage::matchText() const
@@ -116,7 +114,7 @@ QString AccountsPage::countText(std::int64_t /*count*/, bool isExact) const
     const auto total = model()->total();
     const QString shown = formatter().count(model()->rowCount());
     return total ? tr("%1 of %2%3 accounts").arg(shown, isExact ? QString() : u"~"_s, formatter().count(total->count))
-                 : tr("%1 accounts and more").arg(shown);
+                 : tr("%1 or more accounts").arg(shown);
 }
 
 QStringList AccountsPage::statusParts() const

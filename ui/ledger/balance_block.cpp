@@ -132,7 +132,7 @@ void BalanceBlock::paintBar(QPainter& painter, const QRect& room) const
     const int baseline = baselineOf(QRect(room.left(), bar.bottom() + px(2), 1, px(20)));
     if (!held) {
         drawRing(painter, bar, 1, px(2), t.lineStrong);
-        painter.drawText(QPoint(room.left(), baseline), tr("no share to show"));
+        painter.drawText(QPoint(room.left(), baseline), tr("no balance to chart"));
         return;
     }
     const int gap = *held > 0 && *held < 1000 ? px(kGapOfBar) : 0;

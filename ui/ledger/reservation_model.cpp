@@ -20,14 +20,14 @@ QVector<Column> reservationColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("ReservationColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "State")), ColumnKind::Reservation, 112, false, false,
-         false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Status")), ColumnKind::Reservation, 112, false,
+         false, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Amount")), ColumnKind::Money, 92},
         {u"currency"_s, {}, ColumnKind::Currency, 44},
         {u"age"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Age")), ColumnKind::Age, 104},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice")), ColumnKind::Text, 110},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Payment")), ColumnKind::Id, 88},
-        {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Freed by")), ColumnKind::Text, 200},
+        {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 200},
     };
     columns[InvoiceAt].dropOrder = 2;
     columns[PaymentAt].dropOrder = 1;

@@ -272,8 +272,8 @@ QString ListPage::obstacle() const
     if (QString role = whyNot(m_session->facts().role, u"operations"_s); !role.isEmpty())
         return role;
     if (isSending())
-        return tr("What was done last is on its way.");
-    return m_session->state().reads() ? QString() : tr("Not connected: nothing can be done now.");
+        return tr("The previous action is still in progress.");
+    return m_session->state().reads() ? QString() : tr("Not connected. Actions are unavailable.");
 }
 
 void ListPage::submit(const Act& act, std::function<void(const ActState&)> then)

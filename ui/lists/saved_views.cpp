@@ -115,8 +115,8 @@ void ViewsButton::fill()
         m_menu->addSeparator();
     }
     m_name = new QLineEdit; // the action deletes it with the menu's next filling
-    m_name->setPlaceholderText(tr("name for what is shown now, then Enter"));
-    m_name->setAccessibleName(tr("Save as a view"));
+    m_name->setPlaceholderText(tr("Name this view, then press Enter"));
+    m_name->setAccessibleName(tr("Save view"));
     m_name->setMinimumWidth(px(280));
     m_name->setMaxLength(60);
     connect(m_name, &QLineEdit::returnPressed, this, [this] {

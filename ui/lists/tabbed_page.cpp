@@ -66,7 +66,7 @@ void TabbedPage::goTo(const PagePlace& place)
 void TabbedPage::retranslate()
 {
     m_header.retranslate(word());
-    m_tabs->setAccessibleName(tr("Parts of the page"));
+    m_tabs->setAccessibleName(tr("Page tabs"));
     for (int tab = 0; tab < m_pages->count(); ++tab)
         m_tabs->setTabText(tab, static_cast<DeskPage*>(m_pages->widget(tab))->word());
 }

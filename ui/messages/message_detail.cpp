@@ -178,7 +178,7 @@ void MessageDetail::retranslate()
     else if (m_isGone)
         showNotice(tr("This message has been delivered or discarded."), tr("Select a message in the list."));
     else
-        showNotice(tr("No message is selected."), tr("Select a message in the list."));
+        showNotice(tr("No message selected."), tr("Select a message in the list."));
 }
 
 } // namespace tekil::ui::messages

@@ -49,7 +49,7 @@ QString errorIn(const QString& field, const QString& value)
     if (field == u"type"_s && !types().contains(value))
         return Text::tr("“%1” is not a message type, such as payment.completed.").arg(value);
     if (field == u"payment"_s && !isUuid(value))
-        return Text::tr("“%1” is not a complete payment id.").arg(value);
+        return Text::tr("“%1” is not a complete payment ID.").arg(value);
     return {};
 }
 

@@ -14,7 +14,7 @@ namespace {
 QVector<Column> columnsWith(const QString& timeTitle, int timeWidth)
 {
     return {{.id = u"state"_s,
-             .title = MessageSource::tr("State"),
+             .title = MessageSource::tr("Status"),
              .kind = ColumnKind::State,
              .width = 112,
              .frozen = true,

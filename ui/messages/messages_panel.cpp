@@ -54,15 +54,14 @@ void MessagesPanel::refreshRows()
 EmptyText MessagesPanel::emptyText() const
 {
     if (!filter().isEmpty())
-        return {
-            EmptyText::Kind::NothingMatches, tr("No message matches %1.").arg(filter()), {}, tr("Clear the filter")};
+        return {EmptyText::Kind::NothingMatches, tr("No message matches %1.").arg(filter()), {}, tr("Clear filter")};
     if (m_list == MessageList::Parked)
         return {EmptyText::Kind::AllDone,
-                tr("No message is parked."),
+                tr("No parked messages."),
                 tr("A message is parked when its automatic retries run out."),
                 {}};
     return {EmptyText::Kind::AllDone,
-            tr("No message is waiting."),
+            tr("No waiting messages."),
             tr("Delivered webhooks appear in each payment's timeline."),
             {}};
 }
@@ -90,7 +89,7 @@ void MessagesPanel::updateActions()
     for (const QString& action : {u"retry"_s, u"discard"_s})
         acts()->setAllowed(action, reason.isEmpty() && selected > 0);
     if (reason.isEmpty() && selected == 0 && model()->rowCount() > 0)
-        reason = tr("No message is selected.");
+        reason = tr("No message selected.");
     acts()->setReason(reason);
 }
 

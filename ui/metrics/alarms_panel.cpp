@@ -16,7 +16,7 @@ constexpr std::int64_t kContextSeconds = 90; // shown before and after an alarm
 
 QVector<Column> columns()
 {
-    return {{u"state"_s, AlarmsPanel::tr("State"), ColumnKind::State, 120},
+    return {{u"state"_s, AlarmsPanel::tr("Status"), ColumnKind::State, 120},
             {u"priority"_s, AlarmsPanel::tr("Priority"), ColumnKind::Number, 72},
             {u"alarm"_s, AlarmsPanel::tr("Alarm and peak value"), ColumnKind::Text, 340},
             {u"raised"_s, AlarmsPanel::tr("Raised"), ColumnKind::Text, 160},

@@ -30,7 +30,7 @@ QVector<Column> columns()
     return {{u"alarm"_s, ThresholdsPanel::tr("Alarm"), ColumnKind::Text, 200},
             {u"priority"_s, ThresholdsPanel::tr("Priority"), ColumnKind::Number, 68},
             {u"threshold"_s, ThresholdsPanel::tr("Threshold"), ColumnKind::Text, 100},
-            {u"requested"_s, ThresholdsPanel::tr("Awaiting approval"), ColumnKind::Text, 130},
+            {u"requested"_s, ThresholdsPanel::tr("Pending approval"), ColumnKind::Text, 130},
             {u"delay"_s, ThresholdsPanel::tr("Delay"), ColumnKind::Text, 76},
             {u"clears"_s, ThresholdsPanel::tr("Clears at"), ColumnKind::Text, 190},
             {u"step"_s, ThresholdsPanel::tr("Next step"), ColumnKind::Text, 400}};
@@ -95,7 +95,8 @@ void ThresholdsPanel::updateFooter()
     const QString& role = m_session->facts().role;
     const bool pending = selected() && !selected()->isNull(RequestId);
     const bool mayRequest = role == u"admin"_s || role == u"finance"_s;
-    m_footer.text->setText(tr("An admin or finance user requests a change, and another finance user approves it."));
+    m_footer.text->setText(
+        tr("An admin or finance operator requests a change, and another finance operator approves it."));
     m_footer.action->setText(pending ? tr("Show request") : tr("Change threshold…"));
     m_footer.action->setEnabled(selected() && m_session->state().reads() && (pending || mayRequest));
 }

@@ -76,7 +76,7 @@ void EngineList::paintEvent(QPaintEvent*)
         painter.setFont(faceFont(Face::Second));
         painter.setPen(t.ink2);
         painter.drawText(QRect(px(16), headHeight(), width() - px(32), px(40)), Qt::AlignLeft | Qt::TextWordWrap,
-                         tr("No engine was at work here in the last day."));
+                         tr("No engine has run in the last 24 hours."));
         return;
     }
     const int room = std::max(1, (height() - headHeight()) / rowHeight());

@@ -190,9 +190,9 @@ void OverviewPage::take(const Answer& answer, charts::TimeRange range)
         // A lost connection is told by the window's own band.
         const bool lost = answer.error->code == ErrorCode::DatabaseUnavailable;
         m_failure->setVisible(!lost);
-        const QString again = m_reading ? tr("What is shown is older. It is read again every second. %1")
-                                        : tr("It is read again every second. %1");
-        m_failure->setText(tr("The overview could not be read."),
+        const QString again = m_reading ? tr("Showing older data. Retrying every second. %1")
+                                        : tr("Retrying every second. %1");
+        m_failure->setText(tr("Could not load the overview."),
                            again.arg(QString::fromStdString(answer.error->sqlState)));
     } else {
         m_failure->hide();
@@ -219,8 +219,8 @@ void OverviewPage::show()
     m_hatch->setVisible(!isCurrent(this));
     const bool old = m_reading && (!isCurrent(this) || m_session->isPaused());
     m_scope->setText(old         ? tr("as of %1").arg(formatter().shortTime(m_reading->serverNowUs))
-                     : m_reading ? tr("all engines, now and the last minute")
-                                 : tr("is being read"));
+                     : m_reading ? tr("all engines, now and in the last minute")
+                                 : tr("loading"));
     if (!m_reading)
         return;
     const std::int64_t now = shownAtUs();
@@ -245,14 +245,14 @@ QStringList OverviewPage::statusParts() const
     for (const StateCount& one : m_reading->counts)
         all += one.payments;
     return {tr("%1 payments").arg(formatter().count(all)),
-            tr("%n engines run", nullptr, static_cast<int>(m_reading->running))};
+            tr("%n engines running", nullptr, static_cast<int>(m_reading->running))};
 }
 
 void OverviewPage::retranslate()
 {
     m_title->setText(tr("Overview"));
-    m_flowTitle->setText(tr("Payments now"));
-    m_flowScope->setText(tr("flow of the last minute; line width follows the flow"));
+    m_flowTitle->setText(tr("Live payments"));
+    m_flowScope->setText(tr("last minute; thicker lines carry more payments"));
     show();
 }
 

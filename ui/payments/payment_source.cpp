@@ -55,13 +55,13 @@ QVector<Column> paymentColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("PaymentColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "State")), ColumnKind::State, 136, true, false, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 136, true, false, false},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true, false, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Amount")), ColumnKind::Money, 92, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
         {u"created"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Created")), ColumnKind::Time, 102, false, true, true},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Invoice")), ColumnKind::Text, 132},
-        {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Key")), ColumnKind::Key, 104},
+        {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Idempotency key")), ColumnKind::Key, 104},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Merchant")), ColumnKind::Text, 82},
         {u"customer"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Customer")), ColumnKind::Text, 110},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Provider")), ColumnKind::Text, 90},

@@ -62,22 +62,22 @@ EmptyText PaymentsPage::emptyText() const
 {
     if (filter().isEmpty())
         return {EmptyText::Kind::NothingYet,
-                tr("There are no payments yet."),
-                tr("They appear here as soon as a merchant sends one."),
+                tr("No payments yet."),
+                tr("Payments appear here when a merchant sends one."),
                 {}};
     if (filter().compare(u"state:unknown"_s, Qt::CaseInsensitive) == 0)
-        return {EmptyText::Kind::AllDone, tr("No unknown payments."), tr("Every payment has a known outcome."),
+        return {EmptyText::Kind::AllDone, tr("No Unknown payments."), tr("Every payment has a known outcome."),
                 tr("Clear filter")};
     return {EmptyText::Kind::NothingMatches,
             tr("No payment matches %1.").arg(filterFor(filter(), formatter().language())),
-            tr("Clear the filter with Esc to see all."), tr("Clear filter")};
+            tr("Press Esc to clear the filter."), tr("Clear filter")};
 }
 
 QString PaymentsPage::matchText() const
 {
     const auto total = model()->total();
-    return total && total->exact ? tr("%1 match").arg(formatter().count(total->count))
-                                 : tr("more than %1 match").arg(formatter().count(model()->rowCount()));
+    return total && total->exact ? tr("%1 found").arg(formatter().count(total->count))
+                                 : tr("more than %1 found").arg(formatter().count(model()->rowCount()));
 }
 
 QString PaymentsPage::countText(std::int64_t count, bool isExact) const
@@ -87,7 +87,7 @@ QString PaymentsPage::countText(std::int64_t count, bool isExact) const
     if (isExact && count <= model()->rowCount())
         return tr("%n payments", nullptr, model()->rowCount());
     return total ? tr("%1 of %2%3 payments").arg(shown, isExact ? QString() : u"~"_s, formatter().count(total->count))
-                 : tr("%1 payments and more").arg(shown);
+                 : tr("%1 or more payments").arg(shown);
 }
 
 FindHit PaymentsPage::hitOf(const Row& row, const QString& by)
@@ -107,8 +107,8 @@ FindHit PaymentsPage::hitOf(const Row& row, const QString& by)
 QString PaymentsPage::knownAs(const QString& code)
 {
     return code == u"refund"_s        ? tr("refund")
-           : code == u"refused_key"_s ? tr("had paid it when this key came")
-                                      : tr("reference");
+           : code == u"refused_key"_s ? tr("already paid this key's invoice")
+                                      : tr("provider reference");
 }
 
 void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer&)> then)
@@ -119,13 +119,13 @@ void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer
     QStringList by;
     if (Uuid::fromText(wanted.toStdString())) {
         queries += kept({statement(sql::console::payments::findOperation, {{u":operation_id"_s, wanted}})});
-        by << tr("operation");
+        by << tr("payment ID");
     }
     queries += kept({statement(sql::console::payments::findKey, {{u":key"_s, wanted}})});
     queries << statement(sql::console::payments::findInvoice,
                          {{u":prefix"_s, likeEscaped(wanted) + u'%'}, {u":exact"_s, wanted}});
     queries += kept({statement(sql::console::payments::findCustomer, {{u":customer"_s, wanted}})});
-    by << tr("key") << tr("invoice") << tr("customer");
+    by << tr("idempotency key") << tr("invoice") << tr("customer");
     m_find = session()->ask(Lane::Inspector, queries, this, [this, wanted, by, then](const Answer& got) {
         FindAnswer answer;
         if (got.failed()) {

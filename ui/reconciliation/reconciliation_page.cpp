@@ -160,7 +160,7 @@ FileOffer ReconciliationPage::offerFor(const QStringList& paths) const
     if (!why.isEmpty())
         return {false, why};
     if (std::any_of(paths.begin(), paths.end(), [](const QString& path) { return !QFileInfo(path).isFile(); }))
-        return {false, tr("Only files can be imported, no folders.")};
+        return {false, tr("Folders cannot be imported. Drop files instead.")};
     return {true, tr("Drop to import %n files", nullptr, static_cast<int>(paths.size()))};
 }
 
@@ -175,7 +175,7 @@ void ReconciliationPage::chooseFiles()
     if (!m_toImport->isEnabled())
         return;
     auto* chooser = new QFileDialog(this, tr("Import settlement files"));
-    chooser->setLabelText(QFileDialog::Accept, tr("Look at them"));
+    chooser->setLabelText(QFileDialog::Accept, tr("Preview"));
     chooser->setAttribute(Qt::WA_DeleteOnClose);
     chooser->setFileMode(QFileDialog::ExistingFiles);
     connect(chooser, &QFileDialog::filesSelected, this, &ReconciliationPage::takeFiles);
@@ -194,7 +194,7 @@ void ReconciliationPage::showScope()
     const CaseCounts& counts = m_cases->counts();
     QStringList parts;
     if (counts.open > 0)
-        parts << tr("%n cases wait", nullptr, counts.open);
+        parts << tr("%n open cases", nullptr, counts.open);
     if (!counts.atRisk.isEmpty()) {
         const Amount& first = counts.atRisk.front();
         parts << tr("%1 at risk", "an amount").arg(formatter().money(first.minor, first.exponent, first.currency))

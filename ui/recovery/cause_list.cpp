@@ -205,11 +205,11 @@ void CauseList::showRows()
     for (const Cause& cause : m_reading.causes)
         show(cause.key(), whyOf(cause),
              periodOf(cause, m_nowUs) + u" · "_s
-                 + tr("%n payments, one cause", nullptr, static_cast<int>(cause.sums.payments)),
+                 + tr("%n payments, same cause", nullptr, static_cast<int>(cause.sums.payments)),
              cause.sums.money);
     if (m_reading.singles.payments > 0 && !m_reading.causes.isEmpty())
-        show(kSingles, tr("Single cases"),
-             tr("%n payments, each needs its own look", nullptr, static_cast<int>(m_reading.singles.payments)),
+        show(kSingles, tr("Other causes"),
+             tr("%n payments to review individually", nullptr, static_cast<int>(m_reading.singles.payments)),
              m_reading.singles.money);
     qDeleteAll(gone);
     setFixedHeight(std::min(rows, kMostRows) * px(kRow));

@@ -33,7 +33,7 @@ QVector<ListOrder> orders()
             {kByTime, Qt::DescendingOrder, PaymentsPanel::tr("Newest first")},
             {kByAmount, Qt::DescendingOrder, PaymentsPanel::tr("Largest first")},
             {kByAmount, Qt::AscendingOrder, PaymentsPanel::tr("Smallest first")},
-            {kByRisk, Qt::DescendingOrder, PaymentsPanel::tr("Most money × age first")}};
+            {kByRisk, Qt::DescendingOrder, PaymentsPanel::tr("Highest amount × age first")}};
 }
 
 } // namespace
@@ -93,7 +93,7 @@ void PaymentsPanel::showOrder()
     for (const ListOrder& one : orders())
         if (one.column == table()->sortColumn() && one.order == table()->sortOrder())
             m_order->setText(one.word);
-    m_order->setAccessibleName(tr("Order: %1").arg(m_order->text()));
+    m_order->setAccessibleName(tr("Sort: %1").arg(m_order->text()));
 }
 
 // The record beside the list offers what resolves it; the same two buttons twice would ask which to press.
@@ -148,9 +148,9 @@ void PaymentsPanel::requery()
 EmptyText PaymentsPanel::emptyText() const
 {
     if (m_causes->hasChoice() || m_risk->chosenAge() || !filter().isEmpty())
-        return {EmptyText::Kind::NothingMatches, tr("Nothing unknown is left here."),
-                tr("Show all unknown payments again."), tr("Show all")};
-    return {EmptyText::Kind::AllDone, tr("No unknown payments."), tr("Every payment has a known outcome."), {}};
+        return {EmptyText::Kind::NothingMatches, tr("No Unknown payments match."),
+                tr("Clear the filter to see all Unknown payments."), tr("Show all")};
+    return {EmptyText::Kind::AllDone, tr("No Unknown payments."), tr("Every payment has a known outcome."), {}};
 }
 
 void PaymentsPanel::onEmptyAction()
@@ -177,7 +177,7 @@ QString PaymentsPanel::whyNotResolved(const Subjects& subjects) const
 {
     if (subjects.rows.size() != 1)
         return tr("Select one payment to resolve it.");
-    return model()->isPending(subjects.rows.front()) ? tr("A request for it is open already.") : QString();
+    return model()->isPending(subjects.rows.front()) ? tr("A request for this payment is already open.") : QString();
 }
 
 void PaymentsPanel::updateActions()
@@ -187,16 +187,16 @@ void PaymentsPanel::updateActions()
     const int many = static_cast<int>(std::min<std::int64_t>(subjects.count, part ? kMostIds : subjects.count));
     const bool back = isAllMine(*model(), subjects.rows, session()->facts().login);
     const QString sum = sumOf(*model(), subjects.rows).text();
-    acts()->setSelectionText(subjects.isCause ? tr("%n of one cause", nullptr, many)
+    acts()->setSelectionText(subjects.isCause ? tr("%n with the same cause", nullptr, many)
                              : many > 0       ? tr("%n selected", nullptr, many) + u"  "_s + sum
                                               : QString());
-    acts()->button(u"ask"_s)->setText(part       ? tr("Ask for the oldest %1 now").arg(formatter().count(many))
-                                      : many > 1 ? tr("Ask for all %1 now").arg(formatter().count(many))
-                                                 : tr("Ask now"));
-    acts()->button(u"take"_s)->setText(back       ? tr("Give back")
-                                       : part     ? tr("Take the oldest %1").arg(formatter().count(many))
-                                       : many > 1 ? tr("Take all %1").arg(formatter().count(many))
-                                                  : tr("Take"));
+    acts()->button(u"ask"_s)->setText(part       ? tr("Inquire oldest %1").arg(formatter().count(many))
+                                      : many > 1 ? tr("Inquire all %1").arg(formatter().count(many))
+                                                 : tr("Inquire now"));
+    acts()->button(u"take"_s)->setText(back       ? tr("Unassign")
+                                       : part     ? tr("Assign oldest %1 to me").arg(formatter().count(many))
+                                       : many > 1 ? tr("Assign all %1 to me").arg(formatter().count(many))
+                                                  : tr("Assign to me"));
     const QString blocked = obstacle();
     const QString unresolved = whyNotResolved(subjects);
     for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s})
@@ -206,9 +206,9 @@ void PaymentsPanel::updateActions()
         acts()->setAllowed(act, unresolved.isEmpty() && blocked.isEmpty());
     }
     acts()->setReason(!blocked.isEmpty()         ? blocked
-                      : many == 0                ? subjects.isCause             ? tr("The list is being read.")
-                                                   : table()->isSelectionAway() ? tr("What was selected has left the list.")
-                                                                                : tr("Select payments, or a cause.")
+                      : many == 0                ? subjects.isCause             ? tr("The list is loading.")
+                                                   : table()->isSelectionAway() ? tr("The selected payments are no longer listed.")
+                                                                                : tr("Select payments or a cause.")
                                      : tooMany ? tr("Select at most %1 payments.").arg(formatter().count(kMostIds))
                       : inspector()->isVisible() ? QString()
                                                  : unresolved);
@@ -248,7 +248,7 @@ void PaymentsPanel::forSubjects(std::function<void(const QStringList&)> then)
     session()->ask(Lane::Read, {*query}, this, [this, then](const Answer& got) {
         if (got.failed()) {
             const Problem problem = problemOf(*got.error);
-            return showResult(MessageBand::Kind::Failed, tr("Nothing was done.") + u' ' + problem.what,
+            return showResult(MessageBand::Kind::Failed, tr("Nothing was changed.") + u' ' + problem.what,
                               problem.whatToDo);
         }
         QStringList all;
@@ -324,8 +324,8 @@ void PaymentsPanel::showTally(Work work, const Tally& tally, bool isQueued)
 
 QString PaymentsPanel::countText(std::int64_t count, bool isExact) const
 {
-    return isExact ? tr("%n payments, exact", nullptr, static_cast<int>(count))
-                   : tr("%1 payments and more").arg(formatter().count(count));
+    return isExact ? tr("%n payments in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more payments").arg(formatter().count(count));
 }
 
 void PaymentsPanel::retranslate()
@@ -335,9 +335,9 @@ void PaymentsPanel::retranslate()
         tr("field:value, for example provider:bank or amount>%1").arg(formatter().amount(100'000, 2)));
     filterField()->setToolTip(tr("invoice: key: merchant: provider: currency: amount> created: id:"));
     acts()->button(u"note"_s)->setText(tr("Add note…"));
-    acts()->button(u"handOver"_s)->setText(tr("Hand over…"));
-    acts()->button(u"charged"_s)->setText(tr("Resolve as charged…"));
-    acts()->button(u"notCharged"_s)->setText(tr("Resolve as not charged…"));
+    acts()->button(u"handOver"_s)->setText(tr("Reassign…"));
+    acts()->button(u"charged"_s)->setText(tr("Mark as charged…"));
+    acts()->button(u"notCharged"_s)->setText(tr("Mark as not charged…"));
     showOrder();
 }
 

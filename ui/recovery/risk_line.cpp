@@ -52,7 +52,7 @@ public:
         setAccessibleName(reading.isRead
                               ? RiskLine::tr("%1: %n payments, %2", nullptr, static_cast<int>(m_sums.payments))
                                     .arg(ageWord(m_age), m_sums.money.text())
-                              : RiskLine::tr("%1: not known").arg(ageWord(m_age)));
+                              : RiskLine::tr("%1: not available").arg(ageWord(m_age)));
         update();
     }
     int neededWidth() const
@@ -165,7 +165,7 @@ RiskLine::RiskLine(QWidget* parent) : QWidget(parent)
 
 void RiskLine::retranslate()
 {
-    setAccessibleName(tr("Money at risk"));
+    setAccessibleName(tr("Amount at risk"));
     setReading(m_reading);
 }
 
@@ -274,7 +274,7 @@ void RiskLine::paintEvent(QPaintEvent*)
     const int left = px(kPad);
     painter.setFont(plain());
     painter.setPen(t.ink2);
-    painter.drawText(QPoint(left, px(24)), tr("Money at risk"));
+    painter.drawText(QPoint(left, px(24)), tr("Amount at risk"));
     const QFont sum = faceFont(Face::Sum, QFont::DemiBold);
     painter.setFont(sum);
     painter.setPen(t.ink);

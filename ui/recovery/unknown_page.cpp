@@ -58,8 +58,8 @@ void UnknownPage::showCounts()
     const int count = m_payments->reading().isRead ? static_cast<int>(m_payments->reading().all.payments) : -1;
     tabs()->setCount(kPaymentsTab, count);
     tabs()->setCount(kRefundsTab, m_refunds->count());
-    header().subtitle->setText(count > 0 && current() == m_payments ? tr("%n payments wait for proof", nullptr, count)
-                                                                    : QString());
+    header().subtitle->setText(
+        count > 0 && current() == m_payments ? tr("%n payments awaiting an outcome", nullptr, count) : QString());
 }
 
 } // namespace tekil::ui::recovery

@@ -31,14 +31,14 @@ QVector<Column> unknownColumns()
         {u"amount"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Amount")), ColumnKind::Money, 96, true, true, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Invoice")), ColumnKind::Text, 96},
-        {u"key"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Key")), ColumnKind::Key, 112},
+        {u"key"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Idempotency key")), ColumnKind::Key, 112},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Merchant")), ColumnKind::Text, 84},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Provider")), ColumnKind::Text, 76},
-        {u"why"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Why unknown")), ColumnKind::Text, 168},
-        {u"asked"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Asked")), ColumnKind::Number, 62},
-        {u"last"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Last asked")), ColumnKind::Text, 136},
-        {u"again"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Asks again")), ColumnKind::Text, 136},
-        {u"with"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "With")), ColumnKind::Person, 100},
+        {u"why"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Cause")), ColumnKind::Text, 168},
+        {u"asked"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Inquiries")), ColumnKind::Number, 62},
+        {u"last"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Last inquiry")), ColumnKind::Text, 136},
+        {u"again"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Next inquiry")), ColumnKind::Text, 136},
+        {u"with"_s, word(QT_TRANSLATE_NOOP("UnknownColumns", "Assignee")), ColumnKind::Person, 100},
     };
     for (const int second : {4, 5, 6})
         columns[second].secondary = true;

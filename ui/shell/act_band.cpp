@@ -30,7 +30,7 @@ void ActBand::showNext()
     const ActMessage message = messageOf(shown);
     setKind(message.kind);
     setText(message.sentence, message.whatToDo);
-    m_again->setText(tr("Send it again"));
+    m_again->setText(tr("Resend"));
     m_again->setVisible(shown.maySendAgain());
     m_dismiss->setText(tr("Dismiss"));
     m_dismiss->setVisible(shown.isOver());

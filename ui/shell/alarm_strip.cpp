@@ -196,7 +196,8 @@ QVector<Alarm> AlarmStrip::shown() const
 QString AlarmStrip::whyNotNow() const
 {
     const QString why = whyNot(m_session->facts().role, u"operations"_s);
-    return why.isEmpty() && !m_session->state().reads() ? tr("Not connected: nothing can be answered.") : why;
+    return why.isEmpty() && !m_session->state().reads() ? tr("Not connected. Alarms cannot be acknowledged or snoozed.")
+                                                        : why;
 }
 
 void AlarmStrip::tick()
@@ -211,9 +212,9 @@ void AlarmStrip::showAlarms()
     const QVector<Alarm> open = shown();
     const QString why = whyNotNow();
     m_title->setText(tr("Alarms"));
-    const QString none = m_alarms.isEmpty() ? tr("none") : tr("nothing new");
+    const QString none = m_alarms.isEmpty() ? tr("none") : tr("none new");
     m_none->setText(
-        !m_isRead ? tr("being read")
+        !m_isRead ? tr("loading")
         : m_session->state().reads()
             ? none
             : tr("%1, as of %2", "no alarms, a time").arg(none, formatter().shortTime(m_session->dataAsOfUs())));
@@ -227,7 +228,7 @@ void AlarmStrip::showAlarms()
         place.acknowledge->setEnabled(why.isEmpty());
         place.acknowledge->setToolTip(why);
     }
-    m_shelve->setText(tr("Shelve…"));
+    m_shelve->setText(tr("Snooze…"));
     m_shelve->setEnabled(why.isEmpty());
     m_shelve->setToolTip(why);
     fit();
@@ -263,7 +264,7 @@ void AlarmStrip::fit()
     if (waiting > fitting)
         rest << tr("%n more", "alarms", static_cast<int>(waiting - fitting));
     if (answered > 0)
-        rest << tr("%n answered", "alarms", static_cast<int>(answered));
+        rest << tr("%n acknowledged or snoozed", "alarms", static_cast<int>(answered));
     m_all->setText(rest.isEmpty() ? tr("All", "alarms") : rest.join(u" · "_s));
     m_all->setAccessibleName(tr("All alarms"));
     m_all->setVisible(!m_alarms.isEmpty());
@@ -287,7 +288,7 @@ QMenu* AlarmStrip::allMenu()
         QAction* known = about->addAction(tr("Acknowledge"));
         known->setEnabled(may && alarm.standing != Alarm::Standing::Acknowledged);
         connect(known, &QAction::triggered, this, [this, alarm] { acknowledge(alarm); });
-        QAction* silent = about->addAction(tr("Shelve…"));
+        QAction* silent = about->addAction(tr("Snooze…"));
         silent->setEnabled(may);
         connect(silent, &QAction::triggered, this, [this, alarm] { shelve(alarm); });
     }

@@ -91,7 +91,7 @@ Act shelveAct(const Alarm& alarm, int minutes, const QString& reason, std::int64
                                           {u":subject"_s, alarm.subject},
                                           {u":minutes"_s, minutes},
                                           {u":reason"_s, reason}}),
-            Words::tr("shelve the alarm “%1”").arg(alarmTitle(alarm, nowUs))};
+            Words::tr("snooze the alarm “%1”").arg(alarmTitle(alarm, nowUs))};
 }
 
 Shape shapeOf(const Alarm& alarm)
@@ -108,12 +108,12 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
     if (alarm.kind == u"metric"_s)
         return metricAlarmTitle(alarm);
     if (alarm.kind == u"books"_s)
-        return Words::tr("The books do not balance");
+        return Words::tr("The ledger is out of balance");
     if (alarm.kind == u"unknown"_s)
-        return Words::tr("Oldest unknown %1", "an age").arg(age);
+        return Words::tr("Oldest Unknown payment: %1", "an age").arg(age);
     if (alarm.kind == u"case"_s)
         return alarm.subject == u"critical"_s ? Words::tr("%n critical cases", nullptr, items)
-                                              : Words::tr("%n cases to look at", nullptr, items);
+                                              : Words::tr("%n cases to review", nullptr, items);
     if (alarm.kind == u"refund"_s)
         return alarm.subject == u"overdue"_s ? Words::tr("Overdue Unknown refunds: %1").arg(items)
                                              : Words::tr("Unknown refunds: %1").arg(items);
@@ -128,9 +128,9 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
     if (alarm.kind == u"provider"_s && alarm.cause == u"rate_limited"_s)
         return Words::tr("%1 is limiting requests").arg(alarm.subject);
     if (alarm.kind == u"provider"_s)
-        return Words::tr("%1 does not answer", "a provider").arg(alarm.subject);
+        return Words::tr("%1 is not responding", "a provider").arg(alarm.subject);
     if (alarm.kind == u"engine"_s)
-        return Words::tr("The engine on %1 is silent", "a computer").arg(alarm.subject);
+        return Words::tr("No heartbeat from the engine on %1", "a computer").arg(alarm.subject);
     if (alarm.kind == u"parked_messages"_s)
         return parkedAlarmTitle(alarm.subject, items);
     if (alarm.kind == u"outbox_overdue"_s)
@@ -155,7 +155,7 @@ QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
     if (alarm.kind == u"unknown"_s)
         return Words::tr("limit %1 h").arg(alarm.threshold) + u" · "_s + Words::tr("%n payments", nullptr, items);
     if (alarm.kind == u"provider"_s)
-        return since + u" · "_s + Words::tr("new payments wait or are refused");
+        return since + u" · "_s + Words::tr("new payments are queued or rejected");
     return since;
 }
 
@@ -201,7 +201,7 @@ QString standingWords(const Alarm& alarm, std::int64_t nowUs)
     case Alarm::Standing::Acknowledged:
         return Words::tr("acknowledged by %1 at %2").arg(alarm.answeredBy, momentText(alarm.answeredUs, nowUs));
     case Alarm::Standing::Shelved:
-        return Words::tr("shelved by %1 until %2: %3")
+        return Words::tr("snoozed by %1 until %2: %3")
             .arg(alarm.answeredBy, momentText(alarm.untilUs, nowUs), alarm.reason);
     }
     return {};

@@ -90,24 +90,24 @@ bool Desk::mayEnd(QWidget* over)
     if (!busy)
         return true;
     QDialog dialog(over);
-    dialog.setWindowTitle(tr("Stop the engine"));
+    dialog.setWindowTitle(tr("Stop engine"));
     auto* column = new QVBoxLayout(&dialog);
     column->setContentsMargins(px(24), px(20), px(24), px(16));
     column->setSpacing(px(8));
     column->addWidget(new Label(tr("Stop the engine?"), Face::Title, QFont::Bold));
     for (const QString& line :
-         {tr("%n payments are on their way.", nullptr, static_cast<int>(status.inFlight)),
-          tr("%n requests came in the last minute.", nullptr, static_cast<int>(status.requestsLastMinute)),
-          tr("What is on its way is ended or handed over first; merchants get no answer until an engine runs "
-             "again.")}) {
+         {tr("%n payments are in flight.", nullptr, static_cast<int>(status.inFlight)),
+          tr("%n requests were received in the last minute.", nullptr, static_cast<int>(status.requestsLastMinute)),
+          tr("Payments in flight are finished or left to another engine first. Merchants get no response until an "
+             "engine is running.")}) {
         auto* label = new Label(line, Face::Body, QFont::Normal, Ink::Second);
         label->setWordWrap(true);
         column->addWidget(label);
     }
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
-    auto* stay = new Button(tr("Keep it running"));
-    auto* stop = new Button(tr("Stop the engine"));
+    auto* stay = new Button(tr("Keep running"));
+    auto* stop = new Button(tr("Stop engine"));
     stop->setWeight(Button::Weight::Primary);
     buttons->addWidget(stay);
     buttons->addWidget(stop);
@@ -138,8 +138,8 @@ void Desk::drain()
         return;
     }
     if (!m_progress)
-        m_progress = new DrainWindow(
-            tr("Ending"), tr("Payments on their way are ended or handed over, then the workspace is closed."));
+        m_progress = new DrainWindow(tr("Shutting down"),
+                                     tr("Finishing payments in flight, then closing the workspace."));
     m_progress->show();
     m_engine->drain();
 }

@@ -35,7 +35,7 @@ void FindResults::setHits(const QVector<FindHit>& hits, const QString& notice)
     m_hits = hits;
     m_notice = notice;
     m_at = 0;
-    setAccessibleName(hits.isEmpty() ? notice : tr("%n found", nullptr, count()));
+    setAccessibleName(hits.isEmpty() ? notice : tr("%n results", nullptr, count()));
     update();
 }
 
@@ -182,8 +182,7 @@ void FindBox::showAnswer()
             all.problem = one->problem;
     }
     const bool openFirst = std::exchange(m_openFirst, false);
-    m_results->setHits(all.hits,
-                       !all.problem.isEmpty() ? all.problem : tr("Nothing is known under “%1”.").arg(m_looked));
+    m_results->setHits(all.hits, !all.problem.isEmpty() ? all.problem : tr("No results for “%1”.").arg(m_looked));
     if (openFirst && all.hits.size() == 1)
         return pick(0);
     if (m_field->hasFocus())
@@ -250,8 +249,8 @@ bool FindBox::eventFilter(QObject* watched, QEvent* event)
 
 void FindBox::retranslate()
 {
-    m_field->setPlaceholderText(tr("Find payment, key, invoice, customer, amount, account"));
-    m_field->setAccessibleName(tr("Find"));
+    m_field->setPlaceholderText(tr("Search payment, key, invoice, customer, amount, account"));
+    m_field->setAccessibleName(tr("Search"));
     m_field->setTrailing(u"Ctrl+K"_s);
 }
 

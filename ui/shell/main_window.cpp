@@ -96,7 +96,7 @@ QString MainWindow::placeName() const
     const QString& name = m_signIn->place().name;
     if (!name.isEmpty())
         return name;
-    return m_session ? m_session->facts().database : tr("workspace on this computer");
+    return m_session ? m_session->facts().database : tr("local workspace");
 }
 
 void MainWindow::enterDemo()
@@ -530,14 +530,14 @@ void MainWindow::showPersonMenu(const QPoint& at)
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Sign in as another person…"), this, &MainWindow::anotherWindowWanted);
+    menu->addAction(tr("Sign in as another operator…"), this, &MainWindow::anotherWindowWanted);
     menu->addAction(tr("Lock"), QKeySequence(u"Ctrl+L"_s), this, &MainWindow::lock);
-    fillLockMenu(menu->addMenu(tr("Lock when left alone")));
+    fillLockMenu(menu->addMenu(tr("Lock when idle")));
     menu->addAction(tr("Sign out"), this, &MainWindow::leave);
     menu->addSeparator();
-    menu->addAction(currentTheme() == Theme::Light ? tr("Dark colours") : tr("Light colours"),
+    menu->addAction(currentTheme() == Theme::Light ? tr("Dark theme") : tr("Light theme"),
                     QKeySequence(u"Ctrl+Shift+D"_s), this, [] { toggleTheme(); });
-    menu->addAction(formatter().zone() == QTimeZone::utc() ? tr("Times of this computer") : tr("Times in UTC"),
+    menu->addAction(formatter().zone() == QTimeZone::utc() ? tr("Local time") : tr("UTC time"),
                     QKeySequence(u"Ctrl+Shift+U"_s), this, [] { toggleZone(); });
     const bool turkish = formatter().language() == Language::Turkish;
     menu->addAction(turkish ? u"English"_s : u"Türkçe"_s, this,
@@ -589,7 +589,7 @@ void MainWindow::showStatus()
                                            : formatter().age(ageUs);
     const bool reads = m_session->state().reads();
     const QString word = reads ? m_session->isPaused() ? tr("Paused") : tr("Connected") : tr("Not connected");
-    m_connectionText = tr("%1 · data %2 old", "connected or not, how old").arg(word, age);
+    m_connectionText = tr("%1 · updated %2 ago", "connected or not, how old").arg(word, age);
     m_status->setConnection(m_connectionText, reads);
     showJob();
     QStringList parts = m_page->statusParts();
@@ -604,11 +604,10 @@ void MainWindow::showStatus()
             parts << tr("Engine %1").arg(status.httpUrl);
     }
     m_status->setParts(parts);
-    m_status->setToolTip(
-        wire == u"local"_s ? tr("A socket of this computer")
-        : wire == u"open"_s
-            ? tr("What goes to and from the database can be read on its way: ask for sslmode=verify-full")
-            : wire);
+    m_status->setToolTip(wire == u"local"_s ? tr("Local socket")
+                         : wire == u"open"_s
+                             ? tr("Database traffic is not encrypted. Connect with sslmode=verify-full.")
+                             : wire);
 }
 
 // What takes longer than a moment is said, with a way to stop it on the server.

@@ -36,7 +36,7 @@ void NewsBand::showNext()
     setText(news.sentence, news.whatToDo);
     const int more = static_cast<int>(m_items.size()) - 1;
     m_show->setText(tr("Show"));
-    m_dismiss->setText(more > 0 ? tr("Dismiss, %n more", nullptr, more) : tr("Dismiss"));
+    m_dismiss->setText(more > 0 ? tr("Dismiss (%n more)", nullptr, more) : tr("Dismiss"));
 }
 
 void NewsBand::changeEvent(QEvent* event)

@@ -310,10 +310,10 @@ QVector<SignInPage::DemoPerson> SignInPage::readPeople() const
 
 void SignInPage::addPeople(QVBoxLayout* column)
 {
-    column->addWidget(new Label(tr("Sign in as a demo person"), Face::Block, QFont::Bold));
+    column->addWidget(new Label(tr("Sign in as a demo operator"), Face::Block, QFont::Bold));
     column->addSpacing(px(4));
-    column->addWidget(new Label(tr("Only in a demo workspace. Another person gets a window of their own."),
-                                Face::Second, QFont::Normal, Ink::Second));
+    column->addWidget(new Label(tr("Demo workspaces only. Each operator gets a separate window."), Face::Second,
+                                QFont::Normal, Ink::Second));
     column->addSpacing(px(10));
     for (const DemoPerson& person : m_people) {
         auto* row = new PersonRow(person.login, roleMeaning(person.role), roleWord(person.role));
@@ -337,18 +337,16 @@ void SignInPage::buildAside()
         m_aside->addSpacing(px(12));
     } else {
         const bool local = m_engine && !m_elsewhere;
-        m_aside->addWidget(new Label(local ? tr("A workspace on this computer") : tr("A database of your organisation"),
-                                     Face::Block, QFont::Bold));
+        m_aside->addWidget(
+            new Label(local ? tr("Local workspace") : tr("Your organisation's database"), Face::Block, QFont::Bold));
         m_aside->addSpacing(px(10));
-        paragraph(local ? tr("Its database and its engine run here, as long as a window is open.")
-                        : tr("Your login and its role are kept by PostgreSQL; this window keeps no password."));
+        paragraph(local ? tr("The database and the engine run on this computer while a window is open.")
+                        : tr("PostgreSQL manages your login and role. The console does not save your password."));
         if (local)
-            paragraph(tr("People are added by the owner of the workspace with tekild admin operator add."));
+            paragraph(tr("The workspace owner adds operators with tekild admin operator add."));
     }
     if (m_engine && !m_elsewhere)
-        paragraph(
-            tr("Whoever owns this computer's account can do everything in this workspace: rules for two people hold "
-               "here against mistakes, on a server against people."));
+        paragraph(tr("This computer's owner can bypass dual approval. Use a database server to enforce it."));
     m_aside->addStretch(1);
 }
 
@@ -372,7 +370,7 @@ void SignInPage::showLocked()
     if (m_locked.isEmpty())
         return;
     m_band->setKind(MessageBand::Kind::Quiet);
-    m_band->setText(tr("Locked. %1 is signed in.").arg(m_locked), tr("What was open is still open."));
+    m_band->setText(tr("Locked. %1 is signed in.").arg(m_locked), tr("Unlock to continue where you left off."));
     m_band->setToolTip({});
     m_band->show();
 }
@@ -428,7 +426,7 @@ void SignInPage::fillKnown()
     m_known->clear();
     for (const KnownConnection& one : all)
         m_known->addItem(one.isTest ? tr("%1 (test)").arg(one.name) : one.name, one.conninfo);
-    m_known->addItem(tr("Another one…"));
+    m_known->addItem(tr("Other…"));
     m_known->setVisible(m_elsewhere && !all.isEmpty());
     m_forget->setVisible(m_elsewhere && !all.isEmpty());
     if (m_elsewhere)
@@ -449,12 +447,12 @@ void SignInPage::chooseKnown(int row)
 void SignInPage::trySignIn()
 {
     if (m_login->text().trimmed().isEmpty()) {
-        stop(tr("Who signs in?"), tr("Write your login."));
+        stop(tr("A login is required."), tr("Enter your login."));
         return m_login->setFocus();
     }
     // An empty field would leave it to libpq, which may have the password from a file: no proof of who is there.
     if (!m_locked.isEmpty() && m_password->text().isEmpty()) {
-        stop(tr("%1 has locked this window.").arg(m_locked), tr("Write the password."));
+        stop(tr("%1 locked this window.").arg(m_locked), tr("Enter your password."));
         return m_password->setFocus();
     }
     signIn(m_login->text().trimmed(), m_password->text());
@@ -465,7 +463,7 @@ void SignInPage::signIn(const QString& login, const QString& password)
     // Who comes back comes back to the same database.
     const QString conninfo = m_elsewhere && m_locked.isEmpty() ? m_connection->text().trimmed() : m_place.conninfo;
     if (conninfo.isEmpty() && m_engine && !m_elsewhere)
-        return stop(tr("The workspace is not ready yet."), tr("Wait until the line below says so."));
+        return stop(tr("The workspace is not ready yet."), tr("Wait for the status below to show that it is running."));
     m_band->hide();
     m_session = std::make_unique<Session>(Profile{conninfo, login}, password);
     connect(m_session.get(), &Session::stateChanged, this, &SignInPage::onSessionState);
@@ -515,61 +513,61 @@ void SignInPage::onSessionState()
     }
     case ConnectionState::Kind::Reconnecting:
         m_band->setKind(MessageBand::Kind::Warning);
-        m_band->setText(tr("The database does not answer."),
-                        tr("It is tried again by itself, try %1.").arg(state.attempt + 1));
+        m_band->setText(tr("The database is not responding."),
+                        tr("Retrying automatically (attempt %1).").arg(state.attempt + 1));
         m_band->setToolTip(state.detail);
         m_band->show();
         m_signIn->setEnabled(true);
-        m_signIn->setText(tr("Try now"));
+        m_signIn->setText(tr("Retry now"));
         return;
     case ConnectionState::Kind::WrongSchema:
-        return stop(tr("This console and the database do not fit."),
-                    tr("The database speaks version %1, this console %2. Update the older one.")
+        return stop(tr("The console and database versions are incompatible."),
+                    tr("The database has version %1 and the console has %2. Upgrade the older one.")
                         .arg(state.schemaFound)
                         .arg(kConsoleVersion));
     case ConnectionState::Kind::Refused: break;
     }
     switch (state.refusal) {
     case Refusal::BadPassword:
-        stop(tr("Login or password is wrong."), tr("Write the password again."));
+        stop(tr("Incorrect login or password."), tr("Enter your password again."));
         m_password->clear();
         m_password->setFocus();
         return;
-    case Refusal::NotAnOperator: return stop(tr("This login is no operator here."), tr("An admin can make it one."));
-    case Refusal::Disabled: return stop(tr("This login is disabled."), tr("An admin can enable it."));
+    case Refusal::NotAnOperator: return stop(tr("This login is not an operator."), tr("Ask an admin to add it."));
+    case Refusal::Disabled: return stop(tr("This login is disabled."), tr("Ask an admin to enable it."));
     case Refusal::NoContract:
-        return stop(tr("This is no Tekil database."),
-                    tr("Look at the database's name, or migrate it with tekild migrate."));
-    case Refusal::Options: return stop(tr("The connection cannot be read."), state.detail);
+        return stop(tr("This is not a Tekil database."),
+                    tr("Check the database name, or set it up with tekild migrate."));
+    case Refusal::Options: return stop(tr("The connection string is not valid."), state.detail);
     case Refusal::Other:
-    case Refusal::None: return stop(tr("The server refused this sign-in."), state.detail);
+    case Refusal::None: return stop(tr("The server refused the sign-in."), state.detail);
     }
 }
 
 QString SignInPage::footText() const
 {
     if (!m_engine || m_elsewhere)
-        return m_elsewhere || m_place.name.isEmpty() ? tr("No engine runs here")
-                                                     : tr("No engine runs here · %1").arg(m_place.name);
+        return m_elsewhere || m_place.name.isEmpty() ? tr("No local engine")
+                                                     : tr("No local engine · %1").arg(m_place.name);
     const EngineStatus status = m_engine->status();
     QStringList parts;
     switch (status.phase) {
-    case EngineStatus::Phase::Waiting: parts << tr("Another program is at work in the workspace"); break;
-    case EngineStatus::Phase::Creating: parts << tr("The workspace is being made"); break;
-    case EngineStatus::Phase::Starting: parts << tr("The workspace starts"); break;
-    case EngineStatus::Phase::Migrating: parts << tr("The database is brought up to date"); break;
+    case EngineStatus::Phase::Waiting: parts << tr("Another process is using the workspace"); break;
+    case EngineStatus::Phase::Creating: parts << tr("Creating the workspace"); break;
+    case EngineStatus::Phase::Starting: parts << tr("Starting the workspace"); break;
+    case EngineStatus::Phase::Migrating: parts << tr("Upgrading the database"); break;
     case EngineStatus::Phase::Running: parts << tr("Engine running"); break;
-    case EngineStatus::Phase::Joined: parts << tr("Joined: the engine runs in another program"); break;
-    case EngineStatus::Phase::Draining: parts << tr("Engine drains"); break;
+    case EngineStatus::Phase::Joined: parts << tr("Engine running in another process"); break;
+    case EngineStatus::Phase::Draining: parts << tr("Engine draining"); break;
     case EngineStatus::Phase::Stopped: parts << tr("Engine stopped"); break;
-    case EngineStatus::Phase::Failed: parts << tr("Engine does not run: %1").arg(status.problem); break;
+    case EngineStatus::Phase::Failed: parts << tr("Engine not running: %1").arg(status.problem); break;
     }
     if (status.serverMajor > 0)
         parts << u"PostgreSQL %1"_s.arg(status.serverMajor);
     if (status.schemaVersion > 0)
         parts << tr("schema %1").arg(status.schemaVersion);
     if (status.recovering)
-        parts << tr("goes on after an unclean end: %1 under way, %2 unknown")
+        parts << tr("recovering from an unclean shutdown: %1 in flight, %2 Unknown")
                      .arg(status.recoveringPayments)
                      .arg(status.recoveringUnknown);
     return parts.join(u" · "_s);
@@ -596,8 +594,7 @@ void SignInPage::retranslate()
 {
     m_slogan->setText(tr("One payment, one effect."));
     m_workspaceLabel->setText(m_engine && !m_elsewhere ? tr("Workspace") : tr("Database"));
-    const QString local = m_place.environment == Environment::Demo ? tr("demo workspace on this computer")
-                                                                   : tr("workspace on this computer");
+    const QString local = m_place.environment == Environment::Demo ? tr("local demo workspace") : tr("local workspace");
     m_placeName->setText(m_elsewhere ? tr("another database") : m_place.name.isEmpty() ? local : m_place.name);
     if (m_engine)
         m_placeName->setToolTip(m_engine->directory());
@@ -608,12 +605,11 @@ void SignInPage::retranslate()
     m_login->setAccessibleName(tr("Login"));
     m_password->setAccessibleName(tr("Password"));
     m_connection->setAccessibleName(tr("Connection"));
-    m_known->setAccessibleName(tr("Known connections"));
-    m_known->setItemText(m_known->count() - 1, tr("Another one…"));
-    m_forget->setText(tr("Forget"));
-    m_test->setText(tr("A test system"));
-    m_password->setPlaceholderText(
-        m_elsewhere && m_locked.isEmpty() ? tr("empty: as your password file (~/.pgpass) says") : QString());
+    m_known->setAccessibleName(tr("Saved connections"));
+    m_known->setItemText(m_known->count() - 1, tr("Other…"));
+    m_forget->setText(tr("Remove"));
+    m_test->setText(tr("Test environment"));
+    m_password->setPlaceholderText(m_elsewhere && m_locked.isEmpty() ? tr("/.pgpass") : QString());
     m_signIn->setText(m_locked.isEmpty() ? tr("Sign in") : tr("Unlock"));
     m_other->setText(!m_locked.isEmpty() ? tr("Sign out")
                      : m_elsewhere       ? tr("Back")

@@ -19,14 +19,14 @@ Notice lostNotice(const ConnectionState& state, const QString& asOf, std::int64_
 {
     const Formatter& words = formatter();
     const QString next = state.nextTryAtUs == 0
-                             ? StandingWords::tr("Trying now.")
-                             : StandingWords::tr("Trying again: try %1, in %2 s.")
+                             ? StandingWords::tr("Reconnecting now.")
+                             : StandingWords::tr("Reconnecting in %2 s (attempt %1).")
                                    .arg(state.attempt)
                                    .arg(std::max<std::int64_t>(0, (state.nextTryAtUs - nowUs + 999'999) / 1'000'000));
     return {.kind = MessageBand::Kind::Warning,
-            .sentence = StandingWords::tr("Connection lost at %1. You see data as of %2, now %3 old.")
+            .sentence = StandingWords::tr("Connection lost at %1. Showing data as of %2 (%3 old).")
                             .arg(words.shortTime(state.lostAtUs), asOf, words.age(nowUs - dataAsOfUs)),
-            .whatToDo = StandingWords::tr("Nothing is decided here; reading goes on when it is back. ") + next,
+            .whatToDo = StandingWords::tr("Actions are unavailable until the connection returns. ") + next,
             .detail = state.detail,
             .act = Notice::Act::TryNow};
 }
@@ -34,32 +34,33 @@ Notice lostNotice(const ConnectionState& state, const QString& asOf, std::int64_
 QString refusalSentence(Refusal refusal)
 {
     switch (refusal) {
-    case Refusal::BadPassword: return StandingWords::tr("The password is not right any more.");
-    case Refusal::NotAnOperator: return StandingWords::tr("This login is no operator here any more.");
+    case Refusal::BadPassword: return StandingWords::tr("Your password is no longer valid.");
+    case Refusal::NotAnOperator: return StandingWords::tr("This login is no longer an operator.");
     case Refusal::Disabled: return StandingWords::tr("This login was disabled.");
-    case Refusal::NoContract: return StandingWords::tr("This is no Tekil database any more.");
+    case Refusal::NoContract: return StandingWords::tr("This is no longer a Tekil database.");
     case Refusal::None:
     case Refusal::Options:
     case Refusal::Other: break;
     }
-    return StandingWords::tr("The server does not let you in any more.");
+    return StandingWords::tr("The server now refuses this login.");
 }
 
 std::optional<Notice> ownNotice(const EngineStatus& own)
 {
     switch (own.phase) {
     case EngineStatus::Phase::Failed:
-        return Notice{.kind = MessageBand::Kind::Failed,
-                      .sentence = StandingWords::tr("The engine of this console does not run."),
-                      .whatToDo = own.problem + QChar(u' ')
-                                  + StandingWords::tr("Payments and books stay as they are; mend the cause, then start "
-                                                      "it again."),
-                      .detail = own.problem,
-                      .act = Notice::Act::StartEngine};
+        return Notice{
+            .kind = MessageBand::Kind::Failed,
+            .sentence = StandingWords::tr("The local engine is not running."),
+            .whatToDo = own.problem + QChar(u' ')
+                        + StandingWords::tr(
+                            "Payments and the ledger are unaffected. Fix the cause, then restart the engine."),
+            .detail = own.problem,
+            .act = Notice::Act::StartEngine};
     case EngineStatus::Phase::Draining:
         return Notice{.kind = MessageBand::Kind::Warning,
-                      .sentence = StandingWords::tr("The engine of this console drains."),
-                      .whatToDo = StandingWords::tr("It takes no new payments; %n are still on their way.", nullptr,
+                      .sentence = StandingWords::tr("The local engine is draining."),
+                      .whatToDo = StandingWords::tr("It accepts no new payments; %n are still in flight.", nullptr,
                                                     static_cast<int>(own.inFlight)),
                       .detail = {},
                       .act = Notice::Act::None};
@@ -68,8 +69,8 @@ std::optional<Notice> ownNotice(const EngineStatus& own)
     case EngineStatus::Phase::Starting:
     case EngineStatus::Phase::Migrating:
         return Notice{.kind = MessageBand::Kind::Quiet,
-                      .sentence = StandingWords::tr("The engine of this console starts."),
-                      .whatToDo = StandingWords::tr("Merchants are served as soon as it runs."),
+                      .sentence = StandingWords::tr("The local engine is starting."),
+                      .whatToDo = StandingWords::tr("It will accept payments shortly."),
                       .detail = {},
                       .act = Notice::Act::None};
     case EngineStatus::Phase::Running:
@@ -84,26 +85,27 @@ std::optional<Notice> ownNotice(const EngineStatus& own)
 std::optional<Notice> connectionNotice(const ConnectionState& state, std::int64_t dataAsOfUs, std::int64_t nowUs)
 {
     const QString asOf = formatter().shortTime(dataAsOfUs);
-    const QString seen = StandingWords::tr("You see data as of %1; nothing can be done with it.").arg(asOf);
+    const QString seen = StandingWords::tr("Showing data as of %1. Actions are unavailable.").arg(asOf);
     switch (state.kind) {
     case ConnectionState::Kind::Connecting:
     case ConnectionState::Kind::Live:
     case ConnectionState::Kind::Polling: return std::nullopt;
     case ConnectionState::Kind::Reconnecting: return lostNotice(state, asOf, dataAsOfUs, nowUs);
     case ConnectionState::Kind::WrongSchema:
-        return Notice{.kind = MessageBand::Kind::Failed,
-                      .sentence = StandingWords::tr("This console and the database do not fit any more: it speaks "
-                                                    "version %1, this console %2.")
-                                      .arg(state.schemaFound)
-                                      .arg(kConsoleVersion),
-                      .whatToDo = seen + QChar(u' ') + StandingWords::tr("Update the older one."),
-                      .detail = {},
-                      .act = Notice::Act::None};
+        return Notice{
+            .kind = MessageBand::Kind::Failed,
+            .sentence = StandingWords::tr(
+                            "The versions are no longer compatible: the database has %1 and the console has %2.")
+                            .arg(state.schemaFound)
+                            .arg(kConsoleVersion),
+            .whatToDo = seen + QChar(u' ') + StandingWords::tr("Upgrade the older one."),
+            .detail = {},
+            .act = Notice::Act::None};
     case ConnectionState::Kind::Refused: break;
     }
     return Notice{.kind = MessageBand::Kind::Failed,
                   .sentence = refusalSentence(state.refusal),
-                  .whatToDo = seen + QChar(u' ') + StandingWords::tr("Sign in again, or ask an admin."),
+                  .whatToDo = seen + QChar(u' ') + StandingWords::tr("Sign in again, or contact an admin."),
                   .detail = state.detail,
                   .act = Notice::Act::SignIn};
 }
@@ -121,30 +123,30 @@ std::optional<Notice> engineNotice(const EngineStatus* own, const std::optional<
         return Notice{
             .kind = MessageBand::Kind::Warning,
             .sentence = facts->lastBeatUs == 0
-                            ? StandingWords::tr("No engine runs: nothing is being processed.")
-                            : StandingWords::tr("No engine runs: nothing is being processed since %1, %2 ago.")
+                            ? StandingWords::tr("No engine is running. Payments are not being processed.")
+                            : StandingWords::tr("No engine is running. Processing stopped at %1, %2 ago.")
                                   .arg(words.shortTime(facts->lastBeatUs), words.age(serverNowUs - facts->lastBeatUs)),
-            .whatToDo = StandingWords::tr("Reservations stay as they are. Start an engine: it goes on where "
-                                          "the last one ended."),
+            .whatToDo = StandingWords::tr("Reservations are kept. Start an engine to resume processing."),
             .detail = {},
             .act = Notice::Act::None};
     if (facts->running == 0)
         return Notice{.kind = MessageBand::Kind::Warning,
-                      .sentence = StandingWords::tr("Every engine drains: no new payment is taken."),
-                      .whatToDo = StandingWords::tr("What is on its way is ended or handed over."),
+                      .sentence = StandingWords::tr("All engines are draining. New payments are not accepted."),
+                      .whatToDo = StandingWords::tr("Payments in flight are finished or left to another engine."),
                       .detail = {},
                       .act = Notice::Act::None};
     if (facts->recovering > 0)
-        return Notice{.kind = MessageBand::Kind::Quiet,
-                      .sentence = facts->recovering > 10'000
-                                      ? StandingWords::tr("Recovering more than %1 payments after an unclean end.")
-                                            .arg(words.count(10'000))
-                                      : StandingWords::tr("Recovering %n payments after an unclean end.", nullptr,
-                                                          static_cast<int>(facts->recovering)),
-                      .whatToDo = StandingWords::tr("Each is asked for or sent on once its lease has ended; none is "
-                                                    "charged twice."),
-                      .detail = {},
-                      .act = Notice::Act::None};
+        return Notice{
+            .kind = MessageBand::Kind::Quiet,
+            .sentence = facts->recovering > 10'000
+                            ? StandingWords::tr("Recovering more than %1 payments after an unclean shutdown.")
+                                  .arg(words.count(10'000))
+                            : StandingWords::tr("Recovering %n payments after an unclean shutdown.", nullptr,
+                                                static_cast<int>(facts->recovering)),
+            .whatToDo = StandingWords::tr(
+                "Each payment resumes or gets a status inquiry when its lease expires. None is charged twice."),
+            .detail = {},
+            .act = Notice::Act::None};
     return std::nullopt;
 }
 

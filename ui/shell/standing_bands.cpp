@@ -21,9 +21,9 @@ QString StandingBand::actWord() const
 {
     switch (m_notice->act) {
     case Notice::Act::None: return {};
-    case Notice::Act::TryNow: return tr("Try now");
+    case Notice::Act::TryNow: return tr("Retry now");
     case Notice::Act::SignIn: return tr("Sign in again");
-    case Notice::Act::StartEngine: return tr("Start it again");
+    case Notice::Act::StartEngine: return tr("Restart");
     }
     return {};
 }

@@ -54,15 +54,15 @@ QString roleWord(const QString& role)
 QString roleMeaning(const QString& role)
 {
     if (role == u"support"_s)
-        return RoleWords::tr("looks up, sees masked data");
+        return RoleWords::tr("views masked data");
     if (role == u"operations"_s)
-        return RoleWords::tr("works unknown payments, requests");
+        return RoleWords::tr("handles Unknown payments, makes requests");
     if (role == u"finance"_s)
-        return RoleWords::tr("decides what others request");
+        return RoleWords::tr("approves others' requests");
     if (role == u"auditor"_s)
-        return RoleWords::tr("reads all, verifies the books");
+        return RoleWords::tr("views all data, verifies the ledger");
     if (role == u"admin"_s)
-        return RoleWords::tr("sets up, decides nothing");
+        return RoleWords::tr("manages setup, cannot approve");
     return {};
 }
 
@@ -234,11 +234,11 @@ void TopBar::showState()
     case ConnectionState::Kind::Polling: m_live->setState(paused ? tr("Paused") : tr("Polling"), !paused); break;
     case ConnectionState::Kind::Connecting: m_live->setState(tr("Connecting"), false); break;
     case ConnectionState::Kind::Reconnecting: m_live->setState(tr("Reconnecting"), false); break;
-    case ConnectionState::Kind::WrongSchema: m_live->setState(tr("Wrong version"), false); break;
+    case ConnectionState::Kind::WrongSchema: m_live->setState(tr("Version mismatch"), false); break;
     case ConnectionState::Kind::Refused: m_live->setState(tr("Signed out"), false); break;
     }
     m_pause->setVisible(state.reads());
-    m_pause->setIcon(paused ? Icon::Play : Icon::Pause, paused ? tr("Go on") : tr("Pause"));
+    m_pause->setIcon(paused ? Icon::Play : Icon::Pause, paused ? tr("Resume") : tr("Pause"));
     m_person->setPerson(m_session->facts().login, roleWord(m_session->facts().role));
     tick();
 }

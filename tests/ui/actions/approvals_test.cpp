@@ -218,7 +218,7 @@ private Q_SLOTS:
         choosesRequest(window, id);
         RequestDetail* detail = approvals(window)->detail();
         QVERIFY(!detail->approveButton()->isVisible());
-        QCOMPARE(detail->footNote(), u"You made this request; another person must decide."_s);
+        QCOMPARE(detail->footNote(), u"You cannot approve your own request."_s);
         QTest::mouseClick(detail->withdrawButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("withdrawn"), kWait);
         QCOMPARE(count("tekil.refund"), "0");
@@ -314,7 +314,7 @@ private Q_SLOTS:
         m_console->sql("update tekil.payment set version = version + 1 where operation_id = '" + payment + "'");
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(detail->actBand()->isVisible(), kWait);
-        QCOMPARE(detail->actBand()->sentence(), u"It has changed since you looked at it."_s);
+        QCOMPARE(detail->actBand()->sentence(), u"The record has changed since you opened it."_s);
         QCOMPARE(stateOf(id), std::string("stale"));
         QCOMPARE(count("tekil.refund"), "0");
     }
@@ -324,8 +324,10 @@ private Q_SLOTS:
         const std::string payment = m_console->seed().payment("Completed", "1");
         const QString id = requestReversal(signIn(u"operations1"_s), payment);
         for (const auto& [login, why] :
-             {std::pair(u"support1"_s, u"Your role (support) only reads; operations and finance act."_s),
-              std::pair(u"auditor1"_s, u"Your role (auditor) only reads; operations and finance act."_s)}) {
+             {std::pair(u"support1"_s,
+                        u"Your role (support) is read-only here. The operations or finance role is required."_s),
+              std::pair(u"auditor1"_s,
+                        u"Your role (auditor) is read-only here. The operations or finance role is required."_s)}) {
             MainWindow* window = signIn(login);
             openPayment(window, payment);
             Button* act = inspector(window)->acts()->button(u"reverse_payment"_s);
@@ -352,7 +354,8 @@ private Q_SLOTS:
         QVERIFY(detail->record()->head.decidersNeeded == 2);
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.decidersSoFar, 1, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(detail->footNote(), u"You have approved it; another decider must follow."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(detail->footNote(), u"You approved this request. It needs another approver."_s,
+                                  kWait);
         QVERIFY(!detail->approveButton()->isEnabled());
         QCOMPARE(stateOf(id), std::string("pending"));
         MainWindow* second = signIn(u"finance2"_s);
@@ -473,8 +476,7 @@ private Q_SLOTS:
         m_console->seed().ringDoorbell();
         for (MainWindow* window : {maker, checker}) {
             QTRY_VERIFY_WITH_TIMEOUT(window->newsBand()->isVisible(), kWait);
-            QCOMPARE(window->newsBand()->sentence(),
-                     u"Unknown at the provider: reversal of 1,250.00 TRY, invoice 45733"_s);
+            QCOMPARE(window->newsBand()->sentence(), u"Outcome unknown: reversal of 1,250.00 TRY, invoice 45733"_s);
         }
         // Its end takes the place of what was told before.
         m_console->seed().endRefunds("refunded");

@@ -78,7 +78,7 @@ private Q_SLOTS:
         m_session->stop(m_session->runningRead()->id);
         QTRY_VERIFY_WITH_TIMEOUT(got.has_value(), kWait);
         QVERIFY(got->failed());
-        QCOMPARE(problemOf(*got->error).what, u"You stopped the search."_s);
+        QCOMPARE(problemOf(*got->error).what, u"Search cancelled."_s);
         QVERIFY(!m_session->runningRead());
     }
 

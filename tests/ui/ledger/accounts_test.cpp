@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(rowOf(idOf("KWD"), u"available"_s), u"412.250"_s);
         QCOMPARE(rowOf(idOf("EUR"), u"reserved"_s), u"–"_s);
         settled(101); // the first one opens by itself
-        QTRY_VERIFY_WITH_TIMEOUT(page()->books()->headline() == u"Books balance"_s, kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->books()->headline() == u"Ledger balanced"_s, kWait);
         QVERIFY2(page()->statusParts().front().endsWith(u"accounts"_s), qPrintable(page()->statusParts().join(u'|')));
         QCOMPARE(m_console->seed().problems(), std::string());
         QTRY_VERIFY_WITH_TIMEOUT(detail()->entries()->rowCount() > 8, kWait);
@@ -250,9 +250,9 @@ private Q_SLOTS:
         QVERIFY2(page()->filterField()->error().startsWith(u"“color” is not a field"_s),
                  qPrintable(page()->filterField()->error()));
         typeInto(page()->filterField(), u"kind:bank"_s);
-        QCOMPARE(page()->filterField()->error(), u"“bank” is not a kind: customer, merchant or system."_s);
+        QCOMPARE(page()->filterField()->error(), u"“bank” is not an account kind. Use customer, merchant or system."_s);
         typeInto(page()->filterField(), u"try eur"_s);
-        QCOMPARE(page()->filterField()->error(), u"“eur” says again what another word says."_s);
+        QCOMPARE(page()->filterField()->error(), u"“eur” repeats an earlier filter term."_s);
         // What can be written is offered: first the field, then its values.
         page()->filterField()->clear();
         QAbstractItemView* offers = page()->filterField()->completer()->popup();
@@ -287,16 +287,15 @@ private Q_SLOTS:
         QCOMPARE(detail()->reservations()->model()->rowCount(), 4);
         QCOMPARE(hold(0, u"state"_s), u"Active"_s);
         QCOMPARE(hold(0, u"invoice"_s), u"45982"_s);
-        QVERIFY2(hold(0, u"outcome"_s).contains(u"proof only: payment is Unknown"_s),
+        QVERIFY2(hold(0, u"outcome"_s).contains(u"awaiting outcome: payment Unknown"_s),
                  qPrintable(hold(0, u"outcome"_s)));
-        QCOMPARE(hold(1, u"outcome"_s), u"payment is Processing"_s);
+        QCOMPARE(hold(1, u"outcome"_s), u"payment Processing"_s);
         QCOMPARE(hold(2, u"state"_s), u"Released"_s);
-        QVERIFY2(hold(2, u"outcome"_s).endsWith(u": The account has too little money"_s),
-                 qPrintable(hold(2, u"outcome"_s)));
+        QVERIFY2(hold(2, u"outcome"_s).endsWith(u": Insufficient funds"_s), qPrintable(hold(2, u"outcome"_s)));
         QCOMPARE(hold(3, u"state"_s), u"Finalized"_s);
         QVERIFY(hold(3, u"outcome"_s).startsWith(u"completed "_s));
         QVERIFY(hold(0, u"age"_s).contains(u's'));
-        QCOMPARE(detail()->check()->sentence(), u"Running balance equals the stored balance 8,999,651.00 TRY"_s);
+        QCOMPARE(detail()->check()->sentence(), u"Running balance matches the stored balance 8,999,651.00 TRY"_s);
         QVERIFY(detail()->check()->note().startsWith(u"2 entries checked "_s));
     }
 
@@ -393,9 +392,9 @@ private Q_SLOTS:
             detail()->ledger()->findChild<TableNotice*>()->what().startsWith(u"Nothing was posted before "_s), kWait);
         QVERIFY(detail()->asOfSentence().endsWith(u"posted 0.00 TRY"_s));
         typeInto(detail()->asOfField(), u"4th of March"_s);
-        QCOMPARE(detail()->asOfField()->error(), u"Write a day, or a day and a time: 2026-03-04 14:00."_s);
+        QCOMPARE(detail()->asOfField()->error(), u"Enter a date, with an optional time: 2026-03-04 14:00."_s);
         typeInto(detail()->asOfField(), u"2999-01-01"_s);
-        QCOMPARE(detail()->asOfField()->error(), u"This has not come yet."_s);
+        QCOMPARE(detail()->asOfField()->error(), u"This date is in the future."_s);
         QTest::keyClick(detail()->asOfField(), Qt::Key_Escape);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 30, kWait);
         QVERIFY(detail()->asOfField()->error().isEmpty());
@@ -435,7 +434,7 @@ private Q_SLOTS:
         QCOMPARE(entry(0, u"balance"_s), u"180,143,985,094,819.87"_s);
         QVERIFY(detail()->balance()->sentence().contains(u"Posted 180,143,985,094,819.87 TRY"_s));
         QCOMPARE(detail()->check()->sentence(),
-                 u"Running balance equals the stored balance 180,143,985,094,819.87 TRY"_s);
+                 u"Running balance matches the stored balance 180,143,985,094,819.87 TRY"_s);
         open(other);
         QCOMPARE(shownBalances(), QStringList{u"4503599627370496500"_s});
         // No digit is cut for want of room.
@@ -507,13 +506,12 @@ private Q_SLOTS:
         open(sharded);
         QCOMPARE(rowOf(sharded, u"available"_s), u"90,071,992,547,419.93"_s);
         QCOMPARE(detail()->marks(), QString()); // few payments meet here, whatever its mode is for
-        QVERIFY2(detail()->headline().endsWith(u"sharded in 4, may not be overdrawn"_s),
-                 qPrintable(detail()->headline()));
+        QVERIFY2(detail()->headline().endsWith(u"4 shards, no overdraft"_s), qPrintable(detail()->headline()));
         QCOMPARE(shownBalances(), balancesOf(sharded));
         QCOMPARE(detail()->check()->sentence(),
-                 u"Running balance equals the stored balance 90,071,992,547,419.93 TRY"_s);
+                 u"Running balance matches the stored balance 90,071,992,547,419.93 TRY"_s);
         open(appended);
-        QVERIFY2(detail()->headline().contains(u"append-only, 700.00 TRY of it not folded in yet"_s),
+        QVERIFY2(detail()->headline().contains(u"append-only, 700.00 TRY not yet consolidated"_s),
                  qPrintable(detail()->headline()));
         QVERIFY(detail()->balance()->sentence().contains(u"Available 700.00 TRY"_s));
         QCOMPARE(shownBalances(), QStringList{u"70000"_s});
@@ -534,7 +532,7 @@ private Q_SLOTS:
         open(std::stoll(m_console->sql("select account_id from tekil.account where purpose = 'collection'")));
         QCOMPARE(detail()->reservations()->model()->rowCount(), 1);
         QCOMPARE(hold(0, u"amount"_s), u"49.00"_s);
-        QCOMPARE(hold(0, u"outcome"_s), u"refund is Processing"_s);
+        QCOMPARE(hold(0, u"outcome"_s), u"refund Processing"_s);
         detail()->reservations()->select(detail()->reservations()->model()->recordId(0));
         QTest::keyClick(detail()->reservations()->mainView(), Qt::Key_Return);
         auto* inspector = static_cast<payments::PaymentInspector*>(m_window->page()->inspector());
@@ -606,7 +604,7 @@ private Q_SLOTS:
         checkBooks();
         m_console->seed().ringDoorbell();
         QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().contains(u"is not what the entries say"_s), kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->books()->headline(), u"Books do not balance"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->books()->headline(), u"Ledger out of balance"_s, kWait);
         shootScreens(*m_window, u"accounts-alarm"_s);
         m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
@@ -625,7 +623,7 @@ private Q_SLOTS:
             " on conflict (account_id) do update set posted_minor = excluded.posted_minor, until = excluded.until");
         signIn();
         open(101);
-        QCOMPARE(detail()->check()->sentence(), u"The entries are being added up anew"_s);
+        QCOMPARE(detail()->check()->sentence(), u"Recalculating the balance"_s);
     }
 
     void whatIsPostedWhileSomebodyLooksAppearsWithItsBalance()
@@ -661,8 +659,8 @@ private Q_SLOTS:
         settled(101);
         QTest::keyClick(m_window, Qt::Key_K, Qt::ControlModifier);
         QTest::keyClicks(field, u"999999"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->notice(),
-                                  u"Nothing is known under “999999”."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->notice(), u"No results for “999999”."_s,
+                                  kWait);
     }
 
     void anAccountThatIsNotThereIsTold()
@@ -674,7 +672,7 @@ private Q_SLOTS:
             return std::any_of(labels.begin(), labels.end(),
                                [&](const QLabel* label) { return label->isVisible() && label->text() == sentence; });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(u"There is no account 4711."_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(says(u"Account 4711 not found."_s), kWait);
         QVERIFY(!detail()->record());
     }
 
@@ -688,7 +686,7 @@ private Q_SLOTS:
         QVERIFY(!detail()->record()->isOpen);
         QCOMPARE(detail()->marks(), u"closed"_s);
         QTRY_COMPARE_WITH_TIMEOUT(detail()->ledger()->findChild<TableNotice*>()->what(),
-                                  u"Nothing was ever posted here."_s, kWait);
+                                  u"This account has no entries."_s, kWait);
         QVERIFY(!detail()->reservations()->isVisible());
         shootScreens(*m_window, u"accounts-closed"_s);
         const std::int64_t longNamed = std::stoll(
@@ -702,8 +700,8 @@ private Q_SLOTS:
         m_console->seed().payment("Completed", "1");
         m_console->sql("revoke select on console.account from tekil_support, tekil_auditor, tekil_admin");
         signIn();
-        QTRY_COMPARE_WITH_TIMEOUT(page()->table()->findChild<TableNotice*>()->what(), u"Your role may not read this."_s,
-                                  kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->table()->findChild<TableNotice*>()->what(),
+                                  u"Your role cannot view this data."_s, kWait);
         shootScreens(*m_window, u"accounts-error"_s);
         m_console->sql("grant select on console.account to tekil_support");
         page()->model()->reload();

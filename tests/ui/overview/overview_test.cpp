@@ -81,7 +81,7 @@ private Q_SLOTS:
         QCOMPARE(page()->reading()->oldestUnknown->operationId,
                  QString::fromStdString(m_console->sql(
                      "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1")));
-        QCOMPARE(page()->books()->headline(), u"Books balance"_s);
+        QCOMPARE(page()->books()->headline(), u"Ledger balanced"_s);
         QVERIFY2(page()->books()->detail().contains(u"accounts, 14 entries"_s), qPrintable(page()->books()->detail()));
         QVERIFY(page()->engines()->lines().front().startsWith(u"tekild · host · 1 runs"_s));
         QVERIFY(page()->statusParts().contains(u"10 payments"_s));
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(face(Tile::Unknown).value, u"0"_s);
         QVERIFY(!face(Tile::Unknown).asks);
         QCOMPARE(face(Tile::OldestUnknown).value, u"–"_s);
-        QCOMPARE(face(Tile::OldestUnknown).words, u"every outcome is known"_s);
+        QCOMPARE(face(Tile::OldestUnknown).words, u"all outcomes known"_s);
         QCOMPARE(face(Tile::Payments).value, u"–"_s); // no engine gave a sign of life in the last minute
         QCOMPARE(page()->books()->state(), BooksState::Never);
         QVERIFY(!page()->failure()->isVisible());
@@ -152,7 +152,7 @@ private Q_SLOTS:
         beat();
         signIn();
         QCOMPARE(page()->books()->state(), BooksState::Wrong);
-        QCOMPARE(page()->books()->headline(), u"Books do not balance"_s);
+        QCOMPARE(page()->books()->headline(), u"Ledger out of balance"_s);
         QVERIFY2(page()->books()->detail().startsWith(u"Account 101: balance "_s),
                  qPrintable(page()->books()->detail()));
         shootScreens(*m_window, u"overview-alarm"_s);
@@ -229,7 +229,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!engineBand()->isVisible(), kWait);
         m_console->sql("update tekil.engine_instance set draining_at = clock_timestamp(), heartbeat_at = "
                        "clock_timestamp() + interval '1 minute'");
-        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Every engine drains: no new payment is taken."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(),
+                                  u"All engines are draining. New payments are not accepted."_s, kWait);
         QVERIFY(engineBand()->isVisible());
     }
 
@@ -243,10 +244,12 @@ private Q_SLOTS:
             " values (gen_random_uuid(), 'tekild', '0', 'other', 2, '{api}', clock_timestamp() + interval '5 "
             "minutes')");
         signIn();
-        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 2 payments after an unclean end."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 2 payments after an unclean shutdown."_s,
+                                  kWait);
         shootScreens(*m_window, u"overview-recovering"_s);
         m_console->seed().finish(first, "captured");
-        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 1 payment after an unclean end."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(engineBand()->sentence(), u"Recovering 1 payment after an unclean shutdown."_s,
+                                  kWait);
         m_console->seed().finish(second, "captured");
         QTRY_VERIFY_WITH_TIMEOUT(!engineBand()->isVisible(), kWait);
     }
@@ -342,7 +345,7 @@ private Q_SLOTS:
         signIn();
         m_console->sql("drop view console.books_problem");
         QTRY_VERIFY_WITH_TIMEOUT(page()->failure()->isVisible(), kWait);
-        QCOMPARE(page()->failure()->sentence(), u"The overview could not be read."_s);
+        QCOMPARE(page()->failure()->sentence(), u"Could not load the overview."_s);
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
         shootScreens(*m_window, u"overview-error"_s);
     }

@@ -126,7 +126,7 @@ private Q_SLOTS:
         for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s}) {
             QVERIFY2(!unknown->acts()->button(act)->isEnabled(), qPrintable(act));
             QCOMPARE(unknown->acts()->button(act)->accessibleDescription(),
-                     u"Not connected: nothing can be done now."_s);
+                     u"Not connected. Actions are unavailable."_s);
         }
         QVERIFY(request->record() && !request->approveButton()->isEnabled() && !request->rejectButton()->isEnabled());
         QVERIFY2(request->footNote().startsWith(u"Not connected"_s), qPrintable(request->footNote()));
@@ -136,7 +136,7 @@ private Q_SLOTS:
         const QString other = unknown->model()->recordId(1);
         unknown->table()->select(other);
         QVERIFY(!payment->record());
-        QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(payment).contains(u"This payment cannot be read now."_s),
+        QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(payment).contains(u"Could not load the payment."_s),
                                   qPrintable(textsUnder(payment)), kWait);
 
         {

@@ -47,7 +47,7 @@ private Q_SLOTS:
             QVERIFY2(QRectF(timeline.rect()).adjusted(-1, 0, 1, 0).contains(text.letters), qPrintable(text.text));
             painted += text.text;
         }
-        for (const QString& whole : {record.key, request, u"No answer"_s})
+        for (const QString& whole : {record.key, request, u"No response"_s})
             QVERIFY2(painted.contains(whole), qPrintable(whole));
     }
 };

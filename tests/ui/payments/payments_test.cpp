@@ -159,7 +159,7 @@ private Q_SLOTS:
         setLanguage(Language::Turkish);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->headerData(0, Qt::Horizontal, Qt::DisplayRole).toString(),
                                   u"Durum"_s, kWait);
-        QTRY_VERIFY_WITH_TIMEOUT(texts(inspector()).contains(u"Neden belirsiz"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(texts(inspector()).contains(u"Neden"_s), kWait);
         setLanguage(Language::English);
         m_window->resize(1280, 720);
         settle();
@@ -495,7 +495,7 @@ private Q_SLOTS:
     void emptyDatabaseSaysSo()
     {
         signIn();
-        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"There are no payments yet."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No payments yet."_s, kWait);
         settle();
         shootScreens(*m_window, u"payments-empty"_s);
     }

@@ -120,7 +120,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->isEnabled(), kWait);
         QTest::mouseClick(cases()->acts()->button(u"take"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(takenBy(), "operations1", kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Give back"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Unassign"_s, kWait);
     }
 
     // By keys: next, take, note; then hand over. The database has each.
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"take"_s), kWait);
         QTest::keyClick(list, Qt::Key_T);
         QTRY_COMPARE_WITH_TIMEOUT(takenBy(), "operations1", kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Give back"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->acts()->button(u"take"_s)->text(), u"Unassign"_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(cases()->counts().mine, 1, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(isReady(u"note"_s), kWait);
         QTest::keyClick(list, Qt::Key_O);
@@ -314,7 +314,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 1, kWait);
         QCOMPARE(rowOfKind(u"late_capture"_s), 0);
         QTest::mouseClick(cases()->scopes()->chip(u"mine"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"You have taken no case."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No cases are assigned to you."_s,
+                                  kWait);
         m_page->showFiltered(u"critical"_s); // as an alarm leads here
         QTRY_COMPARE_WITH_TIMEOUT(cases()->model()->rowCount(), 2, kWait);
     }
@@ -343,7 +344,7 @@ private Q_SLOTS:
         QCOMPARE(shown(u"settled"_s), u"2"_s);
         QCOMPARE(shown(u"cases"_s), u"2"_s);
         QCOMPARE(shown(u"difference"_s), u"925.00"_s);
-        QCOMPARE(shown(u"proof"_s), u"Proved"_s);
+        QCOMPARE(shown(u"proof"_s), u"Validated"_s);
         files()->table()->select(QString::fromStdString(id));
         FileDetail* detail = files()->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record(), kWait);
@@ -375,7 +376,7 @@ private Q_SLOTS:
         m_page = m_console->openReconciliation();
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
-        QCOMPARE(cell(*files()->model(), 0, u"standing"_s), u"Kept aside"_s);
+        QCOMPARE(cell(*files()->model(), 0, u"standing"_s), u"Quarantined"_s);
         files()->table()->select(files()->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(
             textsUnder(files()->detail()).contains(u"the file says 1500.00, its lines say 1400.00"_s), kWait);
@@ -393,7 +394,7 @@ private Q_SLOTS:
         m_page->open(u"file/"_s + QString::fromStdString(file));
         FileDetail* detail = files()->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record() && detail->record()->isHeld(), kWait);
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"unknown payment completes"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(detail).contains(u"Unknown payments are completed"_s), kWait);
         Button* release = detail->acts()->button(u"release"_s);
         QTRY_VERIFY_WITH_TIMEOUT(release->isVisible() && release->isEnabled(), kWait);
         shootScreens(*m_console->window(), u"file-held"_s);
@@ -451,7 +452,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(),
                                   u"No settlement files have been imported."_s, kWait);
         QTest::mouseClick(files()->scopes()->chip(u"open"_s), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(), u"No file waits for anybody."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(), u"No files need attention."_s, kWait);
     }
 };
 

@@ -112,7 +112,7 @@ private Q_SLOTS:
                  "3 " + std::to_string(content.size()));
         QCOMPARE(m_console->sql("select state || ' ' || name from tekil.settlement_upload"), "whole day.csv");
         m_console->settlement().work(preview, "reading", 400'000, content.size());
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->phaseText(), u"Reading and proving it"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->phaseText(), u"Validating the file"_s, kWait);
         shootScreens(*m_console->window(), u"import-reading"_s);
         m_console->settlement().end(preview, "done", lookedAt("imported", "7"));
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Looked, kWait);
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(panel()->providerField()->findText(u"bank"_s) > 0, kWait);
         panel()->providerField()->setCurrentIndex(panel()->providerField()->findText(u"bank"_s));
         for (QPushButton* button : panel()->findChildren<QPushButton*>())
-            if (button->text() == u"Read it again"_s)
+            if (button->text() == u"Preview again"_s)
                 QTest::mouseClick(button, Qt::LeftButton);
         const std::string again = job("preview");
         QCOMPARE(m_console->sql("select provider_id from tekil.settlement_job where job_id = '" + again + "'"), "1");
@@ -143,7 +143,7 @@ private Q_SLOTS:
         const std::string file = m_console->settlement().file("day.csv", {{"sale", unknown, "BNK-7", 100'000}}, true);
         m_console->settlement().end(import, "done", lookedAt("imported", file), {}, file);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Ended, kWait);
-        QCOMPARE(panel()->band()->sentence(), u"Imported. What follows from it waits for another person."_s);
+        QCOMPARE(panel()->band()->sentence(), u"Imported. Approval is required to apply the results."_s);
         shootScreens(*m_console->window(), u"import-ended"_s);
         // The request is made from here.
         press(u"release"_s);
@@ -169,7 +169,7 @@ private Q_SLOTS:
                        + id);
         m_page->takeFiles({fileOf(u"again.csv"_s, content)});
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Ended, kWait);
-        QCOMPARE(panel()->band()->sentence(), u"Imported 2026-05-03 by finance2. Nothing was changed."_s);
+        QCOMPARE(panel()->band()->sentence(), u"Already imported on 2026-05-03 by finance2. Nothing was changed."_s);
         QCOMPARE(m_console->sql("select count(*) from tekil.settlement_upload"), "0");
         shootScreens(*m_console->window(), u"import-known"_s);
         press(u"file"_s);
@@ -185,11 +185,11 @@ private Q_SLOTS:
         m_console->settlement().end(preview, "refused", {}, "line 1: more than one profile fits its header: name one");
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Looked, kWait);
         QVERIFY(panel()->band()->accessibleDescription().contains(u"more than one profile"_s));
-        QCOMPARE(panel()->band()->sentence(), u"Choose the profile of this file."_s);
+        QCOMPARE(panel()->band()->sentence(), u"Select the profile of this file."_s);
         QCOMPARE(panel()->acts()->button(u"map"_s)->weight(), Button::Weight::Plain);
         QVERIFY(!panel()->acts()->button(u"import"_s)->isEnabled());
         press(u"close"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->band()->sentence(), u"gone.csv cannot be read."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->band()->sentence(), u"Cannot read gone.csv."_s, kWait);
         // What is not wanted any more lies in the database no longer.
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select string_agg(state, ',') from tekil.settlement_upload"), "gone",
                                   kWait);
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(
             m_console->sql("select state from tekil.settlement_job where job_id = '" + preview + "'"), "cancelled",
             kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->band()->sentence(), u"It was stopped. Nothing was changed."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->band()->sentence(), u"Import cancelled. Nothing was changed."_s, kWait);
     }
 
     // Whoever comes back finds the file that an engine has read meanwhile.

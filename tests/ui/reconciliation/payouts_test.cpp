@@ -103,9 +103,9 @@ private Q_SLOTS:
         m_page = m_console->openReconciliation(u"support1"_s);
         m_page->showTab(ReconciliationPage::Tab::Payouts);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
-        QCOMPARE(cell(0, u"state"_s), u"Less came"_s);
+        QCOMPARE(cell(0, u"state"_s), u"Underpaid"_s);
         Q_EMIT panel()->scopes()->scopeChosen(kAwaitedPayouts);
-        QTRY_COMPARE_WITH_TIMEOUT(panel()->findChild<TableNotice*>()->what(), u"No payout is awaited."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(panel()->findChild<TableNotice*>()->what(), u"No payouts are expected."_s, kWait);
         Q_EMIT panel()->scopes()->scopeChosen(kWrongPayouts);
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         panel()->table()->select(panel()->model()->recordId(0));

@@ -157,7 +157,7 @@ private Q_SLOTS:
         QTest::mouseClick(ages.at(4), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
         QTest::mouseClick(ages.at(2), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"Nothing unknown is left here."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No Unknown payments match."_s, kWait);
     }
 
     // What is listed, what is counted and what is taken are one thing, while the outage goes on and with an age chosen.
@@ -167,18 +167,18 @@ private Q_SLOTS:
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 4"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 4 to me"_s, kWait);
         const QPointer<QAbstractButton> row = causeRow(0);
         growOutage(40, "10 min");
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 44, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 44"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 44 to me"_s, kWait);
         QVERIFY(row); // whoever presses it meanwhile has pressed it
         growOutage(3, "2 min");
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 47, kWait);
         QTest::mouseClick(page()->riskLine()->findChildren<QAbstractButton*>().at(1), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 44"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 44 to me"_s, kWait);
         QCOMPARE(page()->model()->rowCount(), 44);
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"44 taken."_s, kWait);
@@ -202,12 +202,12 @@ private Q_SLOTS:
         settle();
         QCOMPARE(takes(), std::string());
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->accessibleDescription(),
-                                  u"What was selected has left the list."_s, kWait);
+                                  u"The selected payments are no longer listed."_s, kWait);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_N);
         QCOMPARE(page()->table()->currentId(), page()->model()->recordId(1));
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 3"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 3 to me"_s, kWait);
     }
 
     void theListIsNarrowedByWordsAndSortedByMoneyAndAge()
@@ -217,9 +217,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"2"_s, u"3"_s, u"4"_s, u"6"_s}), kWait);
         choose(u"Largest first"_s);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s, u"4"_s, u"6"_s, u"2"_s}), kWait);
-        choose(u"Most money × age first"_s);
+        choose(u"Highest amount × age first"_s);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s, u"4"_s, u"2"_s, u"6"_s}), kWait);
-        QCOMPARE(page()->orderButton()->text(), u"Most money × age first"_s);
+        QCOMPARE(page()->orderButton()->text(), u"Highest amount × age first"_s);
         filter(u"amount>1000 provider:bank"_s);
         QTRY_COMPARE_WITH_TIMEOUT(invoices(), (QStringList{u"5"_s, u"1"_s, u"3"_s}), kWait);
         filter(u"customer:C-1"_s);
@@ -244,7 +244,7 @@ private Q_SLOTS:
         connect(&source, &PageSource::pageFailed, this, [&said](const PageFailure& failure) { said = failure.what; });
         source.narrow({{}, {}, {}, u"created:today..2020-03-06"_s});
         source.request({1, {{}, kByTime, Qt::AscendingOrder}, PageRequest::Place::Head, {}, 10});
-        QTRY_COMPARE_WITH_TIMEOUT(said, u"The filter cannot be read."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(said, u"The filter is not valid."_s, kWait);
         QVERIFY(!source.idsQuery(10));
     }
 
@@ -290,7 +290,7 @@ private Q_SLOTS:
         Q_EMIT page()->inspectorWanted(false);
         QTRY_VERIFY_WITH_TIMEOUT(resolve->isVisible(), kWait);
         QVERIFY(!resolve->isEnabled());
-        QCOMPARE(resolve->accessibleDescription(), u"A request for it is open already."_s);
+        QCOMPARE(resolve->accessibleDescription(), u"A request for this payment is already open."_s);
     }
 
     void aRecordsOwnWindowLeadsToItsRequest()
@@ -318,11 +318,11 @@ private Q_SLOTS:
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 4"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 4 to me"_s, kWait);
         m_console->sql("alter view console.unknown_payment rename to unknown_payment_away");
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(),
-                                  u"Nothing was done. The database could not answer."_s, kWait);
+                                  u"Nothing was changed. The database query failed."_s, kWait);
         QCOMPARE(takes(), std::string());
     }
 
@@ -335,7 +335,7 @@ private Q_SLOTS:
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take all 4"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 4 to me"_s, kWait);
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(takes(), "1 operations1,2 operations1,3 operations2,4 operations1", kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"3 taken."_s, kWait);
@@ -416,7 +416,7 @@ private Q_SLOTS:
         page()->table()->select(page()->model()->recordId(0));
         const auto* inspector = static_cast<payments::PaymentInspector*>(page()->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record() && inspector->record()->standing, kWait);
-        for (const QString& said : {u"none: sent once, asked 4 times"_s, u": The provider is still working on it"_s,
+        for (const QString& said : {u"none: sent once, asked 4 times"_s, u": Pending at the provider"_s,
                                     u"bank answers tomorrow"_s, u"operations2, "_s})
             QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(inspector).contains(said), qPrintable(said), kWait);
     }
@@ -427,7 +427,7 @@ private Q_SLOTS:
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"ask"_s)->text(), u"Ask for all 4 now"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"ask"_s)->text(), u"Inquire all 4"_s, kWait);
         press(u"ask"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.ask_now"), "4", kWait);
         QCOMPARE(m_console->sql("select count(*) from tekil.idempotency_record where status = 'Unknown'"
@@ -448,7 +448,7 @@ private Q_SLOTS:
         QCOMPARE(page()->table()->currentId(), page()->model()->recordId(1));
         QTest::keyClick(page()->table()->mainView(), Qt::Key_T);
         QTRY_COMPARE_WITH_TIMEOUT(takes(), "1 operations1", kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Give back"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Unassign"_s, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"note"_s)->isEnabled(), kWait);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_O);
         auto* note = openDialog<NoteDialog>();
@@ -516,7 +516,7 @@ private Q_SLOTS:
             QVERIFY(!page()->acts()->button(act)->isEnabled());
         }
         QCOMPARE(page()->acts()->button(u"take"_s)->accessibleDescription(),
-                 u"Your role (support) only reads; operations and finance act."_s);
+                 u"Your role (support) is read-only here. The operations or finance role is required."_s);
         QTest::keyClick(page()->table()->mainView(), Qt::Key_T);
         settle();
         QCOMPARE(takes(), std::string());
@@ -526,7 +526,7 @@ private Q_SLOTS:
     {
         m_console->seed().payment("Completed", "1");
         signIn();
-        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No unknown payments."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No Unknown payments."_s, kWait);
         QVERIFY(!page()->causes()->isVisible());
         shootScreens(*m_window, u"unknown-empty"_s);
     }
@@ -542,15 +542,15 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().all.payments, 1501, kWait);
         QCOMPARE(page()->model()->rowCount(), 200);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Take the oldest 1,000"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign oldest 1,000 to me"_s, kWait);
         GuiWatchdog watchdog;
         press(u"ask"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"1000 are asked about next."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"1000 status inquiries queued."_s, kWait);
         QVERIFY2(!watchdog.stalled(), watchdog.report());
         QCOMPARE(m_console->sql("select count(*) from tekil.ask_now"), "1000");
         // All of them chosen one by one, page after page by money and age, while each of them changes.
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
-        choose(u"Most money × age first"_s);
+        choose(u"Highest amount × age first"_s);
         QTRY_VERIFY_WITH_TIMEOUT((page()->model()->fetchMore({}), page()->model()->rowCount() == 1501), kWait);
         page()->table()->mainView()->selectAll();
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->accessibleDescription(),

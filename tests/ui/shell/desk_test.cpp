@@ -95,7 +95,7 @@ class DeskTest : public ConsoleTest {
     static QWidget* drainWindow()
     {
         for (QWidget* window : QApplication::topLevelWidgets())
-            if (window->isVisible() && window->windowTitle() == u"Ending"_s)
+            if (window->isVisible() && window->windowTitle() == u"Shutting down"_s)
                 return window;
         return nullptr;
     }
@@ -129,8 +129,8 @@ private Q_SLOTS:
         m_engine->now.inFlight = 3;
         m_engine->now.requestsLastMinute = 41;
         const QStringList words = closeAndAnswer(0);
-        QVERIFY2(words.contains(u"3 payments are on their way."_s), qPrintable(words.join(u'|')));
-        QVERIFY(words.contains(u"41 requests came in the last minute."_s));
+        QVERIFY2(words.contains(u"3 payments are in flight."_s), qPrintable(words.join(u'|')));
+        QVERIFY(words.contains(u"41 requests were received in the last minute."_s));
         QVERIFY(m_window && m_window->isVisible());
         QCOMPARE(m_engine->drains, 0);
     }
@@ -218,12 +218,12 @@ private Q_SLOTS:
         QVERIFY(door->loginField()->isReadOnly() && door->passwordField()->text().isEmpty());
         // Without a password libpq may have one from a file: that opens nothing.
         QTest::mouseClick(door->signInButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"operations1 has locked this window."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"operations1 locked this window."_s, kWait);
         QVERIFY(m_window->isLocked());
         m_console->sql("alter role operations1 nologin");
         door->passwordField()->setText(u"right"_s);
         QTest::mouseClick(door->signInButton(), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"The server refused this sign-in."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(door->message(), u"The server refused the sign-in."_s, kWait);
         m_console->sql("alter role operations1 login");
         QVERIFY(m_window->isLocked());
         door->passwordField()->setText(u"right"_s);
@@ -294,16 +294,15 @@ private Q_SLOTS:
         m_engine->become(EngineStatus::Phase::Failed, u"127.0.0.1:8080 is taken by nginx (pid 812)"_s);
         StandingBand* band = m_window->engineBand();
         QVERIFY(band->isVisible());
-        QCOMPARE(band->sentence(), u"The engine of this console does not run."_s);
+        QCOMPARE(band->sentence(), u"The local engine is not running."_s);
         QVERIFY(band->accessibleDescription().contains(u"taken by nginx (pid 812)"_s));
         QVERIFY(!QApplication::activeModalWidget());
         QTest::mouseClick(band->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(m_engine->retries, 1, kWait);
         m_engine->become(EngineStatus::Phase::Draining);
-        QCOMPARE(band->sentence(), u"The engine of this console drains."_s);
+        QCOMPARE(band->sentence(), u"The local engine is draining."_s);
         m_engine->become(EngineStatus::Phase::Running);
-        QTRY_VERIFY_WITH_TIMEOUT(!band->isVisible() || band->sentence() != u"The engine of this console drains."_s,
-                                 kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(!band->isVisible() || band->sentence() != u"The local engine is draining."_s, kWait);
     }
 
     void aWrongPasswordKeepsTheWindowAndTheLogin()

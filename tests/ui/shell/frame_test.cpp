@@ -113,7 +113,7 @@ private Q_SLOTS:
             m_console->sql("select string_agg(a.kind || ' ' || a.subject || ' ' || a.answer || ' ' || o.login, ',')"
                            " from tekil.alarm_answer a join tekil.operator o using (operator_id)"),
             std::string("case critical acknowledged operations1"));
-        QCOMPARE(strip()->allButton()->text(), u"1 answered"_s);
+        QCOMPARE(strip()->allButton()->text(), u"1 acknowledged or snoozed"_s);
         QVERIFY(menuNamed(strip()->allMenu(), u"acknowledged by operations1"_s));
         openCase(second, "bank-2"); // what is known says nothing of what comes later
         m_console->seed().ringDoorbell();
@@ -129,7 +129,7 @@ private Q_SLOTS:
         oldUnknown("3");
         signIn(u"support1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 2, kWait);
-        QVERIFY(strip()->line(0)->text().startsWith(u"Oldest unknown 26 h"_s));
+        QVERIFY(strip()->line(0)->text().startsWith(u"Oldest Unknown payment: 26 h"_s));
         QCOMPARE(strip()->line(0)->accessibleName().left(8), u"Alarm 1:"_s);
         // Support sees them; answering is for those who act, and the button says so.
         QVERIFY(!strip()->acknowledgeButton(0)->isEnabled());
@@ -260,7 +260,7 @@ private Q_SLOTS:
         auto* stop = m_window->statusLine()->findChild<IconButton*>();
         QTRY_VERIFY_WITH_TIMEOUT(stop->isVisible(), kWait);
         QTest::mouseClick(stop, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->status().what, u"You stopped the search."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->status().what, u"Search cancelled."_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(
             m_console->sql("select count(*) from pg_stat_activity where application_name = 'tekil console, lists' "
                            "and state = 'active'"),

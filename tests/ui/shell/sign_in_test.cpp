@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         show(here());
         signIn(u"desk1"_s, u"wrong"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"Login or password is wrong."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"Incorrect login or password."_s, kWait);
         QCOMPARE(m_page->loginField()->text(), u"desk1"_s);
         QVERIFY(m_page->signInButton()->isEnabled());
         QVERIFY(!m_session);
@@ -139,7 +139,7 @@ private Q_SLOTS:
                         " create role stranger1 login password 'right'; end if; end $$");
         show(here());
         signIn(u"stranger1"_s, u"right"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"This login is no operator here."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"This login is not an operator."_s, kWait);
     }
 
     void otherContractIsRefused()
@@ -148,7 +148,7 @@ private Q_SLOTS:
             "create or replace function console.version() returns int language sql immutable as 'select 42'");
         show(here());
         signIn(u"desk1"_s, u"right"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"This console and the database do not fit."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The console and database versions are incompatible."_s, kWait);
         shoot(*m_page, u"sign-in-wrong-schema"_s);
     }
 
@@ -157,7 +157,7 @@ private Q_SLOTS:
         const TestDatabase empty(TestDatabase::Content::Empty);
         show(QString::fromStdString(empty.dsn("nobody")));
         signIn(u"desk1"_s, u"right"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"This is no Tekil database."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"This is not a Tekil database."_s, kWait);
     }
 
     void aConnectionIsKnownTheNextTimeWithoutItsPassword()
@@ -201,7 +201,7 @@ private Q_SLOTS:
     {
         show(u"host=/nonexistent dbname=tekil"_s);
         signIn(u"desk1"_s, u"right"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The database does not answer."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The database is not responding."_s, kWait);
         shoot(*m_page, u"sign-in-no-database"_s);
     }
 

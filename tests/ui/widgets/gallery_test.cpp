@@ -93,17 +93,17 @@ QWidget* makeInspector()
     StateWay way;
     way.steps = {{PaymentState::Processing, u"14:07:09.118"_s, {}},
                  {PaymentState::Unknown, u"14:07:14.140"_s, formatter().duration(5'009'000)}};
-    way.proofs = {{PaymentState::Completed, u"proof: charged"_s}, {PaymentState::Failed, u"proof: not charged"_s}};
+    way.proofs = {{PaymentState::Completed, u"if charged"_s}, {PaymentState::Failed, u"if not charged"_s}};
     diagram->setWay(way);
     body->addWidget(diagram);
     auto* facts = new FactsList;
-    facts->setFacts({{u"Why unknown"_s, u"No answer within 5 s after the request was sent"_s, true},
-                     {u"Last asked"_s, u"14:21:31, “not found”: no proof at this provider"_s},
-                     {u"Asks again"_s, u"14:22:31, in 33 s (4th time)"_s},
-                     {u"Ends with"_s, u"bank’s answer, settlement of 5 March, or two people"_s}});
+    facts->setFacts({{u"Cause"_s, u"Timeout: no response within 5 s"_s, true},
+                     {u"Last inquiry"_s, u"14:21:31, “not found”: no proof at this provider"_s},
+                     {u"Next inquiry"_s, u"14:22:31, in 33 s (4th time)"_s},
+                     {u"Resolved by"_s, u"bank’s answer, settlement of 5 March, or two people"_s}});
     body->addWidget(facts);
     auto* timeline = new Timeline;
-    timeline->setGroups({{u"a"_s, u"Attempts"_s}, {u"i"_s, u"Inquiries"_s}, {u"p"_s, u"People"_s}});
+    timeline->setGroups({{u"a"_s, u"Attempts"_s}, {u"i"_s, u"Inquiries"_s}, {u"p"_s, u"Operators"_s}});
     const std::int64_t start = 1'772'708'829'118'000;
     timeline->setEvents(
         {{start, u"Claimed by engine-2"_s, u"key shop-45982"_s, u"a"_s, Icon::None, {}, false},
@@ -118,7 +118,7 @@ QWidget* makeInspector()
     auto* entries = new EntriesBlock;
     entries->setEntries(
         {{u"101"_s, u"C-20418"_s, {-100'000, 2, u"TRY"_s}}, {u"7001"_s, u"shop collection"_s, {100'000, 2, u"TRY"_s}}},
-        u"none written; if charged:"_s);
+        u"none posted; if charged:"_s);
     body->addWidget(entries);
     body->addStretch(1);
     column->addLayout(body, 1);
@@ -126,8 +126,8 @@ QWidget* makeInspector()
     acts->add(u"ask"_s, u"Ask bank now"_s, u"P"_s);
     acts->add(u"note"_s, u"Add note…"_s, u"O"_s);
     acts->add(u"copy"_s, u"Copy summary"_s);
-    acts->add(u"charged"_s, u"Resolve as charged…"_s, {}, true);
-    acts->add(u"not"_s, u"Resolve as not charged…"_s);
+    acts->add(u"charged"_s, u"Mark as charged…"_s, {}, true);
+    acts->add(u"not"_s, u"Mark as not charged…"_s);
     acts->setAllowed(u"charged"_s, false);
     acts->setAllowed(u"not"_s, false);
     acts->setReason(u"R-2041 is open for this payment. Decide or withdraw it first."_s);
@@ -227,7 +227,7 @@ QWidget* makeControls()
     sheet->findChild<Chip*>();
     auto* check = new QCheckBox(u"Only mine"_s);
     check->setChecked(true);
-    auto* radio = new QRadioButton(u"Whole amount"_s);
+    auto* radio = new QRadioButton(u"Full amount"_s);
     radio->setChecked(true);
     chips->addWidget(check);
     chips->addWidget(new QCheckBox(u"Closed too"_s));
@@ -236,7 +236,7 @@ QWidget* makeControls()
         chips->addWidget(new EnvironmentTag(environment));
     chips->addStretch(1);
     column->addLayout(chips);
-    auto* find = new Field(Field::Kind::Find, u"Find"_s);
+    auto* find = new Field(Field::Kind::Find, u"Search"_s);
     find->setPlaceholderText(u"Find payment, key, invoice, account, customer"_s);
     find->setTrailing(u"Ctrl+K"_s);
     auto* wrong = new Field(Field::Kind::Filter, u"Filter"_s);
@@ -256,9 +256,9 @@ QWidget* makeControls()
     };
     auto* lost = band(MessageBand::Kind::Warning, u"Connection lost at 14:20:46. You see data as of 14:20:46."_s,
                       u"Nothing can be decided until it is back; drafts are kept."_s);
-    lost->addButton(u"Try now"_s);
+    lost->addButton(u"Retry now"_s);
     lost->addButton(u"Details"_s, Button::Weight::Quiet);
-    band(MessageBand::Kind::Failed, u"Stopped: the search took longer than 5 s."_s,
+    band(MessageBand::Kind::Failed, u"The search reached its 5 s timeout."_s,
          u"Nothing was changed. Narrow the filter, or try again. 57014"_s);
     band(MessageBand::Kind::Unknown, u"Outcome not known, checking."_s,
          u"Your request was sent at 14:07:09. It is not sent again."_s);
@@ -267,7 +267,7 @@ QWidget* makeControls()
     for (const auto environment : {Environment::Prod, Environment::Test, Environment::Demo})
         column->addWidget(new EnvironmentBand(environment));
     auto* status = new StatusLine;
-    status->setConnection(u"Not connected · data 1 min 12 s old"_s, false);
+    status->setConnection(u"Not connected · updated 1 min 12 s ago"_s, false);
     status->setParts({u"26 of ~2,418 payments, as of 14:20:46"_s, u"1 selected: 1,000.00 TRY"_s});
     status->setJob(u"Export 41% · 990 of 2,418"_s, 41);
     column->addWidget(status);
@@ -351,11 +351,11 @@ private Q_SLOTS:
         RecordTable empty(u"Unknown"_s);
         empty.setModel(&none);
         empty.setEmptyText(
-            {EmptyText::Kind::AllDone, u"No unknown payments."_s, u"The last one ended 13:52, by settlement."_s, {}});
+            {EmptyText::Kind::AllDone, u"No Unknown payments."_s, u"The last one ended 13:52, by settlement."_s, {}});
         empty.resize(700, 260);
         empty.show();
         save(empty, u"empty"_s);
-        none.setStatus({RecordStatus::Kind::Failed, u"Stopped: the search took longer than 5 s."_s,
+        none.setStatus({RecordStatus::Kind::Failed, u"The search reached its 5 s timeout."_s,
                         u"Nothing was changed. Narrow the filter, or try again."_s, u"57014"_s});
         save(empty, u"failed"_s);
     }

@@ -155,7 +155,7 @@ private Q_SLOTS:
         model.setQuery({});
         source.answerAll();
         model.refresh();
-        source.failNext(u"Stopped: the search took longer than 5 s."_s);
+        source.failNext(u"The search reached its 5 s timeout."_s);
         QCOMPARE(model.rowCount(), 10);
         QCOMPARE(model.status().kind, RecordStatus::Kind::Failed);
         QCOMPARE(model.status().code, u"57014"_s);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         source.answerAll();
         QCOMPARE(model.rowCount(), 10);
         model.setQuery({u"long"_s, {}, Qt::DescendingOrder});
-        source.failNext(u"You stopped the search."_s);
+        source.failNext(u"Search cancelled."_s);
         QCOMPARE(model.rowCount(), 0); // ten of all are not what "long" finds
         model.refresh();
         model.growHead();

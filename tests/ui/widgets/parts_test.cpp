@@ -80,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(header.accessibleName(), u"Unknown for 14 min 44 s, 1,000.00 TRY"_s);
         for (IconButton* button : header.findChildren<IconButton*>()) {
             QVERIFY(!button->accessibleName().isEmpty());
-            if (button->accessibleName() == u"Copy the id")
+            if (button->accessibleName() == u"Copy ID")
                 button->click();
         }
         QCOMPARE(QGuiApplication::clipboard()->text(), head.id);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         bar.resize(440, 120);
         Button* ask = bar.add(u"ask"_s, u"Ask bank now"_s, u"P"_s);
         bar.add(u"note"_s, u"Add note…"_s, u"O"_s);
-        bar.add(u"resolve"_s, u"Resolve as charged…"_s, {}, true);
+        bar.add(u"resolve"_s, u"Mark as charged…"_s, {}, true);
         bar.setAllowed(u"resolve"_s, false);
         bar.setReason(u"R-2041 is open for this payment."_s);
         QCOMPARE(bar.button(u"resolve"_s)->accessibleDescription(), u"R-2041 is open for this payment."_s);
@@ -164,8 +164,8 @@ private Q_SLOTS:
         Field field(Field::Kind::Filter, u"Filter"_s);
         FieldError error(&field);
         QVERIFY(!error.isVisibleTo(nullptr));
-        field.setError(u"“unkown” is not a state."_s);
-        QCOMPARE(field.accessibleDescription(), u"“unkown” is not a state."_s);
+        field.setError(u"“unkown” is not a status."_s);
+        QCOMPARE(field.accessibleDescription(), u"“unkown” is not a status."_s);
         QCOMPARE(error.accessibleName(), field.error());
         field.resize(300, 28);
         QVERIFY(test::pixelsOf(test::imageOf(field), tokensOf(Theme::Light).failed) > 400);
@@ -213,7 +213,7 @@ private Q_SLOTS:
             EntriesBlock entries;
             entries.setEntries({{account, u"C-20418"_s, {-minor, 2, u"TRY"_s}},
                                 {u"7001"_s, u"anadolu-elektronik collection"_s, {minor, 2, u"TRY"_s}}},
-                               u"none written; if charged:"_s);
+                               u"none posted; if charged:"_s);
             PostingTable postings;
             postings.setPostings({{account, u"C-20418"_s, money, {}}, {u"7001"_s, u"shop collection"_s, {}, money}},
                                  {{u"TRY"_s, {}, money, money}}, true);

@@ -108,7 +108,8 @@ private Q_SLOTS:
     {
         SampleRecords model(20);
         QCOMPARE(model.index(5, 0).data(Qt::AccessibleTextRole).toString(), u"State: Unknown"_s);
-        QCOMPARE(model.index(12, 0).data(Qt::AccessibleTextRole).toString(), u"State: Unknown, a request is waiting"_s);
+        QCOMPARE(model.index(12, 0).data(Qt::AccessibleTextRole).toString(),
+                 u"State: Unknown, request pending approval"_s);
         QCOMPARE(model.index(0, 2).data(Qt::AccessibleTextRole).toString(), u"Amount: 2,480.00 TRY"_s);
         QCOMPARE(model.index(0, 1).data(Qt::AccessibleTextRole).toString(),
                  u"Payment: 019cbdae-17be-7d51-84cb-d30304861d02"_s);
@@ -321,9 +322,9 @@ private Q_SLOTS:
         QCOMPARE(notice->what(), u"No payment matches state:unknown."_s);
         const Tokens& t = tokensOf(Theme::Light);
         QCOMPARE(test::pixelsOf(test::imageOf(desk.table), t.failed), 0);
-        desk.model.setStatus({RecordStatus::Kind::Failed, u"Stopped: the search took longer than 5 s."_s,
+        desk.model.setStatus({RecordStatus::Kind::Failed, u"The search reached its 5 s timeout."_s,
                               u"Narrow the filter."_s, u"57014"_s});
-        QCOMPARE(notice->what(), u"Stopped: the search took longer than 5 s."_s);
+        QCOMPARE(notice->what(), u"The search reached its 5 s timeout."_s);
         QVERIFY(test::pixelsOf(test::imageOf(desk.table), t.failed) > 10);
         desk.model.insert(0, {SampleRecords::sample(1)});
         QVERIFY(!notice->isVisible()); // old rows stay, the band above them tells
@@ -409,8 +410,8 @@ private Q_SLOTS:
         for (const QAction* action : desk.table.columnMenu()->actions())
             if (!action->isSeparator())
                 names << action->text();
-        QCOMPARE(names, (QStringList{u"State"_s, u"Payment"_s, u"Amount"_s, u"Created"_s, u"Invoice"_s, u"Key"_s,
-                                     u"Merchant"_s, u"Reset columns"_s}));
+        QCOMPARE(names, (QStringList{u"Status"_s, u"Payment"_s, u"Amount"_s, u"Created"_s, u"Invoice"_s,
+                                     u"Idempotency key"_s, u"Merchant"_s, u"Reset columns"_s}));
     }
 };
 

@@ -66,7 +66,7 @@ void CaseDetail::received(const Answer& got)
     std::optional<CaseRecord> read = caseOf(got);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("There is no case with this number."), recordId());
+        return showNotice(tr("Case not found."), recordId());
     }
     if (m_record == read)
         return showBody(); // a reading before may have failed
@@ -108,13 +108,13 @@ void CaseDetail::showRecord()
     m_head->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
     m_pending->setVisible(found.request.has_value());
     if (found.request)
-        m_pending->setText(tr("A request waits."),
+        m_pending->setText(tr("A request is pending approval."),
                            tr("%1, by %2", "what was asked for, who")
                                .arg(actions::kindWord(found.request->kind), found.request->maker));
     m_whatToDo->setText(words.whatToDo);
     m_whatToDo->setVisible(found.isOpen && !words.whatToDo.isEmpty());
     const QVector<ChangeRow> differences = differencesOf(found);
-    m_differences->setSteps({tr("Here"), found.provider.isEmpty() ? tr("The provider") : found.provider});
+    m_differences->setSteps({tr("Tekil"), found.provider.isEmpty() ? tr("Provider") : found.provider});
     m_differences->setRows(differences);
     m_differences->setVisible(!differences.isEmpty());
     while (QLayoutItem* item = m_told->takeAt(0)) {
@@ -161,8 +161,8 @@ void CaseDetail::showActs()
     m_acts->setOffered(u"file"_s, tellingFile() != 0);
     m_acts->setReason(!any              ? QString()
                       : !role.isEmpty() ? role
-                      : !connected      ? tr("Not connected: nothing can be done now.")
-                      : isAsked         ? tr("A request waits for a decision already.")
+                      : !connected      ? tr("Not connected. Actions are unavailable.")
+                      : isAsked         ? tr("A request is already pending approval.")
                                         : QString());
 }
 
@@ -181,14 +181,14 @@ void CaseDetail::act(const QString& id)
 
 void CaseDetail::retranslate()
 {
-    m_toldTitle->setText(tr("What was told"));
+    m_toldTitle->setText(tr("Provider reports"));
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
     if (m_record)
         showRecord();
     else if (recordId().isEmpty())
-        showNotice(tr("No case is selected."), tr("Choose one in the list."));
+        showNotice(tr("No case selected."), tr("Select one in the list."));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -48,13 +48,12 @@ QVector<Column> caseColumns()
         {u"opened"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Age")), ColumnKind::Age, 104, true, true, false},
         {u"atRisk"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "At risk")), ColumnKind::Money, 96, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
-        {u"kind"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "What happened")), ColumnKind::Text, 184, false, false,
-         false},
+        {u"kind"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Case type")), ColumnKind::Text, 184, false, false, false},
         {u"due"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Due")), ColumnKind::State, 112},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Invoice")), ColumnKind::Text, 96},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Merchant")), ColumnKind::Text, 84},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Provider")), ColumnKind::Text, 76},
-        {u"with"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "With")), ColumnKind::Person, 100},
+        {u"with"_s, word(QT_TRANSLATE_NOOP("CaseColumns", "Assignee")), ColumnKind::Person, 100},
     };
     for (const int second : {6, 7})
         columns[second].secondary = true;

@@ -32,74 +32,75 @@ struct Kind {
 
 // In the order of tekil.case_kind.
 constexpr std::array<Kind, 23> kKinds{{
-    {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent too late"),
+    {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
-    {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount charged"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider charged other money than was asked for."),
+    {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Charge amount mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider charged a different amount than requested."),
      QT_TRANSLATE_NOOP(
          "CaseWords",
-         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, book the difference.")},
-    {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after it had failed"),
+         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, post the difference.")},
+    {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after failure"),
      QT_TRANSLATE_NOOP("CaseWords",
-                       "The provider charged a payment that had failed here. The customer is owed the money."),
+                       "The provider charged a payment that failed in Tekil. The customer is owed a refund."),
      QT_TRANSLATE_NOOP(
          "CaseWords",
-         "Have the provider give the money back, and say so here; the merchant may ask for a new payment.")},
-    {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completing"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that had completed here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, book the difference.")},
-    {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Could not be booked"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider answered, and the books refused to take it."),
-     QT_TRANSLATE_NOOP("CaseWords", "Look at the accounts of the payment, then resolve it.")},
-    {"duplicate_charge", QT_TRANSLATE_NOOP("CaseWords", "Charged twice"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider tells another charge for a payment that has one."),
+         "Ask the provider to refund the charge, then mark it as refunded. The merchant can submit a new payment.")},
+    {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completion"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that completed in Tekil."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, post the difference.")},
+    {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Posting failed"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider responded, but the ledger rejected the entries."),
+     QT_TRANSLATE_NOOP("CaseWords", "Check the payment's accounts, then resolve it.")},
+    {"duplicate_charge", QT_TRANSLATE_NOOP("CaseWords", "Duplicate charge"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a second charge for this payment."),
      QT_TRANSLATE_NOOP(
          "CaseWords",
-         "Have the provider give the second charge back, and say so here. The payment itself stays as it is.")},
+         "Ask the provider to refund the second charge, then mark it as refunded. The payment does not change.")},
     {"commits_lost", QT_TRANSLATE_NOOP("CaseWords", "Commits lost"),
-     QT_TRANSLATE_NOOP("CaseWords", "The database has lost commits that it had confirmed."),
-     QT_TRANSLATE_NOOP("CaseWords", "Import the provider's files of those hours: they show what is missing.")},
-    {"refund_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Another amount refunded"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider gave back other money than was asked for."),
-     QT_TRANSLATE_NOOP("CaseWords", "Resolve the refund if it is Unknown, then book the difference.")},
-    {"refund_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Refund contradicted"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider tells of a refund the opposite of what was booked."),
-     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then book the difference.")},
-    {"unexpected_charge", QT_TRANSLATE_NOOP("CaseWords", "Charge without a payment"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider tells a charge that is no payment here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Match it to the payment that it belongs to, or have it given back.")},
-    {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund without a request"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider tells a refund that nobody asked for here."),
-     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment's other cases and Unknown refunds, then book the difference. "
-                                    "If the refund failed or is already booked, close the case.")},
-    {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
-     QT_TRANSLATE_NOOP("CaseWords", "No charge in the provider's files is that of this completed payment."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider where the money is.")},
-    {"chargeback", QT_TRANSLATE_NOOP("CaseWords", "Chargeback"),
-     QT_TRANSLATE_NOOP("CaseWords", "The customer's bank has taken the money back."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the merchant for proof of the sale before the bank's time is over.")},
-    {"corrected_line", QT_TRANSLATE_NOOP("CaseWords", "Line corrected"),
-     QT_TRANSLATE_NOOP("CaseWords", "A file tells a known line with other content. Nothing was overwritten."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which of the two holds.")},
-    {"payout_short", QT_TRANSLATE_NOOP("CaseWords", "Payout too small"),
-     QT_TRANSLATE_NOOP("CaseWords", "Less came to the bank account than the provider says that it paid."),
+     QT_TRANSLATE_NOOP("CaseWords", "The database lost committed transactions."),
      QT_TRANSLATE_NOOP("CaseWords",
-                       "Ask the provider for the rest. Match it where it came without a name, or write it off.")},
-    {"payout_over", QT_TRANSLATE_NOOP("CaseWords", "Payout too large"),
-     QT_TRANSLATE_NOOP("CaseWords", "More came to the bank account than the provider says that it paid."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider what else it is for.")},
-    {"payout_not_arrived", QT_TRANSLATE_NOOP("CaseWords", "Payout has not come"),
-     QT_TRANSLATE_NOOP("CaseWords", "What the provider paid has not come to the bank account."),
-     QT_TRANSLATE_NOOP("CaseWords", "Look for it among what came, and match it; else ask the provider.")},
-    {"charge_found", QT_TRANSLATE_NOOP("CaseWords", "Written off, and charged"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider's files tell a charge that was written off."),
-     QT_TRANSLATE_NOOP("CaseWords", "Take the write-off back: this money is no loss.")},
+                       "Import the provider's settlement files for that period to find the missing payments.")},
+    {"refund_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Refund amount mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider refunded a different amount than requested."),
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the refund if it is Unknown, then post the difference.")},
+    {"refund_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Refund outcome mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's refund outcome contradicts the ledger."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then post the difference.")},
+    {"unexpected_charge", QT_TRANSLATE_NOOP("CaseWords", "Unmatched charge"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a charge with no matching payment."),
+     QT_TRANSLATE_NOOP("CaseWords", "Match the charge to its payment, or ask the provider to refund it.")},
+    {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Unrequested refund"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a refund that Tekil did not request."),
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment's other cases and Unknown refunds, then post the difference. "
+                                    "If the refund failed or is already posted, close the case.")},
+    {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
+     QT_TRANSLATE_NOOP("CaseWords", "This completed payment has no charge in the provider's settlement files."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider to trace the charge.")},
+    {"chargeback", QT_TRANSLATE_NOOP("CaseWords", "Chargeback"),
+     QT_TRANSLATE_NOOP("CaseWords", "The customer's bank issued a chargeback."),
+     QT_TRANSLATE_NOOP("CaseWords", "Get evidence of the sale from the merchant before the dispute deadline.")},
+    {"corrected_line", QT_TRANSLATE_NOOP("CaseWords", "Line changed"),
+     QT_TRANSLATE_NOOP("CaseWords", "A file changes a line that was already imported. Nothing was overwritten."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which version is correct.")},
+    {"payout_short", QT_TRANSLATE_NOOP("CaseWords", "Payout underpaid"),
+     QT_TRANSLATE_NOOP("CaseWords", "The bank deposit is less than the payout that the provider reported."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Ask the provider for the rest. Match it if it arrived without a reference, or write it off.")},
+    {"payout_over", QT_TRANSLATE_NOOP("CaseWords", "Payout overpaid"),
+     QT_TRANSLATE_NOOP("CaseWords", "The bank deposit is more than the payout that the provider reported."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider to explain the excess.")},
+    {"payout_not_arrived", QT_TRANSLATE_NOOP("CaseWords", "Payout not received"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's payout has not reached the bank account."),
+     QT_TRANSLATE_NOOP("CaseWords", "Match this payout to a bank deposit. If there is none, contact the provider.")},
+    {"charge_found", QT_TRANSLATE_NOOP("CaseWords", "Charged after write-off"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's files list a charge that was written off."),
+     QT_TRANSLATE_NOOP("CaseWords", "Reverse the write-off.")},
     {"missing_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund missing at the provider"),
-     QT_TRANSLATE_NOOP("CaseWords", "A refund that was booked here is missing from the provider's complete files."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider whether the customer has the money back.")},
-    {"fee_variance", QT_TRANSLATE_NOOP("CaseWords", "Other commission than agreed"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider kept other commissions of its charges than were agreed."),
+     QT_TRANSLATE_NOOP("CaseWords", "A posted refund is missing from the provider's complete settlement files."),
+     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider whether the customer received the refund.")},
+    {"fee_variance", QT_TRANSLATE_NOOP("CaseWords", "Fee mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's fees differ from the agreed rates."),
      QT_TRANSLATE_NOOP("CaseWords", "Compare the contract with the file, and claim the difference.")},
     {"claim_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Request in doubt"),
      QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
@@ -111,7 +112,7 @@ constexpr std::array<Kind, 23> kKinds{{
                        "Get the outcome from the provider, then resolve it. Until then it stays Unknown.")},
     {"chargeback_reversed", QT_TRANSLATE_NOOP("CaseWords", "Chargeback reversed"),
      QT_TRANSLATE_NOOP("CaseWords", "A chargeback that was posted has been reversed."),
-     QT_TRANSLATE_NOOP("CaseWords", "Book the difference to return the money.")},
+     QT_TRANSLATE_NOOP("CaseWords", "Post the difference to return the money.")},
 }};
 
 QString translated(const char* text)
@@ -203,15 +204,15 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
-    add(Words::tr("State"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
-        isMissing                                 ? Words::tr("not in its files")
+    add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
+        isMissing                                 ? Words::tr("not in the files")
         : told.value(u"kind"_s) == u"sale"_s      ? Words::tr("charged")
         : told.contains(u"kind"_s)                ? lineKindWord(told.value(u"kind"_s).toString())
         : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
         : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
                                                   : QString());
-    add(Words::tr("Provider's reference"), record.providerReference, told.value(u"providerReference"_s).toString());
-    add(Words::tr("Merchant's reference"), record.invoice, told.value(u"merchantReference"_s).toString());
+    add(Words::tr("Provider reference"), record.providerReference, told.value(u"providerReference"_s).toString());
+    add(Words::tr("Merchant reference"), record.invoice, told.value(u"merchantReference"_s).toString());
     return rows;
 }
 
@@ -234,7 +235,7 @@ QString factLine(const CaseFact& fact, const CaseRecord& record)
             if (fact.facts.contains(name))
                 parts << fact.facts.value(name).toString();
     if (fact.facts.value(u"takenBack"_s).toBool())
-        parts << Words::tr("its match was taken back");
+        parts << Words::tr("unmatched");
     return parts.join(u" · "_s);
 }
 

@@ -82,7 +82,7 @@ void CasesPanel::showScopes()
 {
     scopes()->setWord(filterOf(CaseScope::Open), tr("Open"), m_counts.open);
     scopes()->setWord(filterOf(CaseScope::Overdue), tr("Overdue"), m_counts.overdue);
-    scopes()->setWord(filterOf(CaseScope::Mine), tr("With you"), m_counts.mine);
+    scopes()->setWord(filterOf(CaseScope::Mine), tr("Assigned to me"), m_counts.mine);
     scopes()->setWord(filterOf(CaseScope::Resolved), tr("Resolved"));
 }
 
@@ -90,16 +90,14 @@ EmptyText CasesPanel::emptyText() const
 {
     const std::optional<CaseScope> scope = caseScopeOf(filter());
     if (scope == CaseScope::Open)
-        return {EmptyText::Kind::AllDone,
-                tr("No open cases."),
-                tr("The books agree with what the providers have told."),
-                {}};
+        return {
+            EmptyText::Kind::AllDone, tr("No open cases."), tr("The ledger matches the imported provider data."), {}};
     if (scope == CaseScope::Resolved)
-        return {EmptyText::Kind::NothingYet, tr("No case was resolved yet."), {}, tr("Show open cases")};
+        return {EmptyText::Kind::NothingYet, tr("No resolved cases yet."), {}, tr("Show open cases")};
     return {EmptyText::Kind::NothingMatches,
-            scope == CaseScope::Overdue ? tr("No case is overdue.")
-            : scope == CaseScope::Mine  ? tr("You have taken no case.")
-                                        : tr("There is no such case."),
+            scope == CaseScope::Overdue ? tr("No overdue cases.")
+            : scope == CaseScope::Mine  ? tr("No cases are assigned to you.")
+                                        : tr("Case not found."),
             {},
             tr("Show open cases")};
 }
@@ -110,13 +108,13 @@ void CasesPanel::updateActions()
     const bool chosen = found && !table()->currentId().isEmpty() && table()->currentId().toLongLong() == found->id;
     const bool isOpen = chosen && found->isOpen;
     const bool ready = obstacle().isEmpty();
-    acts()->button(u"take"_s)->setText(chosen && found->isMine ? tr("Give back") : tr("Take"));
+    acts()->button(u"take"_s)->setText(chosen && found->isMine ? tr("Unassign") : tr("Assign to me"));
     acts()->setAllowed(u"take"_s, ready && isOpen);
     acts()->setAllowed(u"note"_s, ready && chosen);
     acts()->setAllowed(u"handOver"_s, ready && isOpen && !found->takenBy.isEmpty());
     acts()->setReason(!ready                               ? obstacle()
                       : !chosen                            ? tr("Select a case.")
-                      : isOpen && found->takenBy.isEmpty() ? tr("Take it before you hand it over.")
+                      : isOpen && found->takenBy.isEmpty() ? tr("Assign the case to yourself before you reassign it.")
                                                            : QString());
 }
 
@@ -130,8 +128,8 @@ void CasesPanel::trigger(const QString& id)
     if (id == u"handOver"_s)
         return handOver();
     if (found->isMine)
-        return send(handOverCaseAct(found->id, {}, caseSubject(*found)), tr("Given back."));
-    send(takeCaseAct(found->id, caseSubject(*found)), tr("Taken. It is with you."));
+        return send(handOverCaseAct(found->id, {}, caseSubject(*found)), tr("Unassigned."));
+    send(takeCaseAct(found->id, caseSubject(*found)), tr("Assigned to you."));
 }
 
 void CasesPanel::addNote()
@@ -140,7 +138,7 @@ void CasesPanel::addNote()
     const CaseRecord found = *detail()->record();
     auto* dialog = new recovery::NoteDialog(this, caseSubject(found));
     connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, found](const QString& note) {
-        send(noteCaseAct(found.id, note, caseSubject(found)), tr("The note stands at the case."));
+        send(noteCaseAct(found.id, note, caseSubject(found)), tr("Note added."));
     });
     dialog->open();
 }
@@ -150,7 +148,7 @@ void CasesPanel::handOver()
     const CaseRecord found = *detail()->record();
     auto* dialog = new recovery::HandOverDialog(session(), this, caseSubject(found));
     connect(dialog, &recovery::HandOverDialog::personChosen, this, [this, found](const QString& login) {
-        send(handOverCaseAct(found.id, login, caseSubject(found)), tr("Handed over to %1.").arg(login));
+        send(handOverCaseAct(found.id, login, caseSubject(found)), tr("Reassigned to %1.").arg(login));
     });
     dialog->open();
 }
@@ -168,22 +166,22 @@ void CasesPanel::send(const Act& act, const QString& done)
 void CasesPanel::askForEnd(const QString& act, const QString& objectId)
 {
     requestEnd(session(), act, objectId, *detail()->record(), this, [this](const QString&) {
-        showResult(MessageBand::Kind::Quiet, tr("Asked for. Another person decides it under Approvals."));
+        showResult(MessageBand::Kind::Quiet, tr("Request submitted. Another operator must approve it."));
         refreshNow();
     });
 }
 
 QString CasesPanel::countText(std::int64_t count, bool isExact) const
 {
-    return isExact ? tr("%n cases, exact", nullptr, static_cast<int>(count))
-                   : tr("%1 cases and more").arg(formatter().count(count));
+    return isExact ? tr("%n cases in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more cases").arg(formatter().count(count));
 }
 
 void CasesPanel::retranslate()
 {
     acts()->button(u"note"_s)->setText(tr("Add note…"));
-    acts()->button(u"handOver"_s)->setText(tr("Hand over…"));
-    scopes()->setAccessibleName(tr("Which cases"));
+    acts()->button(u"handOver"_s)->setText(tr("Reassign…"));
+    scopes()->setAccessibleName(tr("Case filter"));
     showScopes();
 }
 

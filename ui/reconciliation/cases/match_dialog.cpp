@@ -28,15 +28,15 @@ QVector<Column> candidateColumns(MatchKind kind)
         return {{u"amount"_s, amount, ColumnKind::Money, 108, false, false, false},
                 currency,
                 {u"name"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Reference")), ColumnKind::Text, 190},
-                {u"day"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Day")), ColumnKind::Text, 96},
+                {u"day"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Date")), ColumnKind::Text, 96},
                 {u"about"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "File")), ColumnKind::Text, 150}};
-    return {
-        {u"state"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "State")), ColumnKind::State, 108, false, false, false},
-        {u"amount"_s, amount, ColumnKind::Money, 92},
-        currency,
-        {u"name"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Invoice")), ColumnKind::Text, 110},
-        {u"about"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Merchant")), ColumnKind::Text, 90},
-        {u"created"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Time")), ColumnKind::Time, 140}};
+    return {{u"state"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Status")), ColumnKind::State, 108, false, false,
+             false},
+            {u"amount"_s, amount, ColumnKind::Money, 92},
+            currency,
+            {u"name"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Invoice")), ColumnKind::Text, 110},
+            {u"about"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Merchant")), ColumnKind::Text, 90},
+            {u"created"_s, word(QT_TRANSLATE_NOOP("CandidateColumns", "Time")), ColumnKind::Time, 140}};
 }
 
 Candidate paymentIn(const Row& row)
@@ -98,26 +98,27 @@ MatchDialog::MatchDialog(Session* session, const CaseRecord& about, QWidget* ove
     : FormDialog(over, 640), m_session(session), m_caseId(about.id),
       m_kind(about.kind.startsWith(u"payout"_s) ? MatchKind::Deposit : MatchKind::Payment),
       m_model(new CandidateModel(m_kind, this)),
-      m_table(new RecordTable(isDeposit() ? tr("Deposits that fit") : tr("Payments that fit"))),
-      m_find(new Field(Field::Kind::Filter, isDeposit() ? tr("Find a deposit") : tr("Find a payment")))
+      m_table(new RecordTable(isDeposit() ? tr("Matching deposits") : tr("Matching payments"))),
+      m_find(new Field(Field::Kind::Filter, isDeposit() ? tr("Search deposits") : tr("Search payments")))
 {
     const QString money = about.atRisk
                               ? formatter().money(about.atRisk->minor, about.atRisk->exponent, about.atRisk->currency)
                               : u"–"_s;
     if (isDeposit())
         setHeading(tr("Match to a deposit"),
-                   tr("As which deposit did the payout of %1 come?", "a provider").arg(about.provider));
+                   tr("Select the bank deposit for this %1 payout.", "a provider").arg(about.provider));
     else
-        setHeading(tr("Match to a payment"),
-                   tr("Which payment is the charge of %1 at %2?", "an amount, a provider").arg(money, about.provider));
-    m_find->setPlaceholderText(isDeposit() ? tr("A part of the bank's reference") : tr("Invoice, or a payment's id"));
+        setHeading(
+            tr("Match to a payment"),
+            tr("Select the payment for the %1 charge at %2.", "an amount, a provider").arg(money, about.provider));
+    m_find->setPlaceholderText(isDeposit() ? tr("Part of the bank reference") : tr("Invoice or payment ID"));
     body()->addWidget(m_find);
     m_model->setNow(session->serverNowUs());
     m_table->setModel(m_model);
     m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setFixedHeight(px(240));
     body()->addWidget(m_table);
-    actButton()->setText(tr("Go on with this one"));
+    actButton()->setText(tr("Continue"));
     actButton()->setEnabled(false);
     connect(m_find, &Field::settled, this, &MatchDialog::look);
     connect(m_table, &RecordTable::currentChanged, this,
@@ -150,12 +151,11 @@ void MatchDialog::showCandidates(const Answer& got, const QString& word)
     if (!got.failed())
         for (const Row& row : got.rows.front())
             candidates << (isDeposit() ? depositIn(row) : paymentIn(row));
-    const QString what = got.failed()      ? tr("What fits could not be read.")
-                         : !word.isEmpty() ? tr("Nothing is named %1.").arg(word)
-                         : isDeposit()     ? tr("Every deposit is known to be a payout.")
-                                           : tr("No unknown payment has this amount.");
-    const QString wayOut = got.failed() || isDeposit() ? QString()
-                                                       : tr("Write the invoice of the payment that you mean.");
+    const QString what = got.failed()      ? tr("Could not load the candidates.")
+                         : !word.isEmpty() ? tr("No results for %1.").arg(word)
+                         : isDeposit()     ? tr("All deposits are already matched to payouts.")
+                                           : tr("No Unknown payment has this amount.");
+    const QString wayOut = got.failed() || isDeposit() ? QString() : tr("Enter the payment's invoice number.");
     m_table->setEmptyText({EmptyText::Kind::NothingMatches, what, wayOut, {}});
     m_model->setCandidates(candidates);
     if (!candidates.isEmpty())

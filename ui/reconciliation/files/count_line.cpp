@@ -44,13 +44,13 @@ QVector<CountLine::Figure> CountLine::figures() const
         return Figure{caption, formatter().count(count), count == 0};
     };
     QVector<Figure> all{figure(tr("Read"), m_report.read), figure(tr("New"), m_report.inserted),
-                        figure(tr("Known"), m_report.known), figure(tr("Skipped"), m_report.skipped),
+                        figure(tr("Duplicate"), m_report.known), figure(tr("Skipped"), m_report.skipped),
                         figure(tr("Rejected"), m_report.rejected)};
     // Of a file that is kept aside, or was withdrawn.
     if (const std::int64_t rest = m_report.read - m_report.inserted - m_report.known - m_report.skipped
                                   - m_report.rejected;
         rest > 0)
-        all << figure(tr("Not taken"), rest);
+        all << figure(tr("Not imported"), rest);
     return all;
 }
 
@@ -64,7 +64,7 @@ void CountLine::say()
     setAccessibleName(read + u" = "_s + parts.join(u" + "_s));
     QStringList earlier;
     for (auto file = m_report.knownFrom.cbegin(); file != m_report.knownFrom.cend(); ++file)
-        earlier << tr("%1 known from %2").arg(formatter().count(file.value()), file.key());
+        earlier << tr("%1 already imported from %2").arg(formatter().count(file.value()), file.key());
     setToolTip(earlier.join(u'\n'));
     update();
 }

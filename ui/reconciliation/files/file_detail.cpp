@@ -127,16 +127,16 @@ void FileDetail::makeTables()
         });
     }
     table(FileRows::Open)
-        ->setEmptyText({EmptyText::Kind::AllDone, tr("Nothing is open."), tr("Every line of it is settled."), {}});
-    table(FileRows::Lines)->setEmptyText({EmptyText::Kind::NothingYet, tr("No line of it was taken."), {}, {}});
-    table(FileRows::Rejects)->setEmptyText({EmptyText::Kind::AllDone, tr("Every record could be read."), {}, {}});
+        ->setEmptyText({EmptyText::Kind::AllDone, tr("No open lines."), tr("All lines are reconciled."), {}});
+    table(FileRows::Lines)->setEmptyText({EmptyText::Kind::NothingYet, tr("No lines were imported."), {}, {}});
+    table(FileRows::Rejects)->setEmptyText({EmptyText::Kind::AllDone, tr("No rejected rows."), {}, {}});
 }
 
 void FileDetail::received(const Answer& got)
 {
     std::optional<FileRecord> read = fileOf(got);
     if (!read)
-        return showNotice(tr("There is no such file."), {});
+        return showNotice(tr("File not found."), {});
     if (m_record == read)
         return showBody(); // a reading before may have failed
     const bool isOther = !m_record || m_record->id != read->id;
@@ -173,11 +173,11 @@ void FileDetail::showBand()
 {
     const FileRecord& file = *m_record;
     m_aside->setVisible(file.isKeptAside());
-    m_aside->setText(tr("No line of it counts."), reasonWords(file.report.why));
+    m_aside->setText(tr("None of its lines were imported."), reasonWords(file.report.why));
     m_band->setVisible(file.isHeld() && !file.isKeptAside());
     m_toRequest->setVisible(!file.requestId.isEmpty());
-    m_band->setText(file.requestId.isEmpty() ? tr("What follows waits.") : tr("What follows waits for a decision."),
-                    file.requestId.isEmpty() ? tr("Ask for its release.") : QString());
+    m_band->setText(file.requestId.isEmpty() ? tr("Approval required.") : tr("Pending approval."),
+                    file.requestId.isEmpty() ? tr("Request approval to apply this file.") : QString());
 }
 
 void FileDetail::showRows()
@@ -203,7 +203,7 @@ void FileDetail::foresee()
     m_foreseen = session()->ask(Lane::Inspector, {foreseenQuery(recordId().toLongLong())}, this,
                                 [this, wanted = recordId()](const Answer& got) {
                                     if (wanted == recordId() && !got.failed())
-                                        m_proof->setFollows(foreseenOf(got.rows.front()), tr("What its release does"));
+                                        m_proof->setFollows(foreseenOf(got.rows.front()), tr("Effects on approval"));
                                 });
 }
 
@@ -225,7 +225,7 @@ void FileDetail::showActs()
     m_acts->setOffered(u"release"_s, isHeld);
     m_acts->setAllowed(u"release"_s, role.isEmpty() && session()->state().reads());
     m_acts->setReason(isHeld && !role.isEmpty()               ? role
-                      : isHeld && !session()->state().reads() ? tr("Not connected: nothing can be done now.")
+                      : isHeld && !session()->state().reads() ? tr("Not connected. Actions are unavailable.")
                                                               : QString());
     m_acts->setVisible(isList || isHeld);
 }
@@ -241,20 +241,20 @@ void FileDetail::act(const QString& id)
 void FileDetail::retranslate()
 {
     makeTables();
-    m_tabs->setAccessibleName(tr("Parts of the file"));
-    m_tabs->setTabText(ProofTab, tr("Proof"));
+    m_tabs->setAccessibleName(tr("File tabs"));
+    m_tabs->setTabText(ProofTab, tr("Validation"));
     m_tabs->setTabText(OpenTab, tr("Open"));
     m_tabs->setTabText(LinesTab, tr("Lines"));
     m_tabs->setTabText(RejectsTab, tr("Rejected"));
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
-    m_acts->button(u"release"_s)->setText(tr("Ask for its release…"));
+    m_acts->button(u"release"_s)->setText(tr("Request approval…"));
     if (m_record) {
         showRecord();
         if (m_record->isHeld())
             foresee();
     } else if (recordId().isEmpty()) {
-        showNotice(tr("No file is selected."), tr("Choose one in the list, or import one with Ctrl+O."));
+        showNotice(tr("No file selected."), tr("Select one in the list, or import one with Ctrl+O."));
     }
 }
 

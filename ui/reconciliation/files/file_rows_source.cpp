@@ -53,9 +53,9 @@ QVector<Column> columnsOf(FileRows what)
             line,
             amount,
             {u"currency"_s, {}, ColumnKind::Currency, 44},
-            {u"kind"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "What")), ColumnKind::Text, 72},
+            {u"kind"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Type")), ColumnKind::Text, 72},
             invoice,
-            {u"rule"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Settled by")), ColumnKind::Text, 84},
+            {u"rule"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Matched by")), ColumnKind::Text, 84},
             {u"reference"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Reference")), ColumnKind::Key, 110},
         };
         columns[3].secondary = true;
@@ -68,12 +68,12 @@ QVector<Column> columnsOf(FileRows what)
         return {line,
                 {u"difference"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Difference")), ColumnKind::Money, 96},
                 {u"currency"_s, {}, ColumnKind::Currency, 44},
-                {u"outcome"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "What happened")), ColumnKind::Text, 170},
+                {u"outcome"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Case type")), ColumnKind::Text, 170},
                 invoice};
     case FileRows::Rejects:
         return {line,
-                {u"why"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Why")), ColumnKind::Text, 220},
-                {u"raw"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "As it stands")), ColumnKind::Text, 180}};
+                {u"why"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Reason")), ColumnKind::Text, 220},
+                {u"raw"_s, word(QT_TRANSLATE_NOOP("FileRowColumns", "Original text")), ColumnKind::Text, 180}};
     }
     return {};
 }

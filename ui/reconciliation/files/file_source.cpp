@@ -16,16 +16,16 @@ QVector<Column> fileColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("FileColumns", text); };
     QVector<Column> columns{
-        {u"standing"_s, word(QT_TRANSLATE_NOOP("FileColumns", "State")), ColumnKind::State, 118, true, false, false},
+        {u"standing"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Status")), ColumnKind::State, 118, true, false, false},
         {u"name"_s, word(QT_TRANSLATE_NOOP("FileColumns", "File")), ColumnKind::Text, 150, false, false, false},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Provider")), ColumnKind::Text, 76},
-        {u"day"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Day")), ColumnKind::Text, 94},
+        {u"day"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Date")), ColumnKind::Text, 94},
         {u"read"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Read")), ColumnKind::Number, 72},
-        {u"settled"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Settled")), ColumnKind::Number, 72},
+        {u"settled"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Matched")), ColumnKind::Number, 72},
         {u"cases"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Cases")), ColumnKind::Number, 58},
         {u"difference"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Difference")), ColumnKind::Money, 96},
         {u"currency"_s, {}, ColumnKind::Currency, 52},
-        {u"proof"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Proof")), ColumnKind::Text, 96},
+        {u"proof"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Validation")), ColumnKind::Text, 96},
         {u"imported"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Age")), ColumnKind::Age, 104, false, true},
         {u"by"_s, word(QT_TRANSLATE_NOOP("FileColumns", "Imported by")), ColumnKind::Person, 110},
     };

@@ -36,9 +36,9 @@ QString findingWord(const QString& what)
     if (part == u"gross"_s)
         return Words::tr("Gross, %1", "a currency").arg(currency);
     if (part == u"gross credits"_s)
-        return Words::tr("Gross in, %1", "a currency").arg(currency);
+        return Words::tr("Gross credits, %1", "a currency").arg(currency);
     if (part == u"gross debits"_s)
-        return Words::tr("Gross out, %1", "a currency").arg(currency);
+        return Words::tr("Gross debits, %1", "a currency").arg(currency);
     if (part == u"fee"_s)
         return Words::tr("Fee, %1", "a currency").arg(currency);
     if (part == u"net"_s)
@@ -73,15 +73,15 @@ QString followWord(const QString& verdict, std::int64_t times)
 {
     const int n = static_cast<int>(std::min<std::int64_t>(times, INT_MAX));
     if (verdict == u"charged"_s)
-        return Words::tr("unknown payments complete", nullptr, n);
+        return Words::tr("Unknown payments are completed", nullptr, n);
     if (verdict == u"not_charged"_s)
-        return Words::tr("unknown payments fail as not charged", nullptr, n);
+        return Words::tr("Unknown payments fail as not charged", nullptr, n);
     if (verdict == u"refunded"_s)
-        return Words::tr("unknown refunds complete", nullptr, n);
+        return Words::tr("Unknown refunds are completed", nullptr, n);
     if (verdict == u"wait"_s)
-        return Words::tr("wait: something is still under way", nullptr, n);
+        return Words::tr("deferred: a call is still in flight", nullptr, n);
     if (verdict == u"ask"_s)
-        return Words::tr("are asked for at the provider first", nullptr, n);
+        return Words::tr("get a status inquiry first", nullptr, n);
     return Words::tr("cases: %1", "of which kind", n).arg(caseWords(verdict).name);
 }
 
@@ -90,13 +90,13 @@ QString followWord(const QString& verdict, std::int64_t times)
 QString proofWord(const QString& proof)
 {
     if (proof == u"proved"_s)
-        return Words::tr("Proved");
+        return Words::tr("Validated");
     if (proof == u"proved_within_rounding"_s)
-        return Words::tr("Proved, rounded");
+        return Words::tr("Validated, rounded");
     if (proof == u"unproved"_s)
-        return Words::tr("Not proved");
+        return Words::tr("No totals");
     if (proof == u"contradicted"_s)
-        return Words::tr("Contradicted");
+        return Words::tr("Failed");
     return proof;
 }
 
@@ -104,45 +104,45 @@ QString proofSentence(const FileReport& report)
 {
     QString sentence;
     if (report.proof == u"proved"_s)
-        sentence = Words::tr("All that the file says of itself holds.");
+        sentence = Words::tr("Control totals match.");
     else if (report.proof == u"proved_within_rounding"_s)
-        sentence = Words::tr("What the file says of itself holds but for the provider's rounding.");
+        sentence = Words::tr("Control totals match, except for the provider's rounding.");
     else if (report.proof == u"unproved"_s)
-        sentence = Words::tr("The file says nothing of itself that could be checked.");
+        sentence = Words::tr("The file has no control totals to check.");
     else
-        sentence = Words::tr("The file contradicts itself: no line of it counts.");
+        sentence = Words::tr("The file failed validation. None of its lines are imported.");
     if (report.completeness == u"partial"_s)
-        sentence += u' ' + Words::tr("It has no end, so what it lacks proves nothing.");
+        sentence += u' ' + Words::tr("The file has no end marker, so a missing payment is not treated as not charged.");
     if (report.isUnvouched)
         sentence += u' '
-                    + Words::tr("But it names no payment of this provider, and lacks many whose outcome is not "
-                                "known: it may be another provider's, so two people decide.");
+                    + Words::tr("However, it lists no payment of this provider and omits many Unknown ones. It may be "
+                                "another provider's file, so approval is required.");
     return report.why.isEmpty() ? sentence : sentence + u'\n' + reasonWords(report.why);
 }
 
 StateWord standingWord(const QString& state, const QString& consequences, std::int64_t open)
 {
     if (state == u"quarantined"_s)
-        return {Shape::Failed, Words::tr("Kept aside"), u"quarantined"_s};
+        return {Shape::Failed, Words::tr("Quarantined"), u"quarantined"_s};
     if (state == u"withdrawn"_s)
-        return {Shape::Failed, Words::tr("Taken back"), u"withdrawn"_s};
+        return {Shape::Failed, Words::tr("Withdrawn"), u"withdrawn"_s};
     if (consequences == u"held"_s)
-        return {Shape::Waiting, Words::tr("Held"), u"held"_s};
+        return {Shape::Waiting, Words::tr("On hold"), u"held"_s};
     if (open > 0)
         return {Shape::Processing, Words::tr("Open"), u"open"_s};
-    return {Shape::Completed, Words::tr("Settled"), u"settled"_s};
+    return {Shape::Completed, Words::tr("Reconciled"), u"settled"_s};
 }
 
 QString channelWord(const QString& channel)
 {
     if (channel == u"hand"_s)
-        return Words::tr("brought by hand");
+        return Words::tr("uploaded");
     if (channel == u"folder"_s)
-        return Words::tr("from the watched folder");
+        return Words::tr("watched folder");
     if (channel == u"provider"_s)
-        return Words::tr("from the provider");
+        return Words::tr("provider download");
     if (channel == u"command"_s)
-        return Words::tr("by command");
+        return Words::tr("command line");
     return channel;
 }
 
@@ -151,17 +151,17 @@ QString lineKindWord(const QString& kind)
     if (kind == u"sale"_s)
         return Words::tr("charge");
     if (kind == u"capture_reversal"_s)
-        return Words::tr("part not charged");
+        return Words::tr("capture reversal");
     if (kind == u"refund"_s)
         return Words::tr("refund");
     if (kind == u"refund_reversal"_s)
-        return Words::tr("refund taken back");
+        return Words::tr("refund reversal");
     if (kind == u"void"_s)
-        return Words::tr("cancelled");
+        return Words::tr("void");
     if (kind == u"chargeback"_s)
         return Words::tr("chargeback");
     if (kind == u"chargeback_reversal"_s)
-        return Words::tr("chargeback taken back");
+        return Words::tr("chargeback reversal");
     if (kind == u"fee"_s)
         return Words::tr("fee");
     if (kind == u"tax"_s)
@@ -196,40 +196,40 @@ QString ruleName(const QString& rule)
     if (rule == u"R9"_s)
         return Words::tr("rounding");
     if (rule == u"by_hand"_s)
-        return Words::tr("two people");
+        return Words::tr("manual");
     return rule;
 }
 
 QString ruleWord(const QString& rule)
 {
     if (rule == u"R3"_s)
-        return Words::tr("our id or the provider's reference");
+        return Words::tr("payment ID or provider reference");
     if (rule == u"R4"_s)
-        return Words::tr("a refund's own reference");
+        return Words::tr("refund reference");
     if (rule == u"R5"_s)
-        return Words::tr("the merchant's reference");
+        return Words::tr("merchant reference");
     if (rule == u"R6"_s)
-        return Words::tr("the acquirer's reference");
+        return Words::tr("acquirer reference");
     if (rule == u"R7"_s)
-        return Words::tr("an instalment");
+        return Words::tr("instalment number");
     if (rule == u"R8"_s)
-        return Words::tr("one of several captures");
+        return Words::tr("partial capture");
     if (rule == u"R9"_s)
-        return Words::tr("the same but for rounding");
+        return Words::tr("amount within rounding");
     if (rule == u"by_hand"_s)
-        return Words::tr("matched by two people");
+        return Words::tr("manual match");
     return rule;
 }
 
 QString outcomeWord(const QString& outcome)
 {
-    return outcome.isEmpty() ? Words::tr("Waits") : caseWords(outcome).name;
+    return outcome.isEmpty() ? Words::tr("Pending") : caseWords(outcome).name;
 }
 
 QString periodWords(const FileRecord& record)
 {
     if (record.coversFromUs == 0)
-        return Words::tr("no whole period");
+        return Words::tr("incomplete period");
     return formatter().date(record.coversFromUs) + u' ' + formatter().shortTime(record.coversFromUs) + u" – "_s
            + formatter().date(record.coversToUs) + u' ' + formatter().shortTime(record.coversToUs);
 }
@@ -295,7 +295,7 @@ QVector<Fact> readingFacts(const FileReport& report)
 {
     QVector<Fact> facts{{Words::tr("Profile"), report.profile}};
     if (!report.charset.isEmpty())
-        facts << Fact{Words::tr("Charset"), report.charset};
+        facts << Fact{Words::tr("Encoding"), report.charset};
     if (!report.separator.isEmpty())
         facts << Fact{Words::tr("Separator"), report.separator == u"\t"_s ? Words::tr("tab") : report.separator};
     return facts;
@@ -305,8 +305,8 @@ QVector<Fact> originFacts(const FileRecord& record)
 {
     return {{Words::tr("Imported"),
              Words::tr("%1 by %2", "when, by whom").arg(formatter().full(record.importedUs), record.importedBy)},
-            {Words::tr("Came"), channelWord(record.channel)},
-            {Words::tr("Covers"), periodWords(record)},
+            {Words::tr("Source"), channelWord(record.channel)},
+            {Words::tr("Period"), periodWords(record)},
             {Words::tr("SHA-256"), record.sha256, false, true}};
 }
 

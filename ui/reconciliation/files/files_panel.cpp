@@ -28,8 +28,8 @@ FilesPanel::FilesPanel(Session* session)
 EmptyText FilesPanel::emptyText() const
 {
     if (filter() == kOpenFiles)
-        return {EmptyText::Kind::AllDone, tr("No file waits for anybody."),
-                tr("Everything that providers told is settled."), tr("Show all files")};
+        return {EmptyText::Kind::AllDone, tr("No files need attention."), tr("All imported lines are reconciled."),
+                tr("Show all files")};
     return {EmptyText::Kind::NothingYet, tr("No settlement files have been imported."),
             tr("Drop one here or press Ctrl+O."), tr("Import a file…")};
 }
@@ -44,15 +44,15 @@ void FilesPanel::onEmptyAction()
 
 QString FilesPanel::countText(std::int64_t count, bool isExact) const
 {
-    return isExact ? tr("%n files, exact", nullptr, static_cast<int>(count))
-                   : tr("%1 files and more").arg(formatter().count(count));
+    return isExact ? tr("%n files in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more files").arg(formatter().count(count));
 }
 
 void FilesPanel::retranslate()
 {
     scopes()->setWord(kAllFiles, tr("All"));
-    scopes()->setWord(kOpenFiles, tr("Waiting for somebody"));
-    scopes()->setAccessibleName(tr("Which files"));
+    scopes()->setWord(kOpenFiles, tr("Needs attention"));
+    scopes()->setAccessibleName(tr("File filter"));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -44,7 +44,7 @@ void ProofBlock::setReport(const FileReport& report)
     m_proofTitle->setText(proofWord(report.proof));
     m_proofSentence->setText(proofSentence(report));
     const QVector<ChangeRow> rows = proofRows(report);
-    m_proof->setSteps({tr("The file says"), tr("Its lines say")});
+    m_proof->setSteps({tr("Declared"), tr("Calculated")});
     m_proof->setRows(rows);
     m_proof->setVisible(!rows.isEmpty());
     const QStringList notes = noteTexts(report);
@@ -58,8 +58,8 @@ void ProofBlock::setReport(const FileReport& report)
         title->setVisible(!facts.isEmpty());
         list->setVisible(!facts.isEmpty());
     };
-    show(m_rulesTitle, m_rules, tr("Lines that settle something"), ruleFacts(report));
-    show(m_sumsTitle, m_sums, tr("Money in it"), sumFacts(report));
+    show(m_rulesTitle, m_rules, tr("Matched lines"), ruleFacts(report));
+    show(m_sumsTitle, m_sums, tr("Totals"), sumFacts(report));
 }
 
 void ProofBlock::setFollows(const QMap<QString, std::int64_t>& follows, const QString& title)

@@ -81,34 +81,34 @@ Act startJobAct(JobKind kind, const QString& uploadId, const Reading& reading, c
                        {u":profile"_s, reading.profile.isEmpty() ? QVariant(QMetaType::fromType<QString>())
                                                                  : QVariant(reading.profile)}}),
             isImport ? Words::tr("import %1", "a file").arg(fileName)
-                     : Words::tr("look at %1", "a file").arg(fileName)};
+                     : Words::tr("preview %1", "a file").arg(fileName)};
 }
 
 Act cancelJobAct(const ImportJob& job)
 {
     return {statement(sqlUploads::cancelJob, {{u":job_id"_s, job.id}}),
-            Words::tr("stop the work on %1", "a file").arg(job.fileName)};
+            Words::tr("cancel the import of %1", "a file").arg(job.fileName)};
 }
 
 Act dropAct(const QString& uploadId, const QString& fileName)
 {
     return {statement(sqlUploads::drop, {{u":upload_id"_s, uploadId}}),
-            Words::tr("let go of %1", "a file").arg(fileName)};
+            Words::tr("discard the upload %1", "a file").arg(fileName)};
 }
 
 QString phaseWords(const ImportJob& job)
 {
     if (job.state == u"queued"_s)
-        return job.engineRuns ? Words::tr("Waits for an engine")
-                              : Words::tr("Queued since %1: no engine runs that reads settlement files")
+        return job.engineRuns ? Words::tr("Waiting for an engine")
+                              : Words::tr("Queued since %1: no running engine has the reconcile role")
                                     .arg(formatter().shortTime(job.requestedUs));
     if (job.phase == u"reading"_s)
-        return Words::tr("Reading and proving it");
+        return Words::tr("Validating the file");
     if (job.phase == u"storing"_s)
-        return Words::tr("Taking its lines");
+        return Words::tr("Importing lines");
     if (job.phase == u"matching"_s)
-        return Words::tr("Matching its lines with payments");
-    return Words::tr("An engine takes it up");
+        return Words::tr("Matching lines to payments");
+    return Words::tr("Starting");
 }
 
 } // namespace tekil::ui::reconciliation

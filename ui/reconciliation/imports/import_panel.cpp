@@ -134,13 +134,12 @@ void ImportPanel::makeTable()
     const bool isRejects = m_parts->chosen() == kRejects;
     m_model = new PreviewModel(isRejects ? PreviewModel::Rows::Rejects : PreviewModel::Rows::Lines, this);
     m_model->setNow(m_session->serverNowUs());
-    m_table = new RecordTable(isRejects ? tr("Records that cannot be read") : tr("First lines of the file"));
+    m_table = new RecordTable(isRejects ? tr("Rejected rows") : tr("First lines of the file"));
     m_table->setModel(m_model);
     m_table->setStateKey(isRejects ? u"preview/rejects"_s : u"preview/lines"_s);
     m_table->mainView()->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEmptyText(isRejects
-                              ? EmptyText{EmptyText::Kind::AllDone, tr("Every record could be read."), {}, {}}
-                              : EmptyText{EmptyText::Kind::NothingYet, tr("No line of it could be read."), {}, {}});
+    m_table->setEmptyText(isRejects ? EmptyText{EmptyText::Kind::AllDone, tr("No rejected rows."), {}, {}}
+                                    : EmptyText{EmptyText::Kind::NothingYet, tr("No lines could be read."), {}, {}});
     m_tablePlace->layout()->addWidget(m_table);
     connect(m_table, &RecordTable::currentChanged, this, [this](const QString& id) {
         const PreviewRow* row = m_model->at(id);
@@ -211,13 +210,13 @@ void ImportPanel::setStage(Stage stage)
 void ImportPanel::onProgress(const FileProgress& progress)
 {
     switch (progress.phase) {
-    case FileProgress::Phase::Reading: m_phase->setText(tr("Reading it")); break;
+    case FileProgress::Phase::Reading: m_phase->setText(tr("Reading the file")); break;
     case FileProgress::Phase::Sending:
-        m_phase->setText(tr("Sending it: %1 of %2").arg(megabytes(progress.doneBytes), megabytes(progress.totalBytes)));
+        m_phase->setText(tr("Uploading: %1 of %2").arg(megabytes(progress.doneBytes), megabytes(progress.totalBytes)));
         break;
-    case FileProgress::Phase::Proving: m_phase->setText(tr("The database holds it against its SHA-256")); break;
+    case FileProgress::Phase::Proving: m_phase->setText(tr("Verifying the SHA-256 checksum")); break;
     case FileProgress::Phase::Waiting:
-        m_phase->setText(tr("No connection: it goes on where it was as soon as there is one"));
+        m_phase->setText(tr("Not connected. The upload resumes when the connection returns"));
         break;
     }
     m_progress->setRange(0, 1000);
@@ -236,18 +235,18 @@ void ImportPanel::onSent(const FileEnd& end)
     case FileEnd::Kind::Whole: m_uploadId = facts.value(u"uploadId"_s).toString(); return start(false);
     case FileEnd::Kind::Cancelled: return next();
     case FileEnd::Kind::Unreadable:
-        tell(MessageBand::Kind::Failed, tr("%1 cannot be read.").arg(end.name), end.detail);
+        tell(MessageBand::Kind::Failed, tr("Cannot read %1.").arg(end.name), end.detail);
         break;
-    case FileEnd::Kind::Failed: tell(MessageBand::Kind::Failed, tr("The database did not take it."), end.detail); break;
+    case FileEnd::Kind::Failed: tell(MessageBand::Kind::Failed, tr("The upload failed."), end.detail); break;
     case FileEnd::Kind::Refused: {
         const RefusalWords words = refusalWords(code, facts);
         m_fileId = facts.value(u"fileId"_s).toInteger();
         if (code == u"file_known"_s)
             tell(MessageBand::Kind::Quiet,
-                 tr("Imported %1 by %2. Nothing was changed.", "a day, a person")
+                 tr("Already imported on %1 by %2. Nothing was changed.", "a day, a person")
                      .arg(formatter().date(facts.value(u"importedUs"_s).toInteger()),
                           facts.value(u"importedBy"_s).toString()),
-                 tr("The same content came as %1 of %2.", "a file's name, a provider")
+                 tr("The same content was imported as %1 for %2.", "a file's name, a provider")
                      .arg(facts.value(u"name"_s).toString(), facts.value(u"provider"_s).toString()));
         else
             tell(MessageBand::Kind::Failed, words.sentence, words.whatToDo);
@@ -403,7 +402,7 @@ void ImportPanel::onJob(const ImportJob& job)
     }
     m_poll.stop();
     if (job.state == u"cancelled"_s) {
-        tell(MessageBand::Kind::Quiet, tr("It was stopped. Nothing was changed."), {});
+        tell(MessageBand::Kind::Quiet, tr("Import cancelled. Nothing was changed."), {});
         return setStage(m_report.read > 0 ? Stage::Looked : Stage::Ended);
     }
     if (job.isImport)
@@ -427,22 +426,22 @@ void ImportPanel::onPreview(const ImportJob& job)
         box->setProperty(kFieldError, box == missing);
     if (missing)
         tell(MessageBand::Kind::Warning,
-             missing == m_provider ? tr("Choose the provider of this file.")
-             : missing == m_sheet  ? tr("Choose the sheet to import.")
-                                   : tr("Choose the profile of this file."),
+             missing == m_provider ? tr("Select the provider of this file.")
+             : missing == m_sheet  ? tr("Select the sheet to import.")
+                                   : tr("Select the profile of this file."),
              reasonWords(job.problem));
     else if (!job.isDone())
         tell(MessageBand::Kind::Failed,
-             job.state == u"failed"_s ? tr("The engine could not look at it.")
-                                      : tr("The file cannot be imported as it was read."),
+             job.state == u"failed"_s ? tr("The preview failed.")
+                                      : tr("The file cannot be imported with these settings."),
              reasonWords(job.problem));
     else if (state == u"known_content"_s) {
         m_fileId = import.value(u"fileId"_s).toInteger();
-        tell(MessageBand::Kind::Quiet, tr("This content was imported before. Nothing was changed."),
+        tell(MessageBand::Kind::Quiet, tr("This file has already been imported. Nothing was changed."),
              import.value(u"known"_s).toString());
         return setStage(Stage::Ended);
     } else if (state == u"quarantined"_s)
-        tell(MessageBand::Kind::Failed, tr("The file did not pass validation. None of its lines would count."),
+        tell(MessageBand::Kind::Failed, tr("The file failed validation. None of its lines would be imported."),
              reasonWords(m_report.why));
     setStage(Stage::Looked);
 }
@@ -451,8 +450,8 @@ void ImportPanel::onImport(const ImportJob& job)
 {
     if (!job.isDone()) {
         tell(MessageBand::Kind::Failed,
-             job.state == u"failed"_s ? tr("The engine could not import it. Nothing was changed.")
-                                      : tr("It was not imported."),
+             job.state == u"failed"_s ? tr("The import failed. Nothing was changed.")
+                                      : tr("The file was not imported."),
              reasonWords(job.problem));
         return setStage(Stage::Looked);
     }
@@ -462,13 +461,13 @@ void ImportPanel::onImport(const ImportJob& job)
     m_fileId = job.fileId > 0 ? job.fileId : import.value(u"fileId"_s).toInteger();
     const bool waits = import.value(u"held"_s).toBool() && !followFacts(m_report.follows).isEmpty();
     if (import.value(u"state"_s) == u"known_content"_s)
-        tell(MessageBand::Kind::Quiet, tr("This content was imported before. Nothing was changed."),
+        tell(MessageBand::Kind::Quiet, tr("This file has already been imported. Nothing was changed."),
              import.value(u"known"_s).toString());
     else if (waits)
-        tell(MessageBand::Kind::Warning, tr("Imported. What follows from it waits for another person."),
-             tr("Ask for its release: somebody else of finance decides."));
+        tell(MessageBand::Kind::Warning, tr("Imported. Approval is required to apply the results."),
+             tr("Request approval from another finance operator."));
     else
-        tell(MessageBand::Kind::Quiet, tr("Imported. Nothing follows from it that has to wait."), {});
+        tell(MessageBand::Kind::Quiet, tr("Imported. No approval is required."), {});
     setStage(Stage::Ended);
 }
 
@@ -477,14 +476,14 @@ void ImportPanel::showHead()
     const bool isWorking = m_stage == Stage::Sending || m_stage == Stage::Looking || m_stage == Stage::Importing;
     const QString more = m_waiting.isEmpty()
                              ? QString()
-                             : u" · "_s + tr("%n more to come", nullptr, static_cast<int>(m_waiting.size()));
+                             : u" · "_s + tr("%n more files queued", nullptr, static_cast<int>(m_waiting.size()));
     m_title->setText(m_name + more);
     m_progressRow->setVisible(isWorking);
     m_choices->setVisible(m_stage == Stage::Looked);
     m_sheetLabel->setVisible(m_sheet->count() > 2);
     m_sheet->setVisible(m_sheet->count() > 2);
     if (isWorking && m_stage != Stage::Sending && m_job.id.isEmpty()) {
-        m_phase->setText(tr("Asking for an engine"));
+        m_phase->setText(tr("Submitting the file"));
         m_progress->setRange(0, 0);
     }
 }
@@ -525,12 +524,12 @@ void ImportPanel::showActs()
     m_acts->setOffered(u"close"_s, !isWorking);
     m_acts->button(u"close"_s)
         ->setText(!m_waiting.isEmpty()       ? tr("Next file")
-                  : m_stage == Stage::Looked ? tr("Do not import it")
+                  : m_stage == Stage::Looked ? tr("Cancel import")
                                              : tr("Close"));
     m_acts->setReason(
-        needsMapping ? tr("Map the file's columns, or choose another provider or profile and read it again.")
-        : m_stage == Stage::Looked && !isSound() ? tr("Choose another provider or profile, and read it again.")
-        : !connected && !isWorking               ? tr("Not connected: nothing can be done now.")
+        needsMapping ? tr("Map the file's columns, or select another provider or profile and preview again.")
+        : m_stage == Stage::Looked && !isSound() ? tr("Select another provider or profile and preview again.")
+        : !connected && !isWorking               ? tr("Not connected. Actions are unavailable.")
                                                  : QString());
 }
 
@@ -593,11 +592,11 @@ QString ImportPanel::phaseText() const
 QStringList ImportPanel::statusParts() const
 {
     switch (m_stage) {
-    case Stage::Idle: return {tr("Nothing is being imported")};
+    case Stage::Idle: return {tr("No import in progress")};
     case Stage::Sending:
     case Stage::Looking:
-    case Stage::Importing: return {tr("At work on %1", "a file").arg(m_name)};
-    case Stage::Looked: return {tr("%1 was read and not imported", "a file").arg(m_name)};
+    case Stage::Importing: return {tr("Processing %1", "a file").arg(m_name)};
+    case Stage::Looked: return {tr("%1 previewed, not imported", "a file").arg(m_name)};
     case Stage::Ended: break;
     }
     return {m_name};
@@ -619,17 +618,17 @@ void ImportPanel::retranslate()
     m_sheet->setAccessibleName(tr("Sheet"));
     m_map->setText(tr("Map columns…"));
     m_acts->button(u"map"_s)->setText(m_map->text());
-    m_again->setText(tr("Read it again"));
+    m_again->setText(tr("Preview again"));
     for (QComboBox* box : {m_provider, m_profile, m_sheet}) {
         if (box->count() == 0)
             box->addItem({});
-        box->setItemText(0, tr("Detect"));
+        box->setItemText(0, tr("Auto-detect"));
     }
     m_provider->setAccessibleName(tr("Provider"));
     m_profile->setAccessibleName(tr("Profile"));
-    m_parts->setAccessibleName(tr("Which records"));
-    m_acts->button(u"release"_s)->setText(tr("Ask for its release…"));
-    m_acts->button(u"file"_s)->setText(tr("Show the file"));
+    m_parts->setAccessibleName(tr("Row filter"));
+    m_acts->button(u"release"_s)->setText(tr("Request approval…"));
+    m_acts->button(u"file"_s)->setText(tr("Show file"));
     m_acts->button(u"stop"_s)->setText(tr("Stop"));
     showHead();
     showRows();

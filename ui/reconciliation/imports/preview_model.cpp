@@ -17,14 +17,14 @@ QVector<Column> previewColumns(PreviewModel::Rows what)
     const auto word = [](const char* text) { return QCoreApplication::translate("PreviewColumns", text); };
     const Column line{u"line"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Line")), ColumnKind::Number, 64, true, false,
                       false};
-    const Column raw{u"raw"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "As it stands")), ColumnKind::Key, 300};
+    const Column raw{u"raw"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Original text")), ColumnKind::Key, 300};
     if (what == PreviewModel::Rows::Rejects)
-        return {line, {u"why"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Why")), ColumnKind::Text, 320}, raw};
+        return {line, {u"why"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Reason")), ColumnKind::Text, 320}, raw};
     QVector<Column> columns{
         line,
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Amount")), ColumnKind::Money, 96},
         {u"currency"_s, {}, ColumnKind::Currency, 44},
-        {u"kind"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "What")), ColumnKind::Text, 84},
+        {u"kind"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Type")), ColumnKind::Text, 84},
         {u"reference"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Reference")), ColumnKind::Key, 130},
         {u"event"_s, word(QT_TRANSLATE_NOOP("PreviewColumns", "Time")), ColumnKind::Time, 150},
         raw,

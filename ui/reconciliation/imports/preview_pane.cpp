@@ -25,7 +25,7 @@ PreviewPane::PreviewPane(QWidget* parent) : RecordPane(parent), m_proof(new Proo
 void PreviewPane::setReport(const FileReport& report, bool isImported)
 {
     m_proof->setReport(report);
-    m_proof->setFollows(report.follows, isImported ? tr("What its release does") : tr("What would follow"));
+    m_proof->setFollows(report.follows, isImported ? tr("Effects on approval") : tr("Expected effects"));
     QVector<Fact> facts = readingFacts(report);
     if (!report.provider.isEmpty())
         facts.prepend({tr("Provider"), report.provider, true});
@@ -35,7 +35,7 @@ void PreviewPane::setReport(const FileReport& report, bool isImported)
 
 void PreviewPane::clear()
 {
-    showNotice(tr("Nothing was read yet."), tr("The file's own proof stands here as soon as an engine has read it."));
+    showNotice(tr("No preview yet."), tr("The validation results appear here after an engine reads the file."));
 }
 
 } // namespace tekil::ui::reconciliation

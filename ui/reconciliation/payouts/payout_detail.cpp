@@ -55,7 +55,7 @@ void PayoutDetail::received(const Answer& got)
     std::optional<PayoutRecord> read = payoutOf(got);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("This payout is not there any more."), tr("Its file was withdrawn."));
+        return showNotice(tr("This payout no longer exists."), tr("Its file was withdrawn."));
     }
     if (m_record == read)
         return showBody(); // a reading before may have failed
@@ -67,15 +67,15 @@ void PayoutDetail::showRecord()
 {
     showBody();
     const PayoutRecord& payout = *m_record;
-    m_head->setFace({payoutStateWord(payout.state), dayWord(payout.day), tr("Payout of %1").arg(payout.provider),
+    m_head->setFace({payoutStateWord(payout.state), dayWord(payout.day), tr("Payout from %1").arg(payout.provider),
                      payout.reference.isEmpty() ? payout.merchantNo : payout.reference, payout.amount});
     m_pending->setVisible(payout.isAsked);
     m_sentence->setText(payoutSentence(payout));
     const auto money = [&payout](const std::optional<std::int64_t>& minor) {
         return minor ? formatter().money(*minor, payout.amount.exponent, payout.amount.currency) : u"–"_s;
     };
-    QVector<Fact> facts{{tr("Paid out"), money(payout.amount.minor)},
-                        {tr("Has come"), money(payout.arrivedMinor), true}};
+    QVector<Fact> facts{{tr("Amount"), money(payout.amount.minor)},
+                        {tr("Received"), money(payout.arrivedMinor), true}};
     if (payout.writtenOffMinor)
         facts << Fact{tr("Written off"), money(payout.writtenOffMinor)};
     facts << Fact{tr("Expected by"), dayWord(payout.dueDay)};
@@ -83,7 +83,7 @@ void PayoutDetail::showRecord()
         facts << Fact{tr("Merchant no."), payout.merchantNo};
     if (!payout.cardScheme.isEmpty())
         facts << Fact{tr("Card scheme"), payout.cardScheme};
-    facts << Fact{tr("Told by"), payout.fileName};
+    facts << Fact{tr("Source file"), payout.fileName};
     m_facts->setFacts(facts);
     while (QLayoutItem* item = m_came->takeAt(0)) {
         delete item->widget();
@@ -113,8 +113,8 @@ void PayoutDetail::showActs()
     m_acts->setOffered(u"case"_s, m_record->caseId != 0);
     m_acts->setReason(!hasCome            ? QString()
                       : !role.isEmpty()   ? role
-                      : !connected        ? tr("Not connected: nothing can be done now.")
-                      : m_record->isAsked ? tr("A request waits for a decision already.")
+                      : !connected        ? tr("Not connected. Actions are unavailable.")
+                      : m_record->isAsked ? tr("A request is already pending approval.")
                                           : QString());
 }
 
@@ -132,15 +132,15 @@ void PayoutDetail::act(const QString& id)
 
 void PayoutDetail::retranslate()
 {
-    m_cameTitle->setText(tr("On the bank account"));
-    m_pending->setText(tr("A request to take the match back waits."), tr("It is decided under Approvals."));
-    m_acts->button(u"undo"_s)->setText(tr("Take the match back…"));
+    m_cameTitle->setText(tr("Bank deposits"));
+    m_pending->setText(tr("A request to unmatch is pending approval."), tr("Find it on the Approvals page."));
+    m_acts->button(u"undo"_s)->setText(tr("Unmatch…"));
     m_acts->button(u"case"_s)->setText(tr("Open case"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
     if (m_record)
         showRecord();
     else if (recordId().isEmpty())
-        showNotice(tr("No payout is selected."), tr("Choose one in the list."));
+        showNotice(tr("No payout selected."), tr("Select one in the list."));
 }
 
 } // namespace tekil::ui::reconciliation

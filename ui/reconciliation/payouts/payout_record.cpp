@@ -78,17 +78,17 @@ StateWord payoutStateWord(const QString& state)
     if (state == u"expected"_s)
         return {Shape::Waiting, Words::tr("Expected", "a payout"), state};
     if (state == u"held"_s)
-        return {Shape::Waiting, Words::tr("Held", "a payout whose file waits for people"), state};
+        return {Shape::Waiting, Words::tr("On hold", "a payout whose file waits for people"), state};
     if (state == u"late"_s)
         return {Shape::Warning, Words::tr("Late", "a payout"), state};
     if (state == u"short"_s)
-        return {Shape::Warning, Words::tr("Less came", "a payout"), state};
+        return {Shape::Warning, Words::tr("Underpaid", "a payout"), state};
     if (state == u"over"_s)
-        return {Shape::Warning, Words::tr("More came", "a payout"), state};
+        return {Shape::Warning, Words::tr("Overpaid", "a payout"), state};
     if (state == u"written_off"_s)
         return {Shape::Finalized, Words::tr("Written off", "a payout"), state};
     if (state == u"arrived"_s)
-        return {Shape::Finalized, Words::tr("Arrived", "a payout"), state};
+        return {Shape::Finalized, Words::tr("Received", "a payout"), state};
     return {Shape::Warning, state, state};
 }
 
@@ -98,21 +98,20 @@ QString payoutSentence(const PayoutRecord& payout)
                                  - payout.writtenOffMinor.value_or(0);
     const QString difference = moneyOf(missing < 0 ? -missing : missing, payout.amount);
     if (payout.state == u"expected"_s)
-        return Words::tr("It should be on the bank account by %1.", "a day").arg(dayWord(payout.dueDay));
+        return Words::tr("Expected in the bank account by %1.", "a day").arg(dayWord(payout.dueDay));
     if (payout.state == u"held"_s)
-        return Words::tr("Its file waits for two people; until then it is not looked for.");
+        return Words::tr("Its file needs approval before this payout can be matched.");
     if (payout.state == u"late"_s)
-        return Words::tr("It should have come by %1. A case is opened once the bank's statements go beyond that day.",
-                         "a day")
+        return Words::tr("It was due by %1. A case opens once a later bank statement is imported.", "a day")
             .arg(dayWord(payout.dueDay));
     if (payout.state == u"short"_s)
-        return Words::tr("%1 are missing. What comes later under the same reference joins it.", "an amount")
+        return Words::tr("Underpaid by %1. Later deposits with the same reference are added.", "an amount")
             .arg(difference);
     if (payout.state == u"over"_s)
-        return Words::tr("%1 came too much.", "an amount").arg(difference);
+        return Words::tr("Overpaid by %1.", "an amount").arg(difference);
     if (payout.state == u"written_off"_s)
-        return Words::tr("Two people have written it off.");
-    return payout.writtenOffMinor ? Words::tr("What had not come was written off.") : Words::tr("All of it has come.");
+        return Words::tr("Written off with dual approval.");
+    return payout.writtenOffMinor ? Words::tr("The shortfall was written off.") : Words::tr("Received in full.");
 }
 
 QString depositLine(const PayoutDeposit& deposit)
@@ -128,10 +127,9 @@ QString depositLine(const PayoutDeposit& deposit)
 
 QString matchedBy(const PayoutDeposit& deposit)
 {
-    const QString how = deposit.rule == u"R11"_s
-                            ? Words::tr("Its reference, or its merchant number and money, stand there")
-                        : deposit.rule == u"R12"_s     ? Words::tr("The only sum of that day that fits")
-                        : deposit.rule == u"by_hand"_s ? Words::tr("Two people matched it")
+    const QString how = deposit.rule == u"R11"_s   ? Words::tr("Matched by reference, or by merchant number and amount")
+                        : deposit.rule == u"R12"_s ? Words::tr("The only matching total on that date")
+                        : deposit.rule == u"by_hand"_s ? Words::tr("Matched manually")
                                                        : deposit.rule;
     return how + u" · "_s + formatter().date(deposit.matchedUs) + u' ' + formatter().shortTime(deposit.matchedUs);
 }

@@ -16,15 +16,15 @@ QVector<Column> payoutColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("PayoutColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "State")), ColumnKind::State, 118, true, false, false},
-        {u"day"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Paid out")), ColumnKind::Text, 94, false, true, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Status")), ColumnKind::State, 118, true, false, false},
+        {u"day"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Payout date")), ColumnKind::Text, 94, false, true, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Amount")), ColumnKind::Money, 108, false, false, false},
-        {u"arrived"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Has come")), ColumnKind::Money, 108},
+        {u"arrived"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Received")), ColumnKind::Money, 108},
         {u"currency"_s, {}, ColumnKind::Currency, 44},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Provider")), ColumnKind::Text, 80},
         {u"reference"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Reference")), ColumnKind::Text, 140},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Merchant no.")), ColumnKind::Text, 100},
-        {u"file"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Told by")), ColumnKind::Text, 150},
+        {u"file"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Source file")), ColumnKind::Text, 150},
     };
     for (const int second : {5, 6, 7, 8})
         columns[second].secondary = true;

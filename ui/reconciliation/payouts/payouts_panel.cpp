@@ -26,27 +26,27 @@ PayoutsPanel::PayoutsPanel(Session* session)
 EmptyText PayoutsPanel::emptyText() const
 {
     if (filter() == kWrongPayouts)
-        return {EmptyText::Kind::AllDone, tr("Every payout has come as it should."), {}, tr("Show all payouts")};
+        return {EmptyText::Kind::AllDone, tr("No late, underpaid or overpaid payouts."), {}, tr("Show all payouts")};
     if (filter() == kAwaitedPayouts)
-        return {EmptyText::Kind::AllDone, tr("No payout is awaited."), {}, tr("Show all payouts")};
+        return {EmptyText::Kind::AllDone, tr("No payouts are expected."), {}, tr("Show all payouts")};
     return {EmptyText::Kind::NothingYet,
-            tr("No provider has told of a payout yet."),
-            tr("They come with settlement files, and are looked for in the bank's statements."),
+            tr("No payouts yet."),
+            tr("Payouts come from settlement files and are matched to bank statements."),
             {}};
 }
 
 QString PayoutsPanel::countText(std::int64_t count, bool isExact) const
 {
-    return isExact ? tr("%n payouts, exact", nullptr, static_cast<int>(count))
-                   : tr("%1 payouts and more").arg(formatter().count(count));
+    return isExact ? tr("%n payouts in total", nullptr, static_cast<int>(count))
+                   : tr("%1 or more payouts").arg(formatter().count(count));
 }
 
 void PayoutsPanel::retranslate()
 {
     scopes()->setWord(kAllPayouts, tr("All"));
-    scopes()->setWord(kAwaitedPayouts, tr("Not come yet"));
-    scopes()->setWord(kWrongPayouts, tr("Late, less or more"));
-    scopes()->setAccessibleName(tr("Which payouts"));
+    scopes()->setWord(kAwaitedPayouts, tr("Not received"));
+    scopes()->setWord(kWrongPayouts, tr("Late or mismatched"));
+    scopes()->setAccessibleName(tr("Payout filter"));
 }
 
 } // namespace tekil::ui::reconciliation

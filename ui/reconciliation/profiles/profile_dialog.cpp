@@ -21,9 +21,8 @@ ProfileDialog::ProfileDialog(Session* session, const SettlementProfile& from, bo
     : FormDialog(over, 760), m_session(session), m_version(isNew ? 0 : from.version), m_name(new QLineEdit),
       m_text(new ProfileText), m_nameRow(nullptr), m_textRow(nullptr)
 {
-    setHeading(isNew ? tr("New profile") : tr("Change the profile %1").arg(from.name),
-               isNew ? tr("It begins with the text of %1.").arg(from.name)
-                     : tr("Files that were read by the versions before stay as they are."));
+    setHeading(isNew ? tr("New profile") : tr("Edit profile %1").arg(from.name),
+               isNew ? tr("Based on %1.").arg(from.name) : tr("Files imported with earlier versions do not change."));
     m_name->setFixedHeight(px(32));
     m_name->setText(isNew ? QString() : from.name);
     m_name->setReadOnly(!isNew);
@@ -32,13 +31,13 @@ ProfileDialog::ProfileDialog(Session* session, const SettlementProfile& from, bo
     body()->addWidget(m_nameRow);
     m_text->setPlainText(from.content);
     m_text->setFixedHeight(px(380));
-    m_textRow = new FormRow(tr("How the source writes its files"), m_text);
+    m_textRow = new FormRow(tr("Profile definition (TOML)"), m_text);
     body()->addWidget(m_textRow);
     if (!isNew && !from.problem.isEmpty()) {
         m_textRow->setNote(FieldNote::Kind::Wrong, from.problem);
         m_text->markLine(lineOfProblem(from.problem));
     }
-    actButton()->setText(tr("Save and check"));
+    actButton()->setText(tr("Save and validate"));
     m_poll.setInterval(kPollMs);
     connect(&m_poll, &QTimer::timeout, this, &ProfileDialog::poll);
     connect(actButton(), &Button::clicked, this, &ProfileDialog::save);
@@ -54,7 +53,7 @@ void ProfileDialog::save()
 {
     const QString name = m_name->text().trimmed();
     if (name.isEmpty()) {
-        m_nameRow->setNote(FieldNote::Kind::Wrong, tr("Write a name: a-z, 0-9 and -."));
+        m_nameRow->setNote(FieldNote::Kind::Wrong, tr("Enter a name using a-z, 0-9 and -."));
         return m_name->setFocus();
     }
     band()->hide();
@@ -73,7 +72,7 @@ void ProfileDialog::onSaved(const ActState& state)
     if (state.kind == ActState::Kind::Answered && (answer.value(u"outcome"_s) == u"done"_s || code == u"no_change"_s)) {
         m_version = answer.value(u"facts"_s).toObject().value(u"version"_s).toInt(m_version);
         m_name->setReadOnly(true);
-        m_textRow->setNote(FieldNote::Kind::Plain, tr("Saved. An engine looks at it…"));
+        m_textRow->setNote(FieldNote::Kind::Plain, tr("Saved. Validating…"));
         m_polls = 0;
         m_poll.start();
         return;
@@ -109,7 +108,7 @@ void ProfileDialog::onVerdict(const SettlementProfile& profile)
         return accept();
     if (!isJudged) {
         m_textRow->setNote(FieldNote::Kind::Plain,
-                           tr("Saved. No engine that reads settlement files runs; one looks at it once it does."));
+                           tr("Saved. It will be validated when an engine with the reconcile role is running."));
         cancelButton()->setText(tr("Close"));
         return;
     }
@@ -123,7 +122,7 @@ void ProfileDialog::freeze(bool frozen)
     m_name->setEnabled(!frozen);
     m_text->setEnabled(!frozen);
     actButton()->setEnabled(!frozen);
-    actButton()->setText(frozen ? tr("Saving…") : tr("Save and check"));
+    actButton()->setText(frozen ? tr("Saving…") : tr("Save and validate"));
 }
 
 } // namespace tekil::ui::reconciliation

@@ -26,8 +26,8 @@ QVector<Column> profileColumns()
     const auto word = [](const char* text) { return QCoreApplication::translate("ProfileColumns", text); };
     QVector<Column> columns{
         {u"name"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Profile")), ColumnKind::Text, 190, true, false, false},
-        {u"state"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "State")), ColumnKind::State, 150},
-        {u"title"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "For")), ColumnKind::Text, 260},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Status")), ColumnKind::State, 150},
+        {u"title"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Description")), ColumnKind::Text, 260},
         {u"version"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Version")), ColumnKind::Number, 72},
         {u"by"_s, word(QT_TRANSLATE_NOOP("ProfileColumns", "Changed by")), ColumnKind::Person, 110},
     };
@@ -80,12 +80,12 @@ Act saveProfileAct(const QString& name, const QString& content, int version)
 StateWord verdictWord(const SettlementProfile& profile)
 {
     if (profile.isShipped())
-        return {Shape::Finalized, Words::tr("Shipped"), u"shipped"_s};
+        return {Shape::Finalized, Words::tr("Built-in"), u"shipped"_s};
     if (profile.state == u"usable"_s)
-        return {Shape::Finalized, Words::tr("Usable"), profile.state};
+        return {Shape::Finalized, Words::tr("Valid"), profile.state};
     if (profile.state == u"refused"_s)
-        return {Shape::Failed, Words::tr("Cannot be used"), profile.state};
-    return {Shape::Waiting, Words::tr("Not looked at yet"), profile.state};
+        return {Shape::Failed, Words::tr("Invalid"), profile.state};
+    return {Shape::Waiting, Words::tr("Not validated"), profile.state};
 }
 
 int lineOfProblem(const QString& problem)

@@ -44,11 +44,11 @@ void ProfileDetail::received(const Answer& answer)
 void ProfileDetail::retranslate()
 {
     const std::optional<SettlementProfile>& profile = m_record;
-    m_text->setAccessibleName(tr("The profile's text"));
+    m_text->setAccessibleName(tr("Profile definition"));
     if (!profile)
-        return showNotice(tr("No profile is selected."), tr("Choose one in the list."));
+        return showNotice(tr("No profile selected."), tr("Select one in the list."));
     showBody();
-    const QString when = profile->isShipped() ? tr("with the engine")
+    const QString when = profile->isShipped() ? tr("included with Tekil")
                                               : tr("version %1, %2 by %3")
                                                     .arg(profile->version)
                                                     .arg(formatter().full(profile->changedUs), profile->changedBy);
@@ -76,8 +76,8 @@ ProfilesPanel::ProfilesPanel(Session* session)
 EmptyText ProfilesPanel::emptyText() const
 {
     return {EmptyText::Kind::NothingYet,
-            tr("There are no profiles yet."),
-            tr("They come with the first engine that reads settlement files."),
+            tr("No profiles yet."),
+            tr("The built-in profiles appear when an engine with the reconcile role starts."),
             {}};
 }
 
@@ -102,16 +102,16 @@ void ProfilesPanel::updateActions()
     acts()->setAllowed(u"edit"_s, ready && !profile->isShipped());
     acts()->setAllowed(u"new"_s, ready);
     acts()->setReason(!why.isEmpty()         ? why
-                      : !connected           ? tr("Not connected: nothing can be done now.")
+                      : !connected           ? tr("Not connected. Actions are unavailable.")
                       : !profile             ? tr("Select a profile.")
-                      : profile->isShipped() ? tr("A shipped profile stays as it is: make a new one from it.")
+                      : profile->isShipped() ? tr("Built-in profiles cannot be edited. Duplicate it first.")
                                              : QString());
 }
 
 void ProfilesPanel::retranslate()
 {
-    acts()->button(u"edit"_s)->setText(tr("Change…"));
-    acts()->button(u"new"_s)->setText(tr("New from this one…"));
+    acts()->button(u"edit"_s)->setText(tr("Edit…"));
+    acts()->button(u"new"_s)->setText(tr("Duplicate…"));
 }
 
 } // namespace tekil::ui::reconciliation

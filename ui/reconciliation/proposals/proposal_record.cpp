@@ -24,12 +24,13 @@ QVector<Column> proposalColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("ProposalColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "State")), ColumnKind::State, 116, true, false, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Status")), ColumnKind::State, 116, true, false, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Amount")), ColumnKind::Money, 96, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
-        {u"reference"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "In the file")), ColumnKind::Text, 130},
-        {u"fits"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "May be")), ColumnKind::Text, 120, false, false, false},
-        {u"why"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Why")), ColumnKind::Text, 210},
+        {u"reference"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "File line")), ColumnKind::Text, 130},
+        {u"fits"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Suggested match")), ColumnKind::Text, 120, false, false,
+         false},
+        {u"why"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Reason")), ColumnKind::Text, 210},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("ProposalColumns", "Provider")), ColumnKind::Text, 80},
     };
     columns[5].secondary = true;
@@ -75,7 +76,7 @@ Act refuseProposalAct(const Proposal& proposal, const QString& reason)
 {
     return {statement(sql::console::reconciliation::refuseProposal,
                       {{u":proposal_id"_s, qlonglong(proposal.id)}, {u":reason"_s, reason}}),
-            Words::tr("refuse the match with %1").arg(proposalWord(proposal))};
+            Words::tr("reject the match with %1").arg(proposalWord(proposal))};
 }
 
 QString proposalWord(const Proposal& proposal)
@@ -87,9 +88,9 @@ QString proposalWord(const Proposal& proposal)
 QString proposalWhy(const Proposal& proposal)
 {
     if (proposal.rule == u"R12"_s)
-        return Words::tr("Their sum fits, and so does another one");
+        return Words::tr("The total matches, but so does another combination");
     if (proposal.rule == u"R13"_s)
-        return Words::tr("Same amount, about the same day");
+        return Words::tr("Same amount, close date");
     return proposal.rule;
 }
 
@@ -98,7 +99,7 @@ RecordRow proposalRow(const Row& row)
     const Proposal one = proposalsOf({row}).front();
     return {QString::number(one.id),
             {},
-            {QVariant::fromValue(StateWord{Shape::Waiting, Words::tr("Proposed"), u"proposed"_s}),
+            {QVariant::fromValue(StateWord{Shape::Waiting, Words::tr("Suggested"), u"proposed"_s}),
              QVariant::fromValue(one.amount), one.amount.currency,
              one.reference.isEmpty() ? QVariant() : QVariant(one.reference), proposalWord(one), proposalWhy(one),
              one.provider},

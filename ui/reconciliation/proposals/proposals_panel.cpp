@@ -37,20 +37,20 @@ ProposalDetail::ProposalDetail(QWidget* parent)
 void ProposalDetail::setProposal(const Proposal* proposal)
 {
     if (!proposal)
-        return showNotice(tr("No proposal is selected."), tr("Choose one in the list."));
+        return showNotice(tr("No suggestion selected."), tr("Select one in the list."));
     const Proposal& one = *proposal;
     m_head->setFace(
-        {{Shape::Waiting, tr("Proposed"), {}},
+        {{Shape::Waiting, tr("Suggested"), {}},
          formatter().full(one.proposedUs),
-         tr("This may be %1.", "a payment, or payouts").arg(proposalWord(one)),
+         tr("Possible match: %1.", "a payment, or payouts").arg(proposalWord(one)),
          one.provider + u" · "_s + tr("%1, line %2", "a file's name").arg(one.fileName).arg(one.physicalLine),
          one.amount});
-    m_why->setText(proposalWhy(one) + u". "_s + tr("It counts only once two people have confirmed it."));
+    m_why->setText(proposalWhy(one) + u". "_s + tr("The match takes effect after dual approval."));
     QVector<ChangeRow> rows{
-        {tr("Day"), {dayWord(one.day), one.paymentUs > 0 ? formatter().date(one.paymentUs) : u"–"_s}}};
+        {tr("Date"), {dayWord(one.day), one.paymentUs > 0 ? formatter().date(one.paymentUs) : u"–"_s}}};
     if (!one.reference.isEmpty())
         rows << ChangeRow{tr("Reference"), {one.reference, one.invoice.isEmpty() ? u"–"_s : one.invoice}};
-    m_sides->setSteps({tr("In the file"), tr("Here")});
+    m_sides->setSteps({tr("File"), tr("Tekil")});
     m_sides->setRows(rows);
     showBody();
 }
@@ -70,8 +70,7 @@ ProposalsPanel::ProposalsPanel(Session* session)
 
 EmptyText ProposalsPanel::emptyText() const
 {
-    return {
-        EmptyText::Kind::AllDone, tr("Nothing is proposed."), tr("What fits without doubt is matched by itself."), {}};
+    return {EmptyText::Kind::AllDone, tr("No suggested matches."), tr("Exact matches are applied automatically."), {}};
 }
 
 const Proposal* ProposalsPanel::selected() const
@@ -89,8 +88,8 @@ void ProposalsPanel::updateActions()
     acts()->setAllowed(u"refuse"_s, ready);
     acts()->setAllowed(u"payment"_s, one && !one->paymentId.isEmpty());
     acts()->setReason(!obstacle().isEmpty() ? obstacle()
-                      : !one                ? tr("Select a proposal.")
-                      : one->isAsked        ? tr("A request waits for a decision already.")
+                      : !one                ? tr("Select a suggestion.")
+                      : one->isAsked        ? tr("A request is already pending approval.")
                                             : QString());
 }
 
@@ -111,7 +110,7 @@ void ProposalsPanel::trigger(const QString& id)
 void ProposalsPanel::accept(const Proposal& proposal)
 {
     requestProposed(session(), proposal, this, [this](const QString&) {
-        showResult(MessageBand::Kind::Quiet, tr("Asked for. Another person decides it under Approvals."));
+        showResult(MessageBand::Kind::Quiet, tr("Request submitted. Another operator must approve it."));
         refreshNow();
     });
 }
@@ -119,8 +118,8 @@ void ProposalsPanel::accept(const Proposal& proposal)
 void ProposalsPanel::refuse(const Proposal& proposal)
 {
     auto* dialog = new recovery::NoteDialog(this, proposalWord(proposal));
-    dialog->setHeading(tr("Refuse the match"), tr("It is never proposed again."));
-    dialog->actButton()->setText(tr("Refuse it"));
+    dialog->setHeading(tr("Reject match"), tr("This match will not be suggested again."));
+    dialog->actButton()->setText(tr("Reject"));
     connect(dialog, &recovery::NoteDialog::noteGiven, this, [this, proposal](const QString& reason) {
         submit(refuseProposalAct(proposal, reason), [this](const ActState&) { refreshNow(); });
     });
@@ -130,7 +129,7 @@ void ProposalsPanel::refuse(const Proposal& proposal)
 void ProposalsPanel::retranslate()
 {
     acts()->button(u"accept"_s)->setText(tr("Confirm…"));
-    acts()->button(u"refuse"_s)->setText(tr("Refuse…"));
+    acts()->button(u"refuse"_s)->setText(tr("Reject…"));
     acts()->button(u"payment"_s)->setText(tr("Open payment"));
 }
 

@@ -29,12 +29,12 @@ class ProposalsPanel : public ListPage {
 public:
     explicit ProposalsPanel(Session* session);
 
-    QString word() const override { return tr("Proposals"); }
+    QString word() const override { return tr("Suggestions"); }
     int count() const { return static_cast<int>(m_proposals.size()); }
 
 private:
     EmptyText emptyText() const override;
-    QString countText(std::int64_t, bool) const override { return tr("%n proposals", nullptr, count()); }
+    QString countText(std::int64_t, bool) const override { return tr("%n suggestions", nullptr, count()); }
     void retranslate() override;
     void updateActions() override;
     void trigger(const QString& id) override;

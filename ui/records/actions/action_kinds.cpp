@@ -17,66 +17,68 @@ struct Text {
 ActionText forceMatch(const ActionFacts& f)
 {
     return {
-        .name = Text::tr("Match by hand"),
-        .effect = f.invoice.isEmpty()
-                      ? Text::tr("Take the %1 that came to the bank account as the payout of %2.", "an amount, a case")
-                            .arg(f.money, f.object)
-                      : Text::tr("Take the charge of %1 at %2 that case %3 is about as that of invoice %4.")
-                            .arg(f.money, f.provider, f.objectId, f.invoice),
+        .name = Text::tr("Manual match"),
+        .effect
+        = f.invoice.isEmpty()
+              ? Text::tr("Match the %1 bank deposit to the payout of %2.", "an amount, a case").arg(f.money, f.object)
+              : Text::tr("Match the %1 charge at %2 (case %3) to invoice %4.")
+                    .arg(f.money, f.provider, f.objectId, f.invoice),
         .caseButton = f.caseKind.startsWith(u"payout"_s) ? Text::tr("Match to a deposit…")
                                                          : Text::tr("Match to a payment…"),
         .formTitle = Text::tr("Request a match"),
         .formSubtitle
-        = Text::tr("%1 at %2 belongs to %3.", "an amount, a provider, a reference").arg(f.money, f.provider, f.object),
+        = Text::tr("Match %1 at %2 to %3.", "an amount, a provider, a reference").arg(f.money, f.provider, f.object),
         .formButton = Text::tr("Request match of %1").arg(f.money)};
 }
 
 ActionText returnCharge(const ActionFacts& f)
 {
-    return {
-        .name = Text::tr("Charge given back"),
-        .effect = Text::tr(
-                      "Take the charge of %1 that case %2 is about as given back by its provider. Nothing is posted.")
-                      .arg(f.money, f.objectId),
-        .caseButton = Text::tr("It was given back…"),
-        .formTitle = Text::tr("Request: the charge was given back"),
-        .formSubtitle
-        = Text::tr("%1 has given back the charge that this case is about. No payment here is changed.").arg(f.provider),
-        .formButton = Text::tr("Request: it was given back")};
+    return {.name = Text::tr("Mark charge as refunded"),
+            .effect = Text::tr("Mark the %1 charge in case %2 as refunded by the provider. No entries are posted.")
+                          .arg(f.money, f.objectId),
+            .caseButton = Text::tr("Mark as refunded…"),
+            .formTitle = Text::tr("Mark charge as refunded"),
+            .formSubtitle = Text::tr("%1 has refunded the charge in this case. No payment is changed.").arg(f.provider),
+            .formButton = Text::tr("Request approval")};
 }
 
 ActionText resolveCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Resolve as charged"),
-            .effect = Text::tr("Take invoice %1 as charged at %2: %3 goes from account %4 to %5 collection (%6).")
-                          .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection),
-            .summary = Text::tr("%1 as charged, %2", "an amount, an invoice").arg(f.money, f.object),
-            .caseButton = Text::tr("Resolve as charged…"),
-            .formTitle = Text::tr("Request: it was charged"),
-            .formButton = Text::tr("Request: %1 was charged").arg(f.money)};
+    return {
+        .name = Text::tr("Mark as charged"),
+        .effect
+        = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to the collection account of %5 (%6).")
+              .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection),
+        .summary = Text::tr("marking %1 as charged, %2", "an amount, an invoice").arg(f.money, f.object),
+        .caseButton = Text::tr("Mark as charged…"),
+        .formTitle = Text::tr("Mark as charged"),
+        .formButton = Text::tr("Request to mark %1 as charged").arg(f.money)};
 }
 
 ActionText resolveNotCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Resolve as not charged"),
-            .effect
-            = Text::tr("Take invoice %1 as not charged at %2: the payment fails, and %3 on account %4 is free again.")
-                  .arg(f.invoice, f.provider, f.money, f.payer),
-            .summary = Text::tr("%1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
-            .caseButton = Text::tr("Resolve as not charged…"),
-            .formTitle = Text::tr("Request: it was not charged"),
-            .formButton = Text::tr("Request: %1 was not charged").arg(f.money)};
+    return {
+        .name = Text::tr("Mark as not charged"),
+        .effect
+        = Text::tr(
+              "Mark invoice %1 as not charged by %2. The payment fails, and the %3 reserved on account %4 is released.")
+              .arg(f.invoice, f.provider, f.money, f.payer),
+        .summary = Text::tr("marking %1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
+        .caseButton = Text::tr("Mark as not charged…"),
+        .formTitle = Text::tr("Mark as not charged"),
+        .formButton = Text::tr("Request to mark %1 as not charged").arg(f.money)};
 }
 
 ActionText reversePayment(const ActionFacts& f)
 {
-    return {.name = Text::tr("Reversal"),
-            .effect = Text::tr("Refund %1 of invoice %2 at %3, and move it from %4 collection (%5) back to account %6.")
-                          .arg(f.money, f.invoice, f.provider, f.merchant, f.collection, f.payer),
-            .summary = Text::tr("reversal of %1, %2", "an amount, an invoice").arg(f.money, f.object),
-            .caseButton = Text::tr("Reverse the payment…"),
-            .formTitle = Text::tr("Request reversal"),
-            .formButton = Text::tr("Request reversal of %1").arg(f.money)};
+    return {
+        .name = Text::tr("Refund"),
+        .effect = Text::tr("Refund %1 of invoice %2 through %3, from the collection account of %4 (%5) to account %6.")
+                      .arg(f.money, f.invoice, f.provider, f.merchant, f.collection, f.payer),
+        .summary = Text::tr("refund of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+        .caseButton = Text::tr("Request refund…"),
+        .formTitle = Text::tr("Request refund"),
+        .formButton = Text::tr("Request refund of %1").arg(f.money)};
 }
 
 ActionText refundResolution(const ActionFacts& f, const QString& name, const QString& effect)
@@ -105,11 +107,11 @@ ActionText resolveNotRefunded(const ActionFacts& f)
 ActionText bookDifference(const ActionFacts& f)
 {
     return {
-        .name = Text::tr("Book the difference"),
+        .name = Text::tr("Post the difference"),
         .effect = Text::tr("Post %1 for case %2, so that the ledger matches the provider. The provider is not called.")
                       .arg(f.money, f.objectId),
-        .caseButton = Text::tr("Book the difference…"),
-        .formTitle = Text::tr("Book the difference"),
+        .caseButton = Text::tr("Post the difference…"),
+        .formTitle = Text::tr("Post the difference"),
         .formSubtitle
         = Text::tr("The entries below make the ledger match %1. The provider is not called.").arg(f.provider),
         .formButton = Text::tr("Request approval")};
@@ -118,14 +120,14 @@ ActionText bookDifference(const ActionFacts& f)
 ActionText writeOff(const ActionFacts& f)
 {
     const bool undoes = f.caseKind == u"charge_found"_s;
-    QString meaning = Text::tr("%1 at %2: this money will not come.");
+    QString meaning = Text::tr("%1 at %2 will not be received.");
     if (undoes)
-        meaning = Text::tr("%1 at %2 was written off, and was charged after all: it is no loss.");
+        meaning = Text::tr("%1 at %2 was written off but has since been charged. This reverses the write-off.");
     else if (f.caseKind == u"payout_over"_s)
-        meaning = Text::tr("%1 at %2 came beyond what was expected. It makes up for what was written off of it; "
-                           "the rest is owed to somebody yet unknown.");
+        meaning = Text::tr("%2 overpaid by %1. The excess first offsets earlier write-offs of this payout; the rest is "
+                           "held in suspense.");
     return {.name = Text::tr("Write-off"),
-            .caseButton = undoes ? Text::tr("Take the write-off back…") : Text::tr("Write off…"),
+            .caseButton = undoes ? Text::tr("Reverse write-off…") : Text::tr("Write off…"),
             .formTitle = Text::tr("Request a write-off"),
             .formSubtitle = meaning.arg(f.money, f.provider),
             .formButton = Text::tr("Request write-off of %1").arg(f.money)};
@@ -133,61 +135,58 @@ ActionText writeOff(const ActionFacts& f)
 
 ActionText undoArrival(const ActionFacts& f)
 {
-    return {.name = Text::tr("Match taken back"),
-            .effect
-            = Text::tr("Take back that %1 on the bank account were this payout. It is looked for again.").arg(f.money),
-            .caseButton = Text::tr("Take the match back…"),
-            .formTitle = Text::tr("Request to take a match back"),
-            .formSubtitle = Text::tr("What came to the bank account is not this payout of %1. It is looked for again.")
-                                .arg(f.provider),
-            .formButton = Text::tr("Request to take it back")};
+    return {
+        .name = Text::tr("Unmatch"),
+        .effect = Text::tr("Unmatch the %1 bank deposit from this payout. The payout is expected again.").arg(f.money),
+        .caseButton = Text::tr("Unmatch…"),
+        .formTitle = Text::tr("Request to unmatch"),
+        .formSubtitle = Text::tr(
+                            "The bank deposit does not belong to this %1 payout. The payout will be expected again.")
+                            .arg(f.provider),
+        .formButton = Text::tr("Request approval")};
 }
 
 ActionText undoMatch(const ActionFacts& f)
 {
     ActionText text = undoArrival(f);
-    text.effect = Text::tr("Take back that the charge of %1 at %2 that case %3 is about is that of invoice %4. "
-                           "The case is open again.")
+    text.effect = Text::tr("Unmatch the %1 charge at %2 (case %3) from invoice %4. The case is reopened.")
                       .arg(f.money, f.provider, f.objectId, f.invoice);
     text.formSubtitle
-        = Text::tr("This charge at %1 is not that of the payment it was matched to. Its case will be open again.")
-              .arg(f.provider);
+        = Text::tr("This %1 charge was matched to the wrong payment. Its case will be reopened.").arg(f.provider);
     return text;
 }
 
 ActionText closeCase(const ActionFacts& f)
 {
-    return {.name = Text::tr("Case closed with a reason"),
-            .effect = Text::tr("Close case %1 for the reason that is given. Nothing is posted.").arg(f.objectId),
-            .caseButton = Text::tr("Close with a reason…"),
+    return {.name = Text::tr("Close case"),
+            .effect = Text::tr("Close case %1 with the reason given. No entries are posted.").arg(f.objectId),
+            .caseButton = Text::tr("Close case…"),
             .formTitle = Text::tr("Request to close a case"),
-            .formSubtitle = Text::tr(
-                "Nothing is posted. Say what was found out: the person who decides has only your words."),
-            .formButton = Text::tr("Request to close it")};
+            .formSubtitle = Text::tr("No entries are posted. Describe your findings: the approver relies on them."),
+            .formButton = Text::tr("Request approval")};
 }
 
 ActionText applySettlement(const ActionFacts& f)
 {
-    return {.name = Text::tr("Apply a settlement file"),
-            .effect
-            = Text::tr("Let settlement file %1 take effect: what it proves ends the payments below.").arg(f.objectId),
-            .summary = Text::tr("release of %1", "a file").arg(f.object),
-            .formTitle = Text::tr("Request the release of a file"),
+    return {.name = Text::tr("Apply settlement file"),
+            .effect = Text::tr("Apply settlement file %1 and resolve the payments below.").arg(f.objectId),
+            .summary = Text::tr("applying %1", "a file").arg(f.object),
+            .formTitle = Text::tr("Request to apply a file"),
             .formSubtitle
-            = Text::tr("%1 of %2. What it proves waits until another person has decided.").arg(f.object, f.provider),
-            .formButton = Text::tr("Request release")};
+            = Text::tr("%1 from %2. Its results apply after another operator approves.").arg(f.object, f.provider),
+            .formButton = Text::tr("Request approval")};
 }
 
 ActionText changeLimit(const ActionFacts& f)
 {
     const bool isThreshold = !metricOfLimit(f.objectId).isEmpty();
-    return {.name = Text::tr("Change of a limit"),
+    return {.name = Text::tr("Limit change"),
             .effect = isThreshold ? Text::tr("Change the threshold of the alarm “%1”.").arg(f.object) : QString()};
 }
 
 ActionText changeOperator(const ActionFacts&)
 {
-    return {Text::tr("Change of a person")};
+    return {Text::tr("Operator change")};
 }
 
 } // namespace

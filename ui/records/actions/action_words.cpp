@@ -41,7 +41,7 @@ QString invoiceOr(const RequestHead& head)
     if (object == ActionObject::Arrival)
         return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
     if (object == ActionObject::Case)
-        return Words::tr("proposal %1").arg(head.objectId.section(u'-', 1));
+        return Words::tr("suggested match %1").arg(head.objectId.section(u'-', 1));
     if (const QString metric = metricOfLimit(head.objectId); object == ActionObject::Limit && !metric.isEmpty())
         return metricTitle(metric);
     return head.objectId;
@@ -149,17 +149,17 @@ Shape shapeOf(RequestState state)
 QString stateWord(RequestState state)
 {
     switch (state) {
-    case RequestState::Pending: return Words::tr("Waits");
+    case RequestState::Pending: return Words::tr("Pending");
     case RequestState::Approved: return Words::tr("Approved");
     case RequestState::Rejected: return Words::tr("Rejected");
     case RequestState::SentBack: return Words::tr("Sent back");
     case RequestState::Withdrawn: return Words::tr("Withdrawn");
-    case RequestState::Stale: return Words::tr("Stale");
+    case RequestState::Stale: return Words::tr("Outdated");
     case RequestState::Expired: return Words::tr("Expired");
     case RequestState::Executing: return Words::tr("Executing");
     case RequestState::Executed: return Words::tr("Executed");
     case RequestState::Failed: return Words::tr("Failed");
-    case RequestState::Unknown: return Words::tr("Unknown at the provider");
+    case RequestState::Unknown: return Words::tr("Outcome unknown");
     }
     return {};
 }
@@ -169,35 +169,37 @@ QString stateSentence(const RequestRecord& record)
     const RequestHead& head = record.head;
     switch (head.state) {
     case RequestState::Pending:
-        return head.decidersSoFar > 0 ? Words::tr("One person has approved; another decider must follow.")
-                                      : Words::tr("Nothing has moved. Another person decides.");
-    case RequestState::SentBack: return Words::tr("Sent back to %1: withdraw it and ask again.").arg(head.maker);
+        return head.decidersSoFar > 0 ? Words::tr("One approval received. Another approver is required.")
+                                      : Words::tr("Pending approval. No money has been moved.");
+    case RequestState::SentBack:
+        return Words::tr("Sent back to %1. Withdraw it and submit a new request.").arg(head.maker);
     case RequestState::Approved:
         return record.engineExecutes
-                   ? Words::tr("An engine takes it up. Nothing has moved yet.")
-                   : Words::tr("Queued since %1: no engine runs that executes requests. Nothing has moved yet.")
+                   ? Words::tr("Queued for execution. No money has been moved yet.")
+                   : Words::tr("Queued since %1: no running engine has the actions role. No money has been moved yet.")
                          .arg(formatter().date(record.approvedUs()) + u' '
                               + formatter().shortTime(record.approvedUs()));
-    case RequestState::Executing: return Words::tr("An engine executes it now.");
-    case RequestState::Executed: return Words::tr("Done, exactly as it was approved.");
-    case RequestState::Rejected: return Words::tr("Nothing has moved.");
-    case RequestState::Withdrawn: return Words::tr("Taken back by %1. Nothing has moved.").arg(head.maker);
+    case RequestState::Executing: return Words::tr("The request is being executed.");
+    case RequestState::Executed: return Words::tr("Executed as approved.");
+    case RequestState::Rejected: return Words::tr("No money was moved.");
+    case RequestState::Withdrawn: return Words::tr("Withdrawn by %1. No money was moved.").arg(head.maker);
     case RequestState::Stale:
         if (record.code == u"contrary_evidence"_s)
             return refusalWords(record.code, {}).sentence + u' ' + refusalWords(record.code, {}).whatToDo;
         if (record.facts.contains(u"restored"_s))
             return Words::tr(
                 "The database was restored or promoted. Check with the provider before you request it again.");
-        return Words::tr("What it was about had changed. Nothing has moved; ask again if it is still wanted.");
+        return Words::tr("The record changed after the request. No money was moved. Submit a new request if needed.");
     case RequestState::Expired:
-        return Words::tr("Nobody decided in time. Nothing has moved; ask again if it is still wanted.");
+        return Words::tr("This request has expired. No money was moved. Submit a new request if needed.");
     case RequestState::Failed:
         return record.code.isEmpty()
-                   ? Words::tr("It could not be done. What it held is free again.")
-                   : refusalWords(record.code, {}).sentence + u' ' + Words::tr("What it held is free again.");
+                   ? Words::tr("Execution failed. Any reserved funds were released.")
+                   : refusalWords(record.code, {}).sentence + u' ' + Words::tr("Any reserved funds were released.");
     case RequestState::Unknown:
-        return Words::tr("%1 gave no answer. What is held stays held, and %1 is asked again; do not ask for it twice.")
-            .arg(head.provider.isEmpty() ? Words::tr("The provider") : head.provider);
+        return Words::tr("No response from %1. The funds stay reserved while status inquiries continue. Do not submit "
+                         "a second request.")
+            .arg(head.provider.isEmpty() ? Words::tr("the provider") : head.provider);
     }
     return {};
 }
@@ -216,42 +218,42 @@ QString otherLine(const RequestHead& other)
 QString reasonWord(const QString& code)
 {
     if (code == u"customer_request"_s)
-        return Words::tr("The customer asks for it");
+        return Words::tr("Requested by customer");
     if (code == u"merchant_request"_s)
-        return Words::tr("The merchant asks for it");
+        return Words::tr("Requested by merchant");
     if (code == u"duplicate"_s)
-        return Words::tr("It was paid twice");
+        return Words::tr("Duplicate payment");
     if (code == u"wrong_amount"_s)
-        return Words::tr("The amount is wrong");
+        return Words::tr("Incorrect amount");
     if (code == u"fraud"_s)
-        return Words::tr("It was not the customer");
+        return Words::tr("Fraudulent");
     if (code == u"provider_answer"_s)
-        return Words::tr("The provider has told the outcome");
+        return Words::tr("Outcome confirmed by provider");
     if (code == u"proved"_s)
-        return Words::tr("The file was proved and seen");
+        return Words::tr("File validated and reviewed");
     if (code == u"investigated"_s)
-        return Words::tr("It was investigated");
+        return Words::tr("Investigated");
     if (code == u"policy"_s)
-        return Words::tr("The rules of the house have changed");
+        return Words::tr("Policy change");
     if (code == u"left"_s)
-        return Words::tr("The person has left or is away");
+        return Words::tr("Operator left or is on leave");
     if (code == u"duties"_s)
-        return Words::tr("The person's duties have changed");
+        return Words::tr("Change of duties");
     if (code == u"suspicion"_s)
-        return Words::tr("The login may be in other hands");
+        return Words::tr("Login may be compromised");
     if (code == u"other"_s)
-        return Words::tr("Something else");
+        return Words::tr("Other");
     return code;
 }
 
 QString evidenceWord(const QString& kind)
 {
     if (kind == u"provider_statement"_s)
-        return Words::tr("The provider's statement");
+        return Words::tr("Provider statement");
     if (kind == u"settlement_line"_s)
-        return Words::tr("A line of a settlement file");
+        return Words::tr("Settlement file line");
     if (kind == u"bank_confirmation"_s)
-        return Words::tr("The bank's confirmation");
+        return Words::tr("Bank confirmation");
     return kind;
 }
 
@@ -265,7 +267,7 @@ QString eventWords(const RequestEvent& event)
     if (what == u"reject"_s)
         return Words::tr("rejected");
     if (what == u"send_back"_s)
-        return Words::tr("sent it back");
+        return Words::tr("sent back");
     if (const std::optional<RequestState> state = actionStateFromName(what.toStdString()))
         return QLocale::c().toLower(stateWord(*state));
     return what;
@@ -283,8 +285,8 @@ QString sizeWords(std::int64_t bytes)
 QString warningWords(const QString& code)
 {
     if (code == u"send_under_way"_s)
-        return Words::tr(
-            "A request to the provider may still be under way: it can be approved, and waits until it cannot be.");
+        return Words::tr("A call to the provider may still be in flight. You can approve now; execution waits until "
+                         "the send deadline has passed.");
     if (code == u"provider_has_it"_s)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"possibly_refunded"_s)
@@ -297,9 +299,10 @@ QString warningWords(const QString& code)
     if (code == u"few_deciders"_s)
         return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)
-        return Words::tr("The file says nothing of itself that could be checked.");
+        return Words::tr("The file has no control totals to check.");
     if (code == u"insufficient"_s)
-        return Words::tr("The account it is taken from has too little now: it fails unless money comes in.");
+        return Words::tr(
+            "The source account has insufficient funds. The request fails unless the account is funded first.");
     return code;
 }
 
@@ -308,17 +311,17 @@ QVector<Mark> marksOf(const RequestRecord& record)
     QVector<Mark> marks;
     const RequestHead& head = record.head;
     if (head.decidersNeeded > 1)
-        marks << Mark{true, Words::tr("Needs %n deciders; another person follows", nullptr, head.decidersNeeded)};
+        marks << Mark{true, Words::tr("%1 of %2 approvals").arg(head.decidersSoFar).arg(head.decidersNeeded)};
     if (head.amount && head.paymentMinor > 0)
-        marks << Mark{false, isWhole(head) ? Words::tr("Whole amount")
-                                           : Words::tr("Part of %1")
+        marks << Mark{false, isWhole(head) ? Words::tr("Full amount")
+                                           : Words::tr("Partial, of %1")
                                                  .arg(formatter().money(head.paymentMinor, head.amount->exponent,
                                                                         head.amount->currency))};
     if (!record.others.isEmpty())
         marks << Mark{true,
                       Words::tr("%n other requests for this payment", nullptr, static_cast<int>(record.others.size()))};
     if (record.askedInADay > 2)
-        marks << Mark{false, Words::tr("%1 asked for %n within a day", nullptr, record.askedInADay).arg(head.maker)};
+        marks << Mark{false, Words::tr("%1 made %n requests in 24 hours", nullptr, record.askedInADay).arg(head.maker)};
     return marks;
 }
 

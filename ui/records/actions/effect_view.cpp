@@ -57,8 +57,8 @@ public:
         m_view.steps = {Words::tr("Now"), Words::tr("On approval")};
         if (m_inTwoSteps)
             m_view.steps << Words::tr("When %1 confirms", "the provider's name").arg(provider);
-        m_view.when = m_inTwoSteps ? Words::tr("when %1 confirms, not before", "the provider's name").arg(provider)
-                                   : Words::tr("on approval, by an engine");
+        m_view.when = m_inTwoSteps ? Words::tr("only when %1 confirms", "the provider's name").arg(provider)
+                                   : Words::tr("on approval");
         if (m_head.kind == u"reverse_payment"_s)
             reversalRows();
         else if (m_head.kind.startsWith(u"resolve_"_s))
@@ -177,7 +177,7 @@ private:
     void settlementRows()
     {
         const auto text = [](const QJsonObject& of, const QString& member) { return of.value(member).toString(); };
-        m_view.changes << ChangeRow{Words::tr("What follows from it"), {Words::tr("waits"), Words::tr("happens")}};
+        m_view.changes << ChangeRow{Words::tr("File results"), {Words::tr("approval required"), Words::tr("applied")}};
         const QJsonArray totals = m_effect.value(u"totals"_s).toArray(), ends = m_effect.value(u"ends"_s).toArray();
         for (const QJsonValue one : totals) {
             const QJsonObject total = one.toObject();
@@ -189,9 +189,9 @@ private:
         for (const QJsonValue one : m_effect.value(u"cases"_s).toObject())
             cases += int64Of(one);
         if (cases > 0)
-            m_view.changes << ChangeRow{Words::tr("Cases to look at"), {u"–"_s, formatter().count(cases)}};
+            m_view.changes << ChangeRow{Words::tr("Cases to review"), {u"–"_s, formatter().count(cases)}};
         if (!ends.isEmpty())
-            m_view.changes << ChangeRow{Words::tr("Each of them"), {}, true};
+            m_view.changes << ChangeRow{Words::tr("Details"), {}, true};
         for (qsizetype i = 0; i < std::min(ends.size(), kMostEnds); ++i) {
             const QJsonObject end = ends.at(i).toObject();
             const QString refund = text(end, u"refundId"_s);
@@ -231,17 +231,17 @@ private:
 
     static QString verdictWord(const QString& verdict)
     {
-        return verdict == u"charged"_s       ? Words::tr("Payments that were charged")
-               : verdict == u"not_charged"_s ? Words::tr("Payments that were not charged")
-               : verdict == u"refunded"_s    ? Words::tr("Refunds that were made")
-                                             : Words::tr("What has to wait");
+        return verdict == u"charged"_s       ? Words::tr("Charged payments")
+               : verdict == u"not_charged"_s ? Words::tr("Payments not charged")
+               : verdict == u"refunded"_s    ? Words::tr("Completed refunds")
+                                             : Words::tr("Other pending results");
     }
 
     static QString endWord(const QString& verdict)
     {
         return verdict == u"charged"_s || verdict == u"refunded"_s ? stateWordOf(u"Completed"_s)
                : verdict == u"not_charged"_s                       ? stateWordOf(u"Failed"_s)
-                                                                   : Words::tr("waits");
+                                                                   : Words::tr("approval required");
     }
 
     void matchRows()
@@ -278,7 +278,7 @@ private:
         if (m_head.kind == u"return_charge"_s)
             chargeRows();
         if (const std::int64_t difference = int64Of(m_effect.value(u"differenceMinor"_s)); difference != 0)
-            m_view.changes << ChangeRow{difference < 0 ? Words::tr("Still missing") : Words::tr("Too much"),
+            m_view.changes << ChangeRow{difference < 0 ? Words::tr("Underpaid") : Words::tr("Overpaid"),
                                         {u"–"_s, money(difference < 0 ? -difference : difference)}};
     }
 
@@ -290,7 +290,7 @@ private:
             const QString reference = one.toObject().value(u"providerReference"_s).toString(u"–"_s);
             m_view.changes << ChangeRow{
                 Words::tr("Charge %1", "the provider's reference").arg(reference),
-                {money(int64Of(one.toObject().value(u"amountMinor"_s))), Words::tr("given back")}};
+                {money(int64Of(one.toObject().value(u"amountMinor"_s))), Words::tr("refunded")}};
         }
     }
 
@@ -301,8 +301,8 @@ private:
                : told == u"resolved"_s ? Words::tr("resolved")
                : told == u"payouts"_s  ? Words::tr("Payout")
                : told == u"expected"_s ? Words::tr("expected")
-               : told == u"arrived"_s  ? Words::tr("arrived")
-               : told == u"charge"_s   ? Words::tr("The payment's charge")
+               : told == u"arrived"_s  ? Words::tr("received")
+               : told == u"charge"_s   ? Words::tr("Charge")
                : told == u"matched"_s  ? Words::tr("matched")
                : told == u"missing"_s  ? Words::tr("missing")
                                        : told;

@@ -34,14 +34,14 @@ ReadFile readNow(const QString& path)
     ReadFile read;
     read.name = QFileInfo(path).fileName();
     if (!kTypes.contains(QFileInfo(path).suffix(), Qt::CaseInsensitive)) {
-        read.problem = Words::tr("%1 is no PDF, PNG or CSV file.").arg(read.name);
+        read.problem = Words::tr("%1 is not a PDF, PNG or CSV file.").arg(read.name);
     } else if (!file.open(QIODevice::ReadOnly)) {
-        read.problem = Words::tr("%1 cannot be read: %2").arg(read.name, file.errorString());
+        read.problem = Words::tr("Cannot read %1: %2").arg(read.name, file.errorString());
     } else {
         const QByteArray content = file.read(kMostBytes + 1);
         read.bytes = content.size();
         if (file.error() != QFileDevice::NoError)
-            read.problem = Words::tr("%1 cannot be read: %2").arg(read.name, file.errorString());
+            read.problem = Words::tr("Cannot read %1: %2").arg(read.name, file.errorString());
         else if (content.isEmpty())
             read.problem = Words::tr("%1 is empty.").arg(read.name);
         else if (read.bytes > kMostBytes)
@@ -70,15 +70,15 @@ Kept keep(const EvidenceFile& file, const QByteArray& base64)
 {
     const QByteArray content = QByteArray::fromBase64(base64);
     if (QString::fromLatin1(QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex()) != file.sha256)
-        return {{}, Words::tr("The file is not what was attached: its SHA-256 differs.")};
+        return {{}, Words::tr("The download does not match the attachment: its SHA-256 differs.")};
     const QDir directory(evidenceDirectory());
     if (!directory.mkpath(file.sha256.left(16)))
-        return {{}, Words::tr("The file could not be written.")};
+        return {{}, Words::tr("Could not save the file.")};
     const QString path = directory.filePath(file.sha256.left(16) + u'/' + QFileInfo(file.name).fileName());
     QFile out(path);
     if (!out.open(QIODevice::WriteOnly) || out.write(content) != content.size() || !out.flush()
         || !out.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner))
-        return {{}, Words::tr("The file could not be written: %1").arg(out.errorString())};
+        return {{}, Words::tr("Could not save the file: %1").arg(out.errorString())};
     return {path, {}};
 }
 
@@ -87,7 +87,7 @@ void show(const Kept& kept, const std::function<void(const QString&)>& then)
     if (!kept.problem.isEmpty())
         return then(kept.problem);
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(kept.path)))
-        return then(Words::tr("No program of this desktop opens it; it lies at %1.").arg(kept.path));
+        return then(Words::tr("No application can open this file. It was saved as %1.").arg(kept.path));
     then({});
 }
 
@@ -98,9 +98,9 @@ void fetch(const std::shared_ptr<Fetching>& fetching)
         [fetching](const Answer& got) {
             if (got.failed())
                 return fetching->then(
-                    Words::tr("The file could not be read: %1").arg(QString::fromStdString(got.error->detail)));
+                    Words::tr("Could not read the file: %1").arg(QString::fromStdString(got.error->detail)));
             if (got.rows.front().isEmpty())
-                return fetching->then(Words::tr("The file is not there."));
+                return fetching->then(Words::tr("File not found."));
             const Row& piece = got.rows.front().front();
             fetching->base64 += piece.text(0).toLatin1();
             fetching->bytes += piece.int64(1);

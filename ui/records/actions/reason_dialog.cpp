@@ -57,11 +57,11 @@ ReasonDialog::ReasonDialog(QWidget* over, const QString& decision, const Request
     : FormDialog(over), m_reason(linesField(4)), m_row(nullptr)
 {
     const bool rejects = decision == QStringLiteral("reject");
-    setHeading(rejects ? tr("Reject the request") : tr("Send the request back"),
-               tr("%1, asked for by %2. Nothing moves.").arg(actOn(head), head.maker));
-    m_row = new FormRow(rejects ? tr("Why is it rejected?") : tr("What must be changed?"), m_reason);
+    setHeading(rejects ? tr("Reject request") : tr("Send back request"),
+               tr("%1, requested by %2. No money is moved.").arg(actOn(head), head.maker));
+    m_row = new FormRow(rejects ? tr("Reason for rejection") : tr("Required changes"), m_reason);
     body()->addWidget(m_row);
-    actButton()->setText(rejects ? tr("Reject %1").arg(actOn(head)) : tr("Send it back to %1").arg(head.maker));
+    actButton()->setText(rejects ? tr("Reject %1").arg(actOn(head)) : tr("Send back to %1").arg(head.maker));
     connect(actButton(), &Button::clicked, this, &ReasonDialog::finish);
     m_reason->setFocus();
 }
@@ -70,7 +70,7 @@ void ReasonDialog::finish()
 {
     const QString reason = m_reason->toPlainText().trimmed();
     if (reason.isEmpty()) {
-        m_row->setNote(FieldNote::Kind::Wrong, tr("Write some words for the person who asked."));
+        m_row->setNote(FieldNote::Kind::Wrong, tr("Enter a comment for the requester."));
         return m_reason->setFocus();
     }
     Q_EMIT reasonGiven(reason);

@@ -121,27 +121,28 @@ void RequestDialog::retranslate()
     if (m_subject.words)
         setHeading(m_subject.words().title, m_subject.words().subtitle);
     else
-        setHeading(actionKind(m_kind).text({}).formTitle,
-                   reverses ? tr("Invoice %1 of %2, %3. Left to give back: %4.")
-                                  .arg(m_subject.invoice, m_subject.merchant, money, left)
-                            : tr("Invoice %1 of %2, %3 at %4.")
-                                  .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
+        setHeading(
+            actionKind(m_kind).text({}).formTitle,
+            reverses
+                ? tr("Invoice %1 from %2, %3. Refundable: %4.").arg(m_subject.invoice, m_subject.merchant, money, left)
+                : tr("Invoice %1 from %2, %3 through %4.")
+                      .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
     if (m_amountRow)
-        m_amountRow->setLabel(reverses ? tr("Amount to give back") : tr("Amount that was charged"));
+        m_amountRow->setLabel(reverses ? tr("Refund amount") : tr("Charged amount"));
     m_reasonCodeRow->setLabel(tr("Reason"));
-    m_reasonRow->setLabel(tr("Explain for the person who decides"));
+    m_reasonRow->setLabel(tr("Comment for the approver"));
     m_kindRow->setLabel(tr("Evidence"));
-    m_evidenceRow->setLabel(tr("What it says, and where it can be looked up"));
+    m_evidenceRow->setLabel(tr("Summary and source of the evidence"));
     m_attach->setText(tr("Attach file…"));
-    m_effectTitle->setText(tr("What will happen"));
+    m_effectTitle->setText(tr("Preview"));
     const auto nameItems = [](QComboBox* box, const QString& none, QString (*word)(const QString&)) {
         for (int i = 0; i < box->count(); ++i) {
             const QString code = box->itemData(i).toString();
             box->setItemText(i, code.isEmpty() ? none : word(code));
         }
     };
-    nameItems(m_reasonCode, tr("Choose a reason"), reasonWord);
-    nameItems(m_evidenceKind, needsEvidence() ? tr("Choose what it is") : tr("None"), evidenceWord);
+    nameItems(m_reasonCode, tr("Select a reason"), reasonWord);
+    nameItems(m_evidenceKind, needsEvidence() ? tr("Select the evidence type") : tr("None"), evidenceWord);
 }
 
 void RequestDialog::addAmount()
@@ -219,11 +220,11 @@ void RequestDialog::onAmount()
     const QString typed = m_amount->text().trimmed();
     switch (m_reading.kind) {
     case AmountReading::Kind::Nothing:
-        m_amountRow->setNote(FieldNote::Kind::Plain, tr("Write it like %1.").arg(example));
+        m_amountRow->setNote(FieldNote::Kind::Plain, tr("Enter an amount such as %1.").arg(example));
         break;
     case AmountReading::Kind::Read:
         if (m_kind == u"reverse_payment"_s && m_reading.minor > m_subject.leftMinor)
-            wrong(tr("Only %1 is left to give back.")
+            wrong(tr("At most %1 can be refunded.")
                       .arg(formatter().money(m_subject.leftMinor, exponent, m_subject.amount.currency)));
         else
             m_amountRow->setNote(
@@ -232,21 +233,21 @@ void RequestDialog::onAmount()
                     + amountInWords(m_reading.minor, exponent, m_subject.amount.currency, formatter().language()));
         break;
     case AmountReading::Kind::NotANumber:
-        wrong(tr("“%1” is not an amount; write it like %2.").arg(typed, example));
+        wrong(tr("“%1” is not a valid amount. Use the format %2.").arg(typed, example));
         break;
     case AmountReading::Kind::OtherNotation:
         wrong(m_reading.meant.isEmpty()
-                  ? tr("“%1” is not written as here; write it like %2.").arg(typed, example)
-                  : tr("“%1” is not written as here; write %2 if that is what you mean.").arg(typed, m_reading.meant));
+                  ? tr("“%1” has the wrong separators. Use the format %2.").arg(typed, example)
+                  : tr("“%1” has the wrong separators. Did you mean %2?").arg(typed, m_reading.meant));
         break;
     case AmountReading::Kind::TooManyDecimals:
         wrong(m_reading.meant.isEmpty()
-                  ? tr("%1 has %n decimals.", nullptr, exponent).arg(m_subject.amount.currency)
-                  : tr("%1 has %n decimals; write %2 if that is what you mean.", nullptr, exponent)
+                  ? tr("%1 has %n decimal places.", nullptr, exponent).arg(m_subject.amount.currency)
+                  : tr("%1 has %n decimal places. Did you mean %2?", nullptr, exponent)
                         .arg(m_subject.amount.currency, m_reading.meant));
         break;
-    case AmountReading::Kind::Zero: wrong(tr("It must be more than nothing.")); break;
-    case AmountReading::Kind::TooLarge: wrong(tr("It is more than any payment can be.")); break;
+    case AmountReading::Kind::Zero: wrong(tr("Enter an amount above zero.")); break;
+    case AmountReading::Kind::TooLarge: wrong(tr("The amount is too large.")); break;
     }
     onForm();
 }
@@ -308,7 +309,7 @@ void RequestDialog::takePreview(const Answer& got)
         band()->hide();
     if (got.failed() || got.rows.front().isEmpty()) {
         band()->setKind(MessageBand::Kind::Failed);
-        band()->setText(tr("What it would do could not be read."),
+        band()->setText(tr("Could not load the preview."),
                         got.failed() ? QString::fromStdString(got.error->detail) : QString());
         band()->show();
         m_previewFailed = true;
@@ -336,7 +337,7 @@ void RequestDialog::showPreview()
     m_changes->setVisible(has);
     m_postings->setVisible(has);
     if (!has) {
-        m_effectNote->setText(tr("It is shown here as soon as the form can be read."));
+        m_effectNote->setText(tr("Complete the form to see the preview."));
         return;
     }
     RequestHead head;
@@ -348,7 +349,7 @@ void RequestDialog::showPreview()
     if (!m_subject.words)
         head.amount = Amount{m_reading.minor, m_subject.amount.exponent, m_subject.amount.currency};
     const EffectView view = viewOf(m_preview, head);
-    QStringList notes{tr("Nothing moves now: another person decides. You cannot approve your own request.")};
+    QStringList notes{tr("No money moves until another operator approves. You cannot approve your own request.")};
     notes << view.warnings;
     m_effectNote->setText(notes.join(u'\n'));
     m_changes->setSteps(view.steps);
@@ -372,7 +373,7 @@ void RequestDialog::showAct()
 {
     const ActState* act = m_session->acts().find(m_actId);
     const bool again = act && act->maySendAgain();
-    actButton()->setText(m_frozen ? tr("Sending…") : again ? tr("Send it again") : actText());
+    actButton()->setText(m_frozen ? tr("Sending…") : again ? tr("Resend") : actText());
     const bool ready = again || (!m_preview.isEmpty() && !isAttaching());
     actButton()->setEnabled(!m_frozen && ready && m_session->state().reads());
     cancelButton()->setText(m_frozen ? tr("Close") : tr("Cancel"));
@@ -456,8 +457,8 @@ void RequestDialog::showFiles()
         delete item;
     }
     for (const File& file : std::as_const(m_files)) {
-        const QString text = file.name + u", "_s + (file.sha256.isEmpty() ? tr("on its way…") : sizeWords(file.bytes));
-        auto* row = new FileRow(text, tr("Take %1 off").arg(file.name));
+        const QString text = file.name + u", "_s + (file.sha256.isEmpty() ? tr("uploading…") : sizeWords(file.bytes));
+        auto* row = new FileRow(text, tr("Remove %1").arg(file.name));
         connect(row->removeButton(), &IconButton::clicked, this, [this, id = file.id] { takeOff(id); });
         m_fileRows->addWidget(row);
     }
@@ -472,15 +473,15 @@ bool RequestDialog::isComplete()
             first = field;
     };
     if (m_reasonCode->currentData().toString().isEmpty())
-        missing(m_reasonCodeRow, m_reasonCode, tr("Choose a reason."));
+        missing(m_reasonCodeRow, m_reasonCode, tr("Select a reason."));
     if (m_reason->toPlainText().trimmed().isEmpty())
-        missing(m_reasonRow, m_reason, tr("Write some words for the person who decides."));
+        missing(m_reasonRow, m_reason, tr("Enter a comment for the approver."));
     const Attached evidence = wanted().evidence;
     const bool has = !evidence.text.isEmpty() || !evidence.files.isEmpty();
     if (evidence.kind.isEmpty() && (has || needsEvidence()))
-        missing(m_kindRow, m_evidenceKind, tr("Choose what it is."));
+        missing(m_kindRow, m_evidenceKind, tr("Select the evidence type."));
     else if (!evidence.kind.isEmpty() && !has)
-        missing(m_evidenceRow, m_evidence, tr("Say what proves it, or attach a file."));
+        missing(m_evidenceRow, m_evidence, tr("Describe the evidence or attach a file."));
     else if (m_kindsWithFile.contains(evidence.kind) && evidence.files.isEmpty())
         missing(m_evidenceRow, m_attach, tr("Attach the file."));
     if (first)

@@ -77,7 +77,7 @@ TileFace oldestTile(const QString& name, const std::optional<OpenPayment>& oldes
 QString openCount(const Reading& reading, PaymentState state)
 {
     const QString held = heldText(reading, state);
-    return held.isEmpty() ? OverviewWords::tr("nothing is held") : OverviewWords::tr("%1 held").arg(held);
+    return held.isEmpty() ? OverviewWords::tr("nothing reserved") : OverviewWords::tr("%1 reserved").arg(held);
 }
 
 } // namespace
@@ -139,15 +139,15 @@ TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs)
             face.shape = Shape::Unknown;
         face.words = openCount(reading, PaymentState::Unknown);
         if (count > 0)
-            face.moreWords = OverviewWords::tr("until there is proof");
+            face.moreWords = OverviewWords::tr("awaiting outcome");
         return face;
     }
     case Tile::OldestUnknown: {
-        TileFace face = oldestTile(OverviewWords::tr("Oldest unknown"), reading.oldestUnknown, nowUs);
+        TileFace face = oldestTile(OverviewWords::tr("Oldest Unknown"), reading.oldestUnknown, nowUs);
         if (reading.oldestUnknown)
             face.moreWords = u"…"_s + reading.oldestUnknown->operationId.right(8);
         else
-            face.words = OverviewWords::tr("every outcome is known");
+            face.words = OverviewWords::tr("all outcomes known");
         return face;
     }
     }
@@ -183,7 +183,7 @@ FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
     const auto count = [&](PaymentState state) { return formatter().count(reading.payments(state)); };
     const auto held = [&](PaymentState state) {
         const QString text = heldText(reading, state);
-        return text.isEmpty() ? OverviewWords::tr("nothing is held") : text;
+        return text.isEmpty() ? OverviewWords::tr("nothing reserved") : text;
     };
     face.nodes.insert(PaymentState::Processing, {count(PaymentState::Processing), held(PaymentState::Processing),
                                                  oldest(reading.oldestProcessing), false});
@@ -192,9 +192,9 @@ FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
                        reading.payments(PaymentState::Unknown) > 0});
     face.nodes.insert(PaymentState::Completed,
                       {count(PaymentState::Completed), OverviewWords::tr("reservation finalized"),
-                       OverviewWords::tr("in all"), false});
+                       OverviewWords::tr("total"), false});
     face.nodes.insert(PaymentState::Failed, {count(PaymentState::Failed), OverviewWords::tr("reservation released"),
-                                             OverviewWords::tr("in all"), false});
+                                             OverviewWords::tr("total"), false});
     for (const PaymentTransition& row : kPaymentTransitions) {
         const Sum sum = minute([&row](const FlowSecond& second) { return second.of(row); });
         face.ways.append({row.from, row.to, sum.payments, rateOf(sum.payments, sum.seconds).text()});
@@ -217,10 +217,10 @@ BooksState booksStateOf(const Reading& reading, std::int64_t nowUs)
 QString booksHeadline(BooksState state)
 {
     switch (state) {
-    case BooksState::Never: return OverviewWords::tr("Books not checked");
-    case BooksState::Balance: return OverviewWords::tr("Books balance");
-    case BooksState::Wrong: return OverviewWords::tr("Books do not balance");
-    case BooksState::Stale: return OverviewWords::tr("Books not checked now");
+    case BooksState::Never: return OverviewWords::tr("Ledger not checked");
+    case BooksState::Balance: return OverviewWords::tr("Ledger balanced");
+    case BooksState::Wrong: return OverviewWords::tr("Ledger out of balance");
+    case BooksState::Stale: return OverviewWords::tr("Ledger check overdue");
     }
     return {};
 }
@@ -228,13 +228,13 @@ QString booksHeadline(BooksState state)
 QString booksDetail(const Reading& reading, std::int64_t nowUs)
 {
     if (!reading.books)
-        return OverviewWords::tr("an engine checks them every 10 s; none has yet");
+        return OverviewWords::tr("engines check it every 10 s; no check has run yet");
     const BooksCheck& check = *reading.books;
     const Formatter& words = formatter();
     const QString checked = OverviewWords::tr("checked %1, %2 ago")
                                 .arg(words.shortTime(check.endedUs), words.age(since(check.endedUs, nowUs)));
     if (booksStateOf(reading, nowUs) == BooksState::Stale)
-        return OverviewWords::tr("%1: no engine checks").arg(checked);
+        return OverviewWords::tr("%1: no engine is checking").arg(checked);
     return checked + u" · "_s
            + OverviewWords::tr("%1 accounts, %2 entries in %3")
                  .arg(words.count(check.accounts), words.count(check.entries), words.duration(check.tookUs));
@@ -273,9 +273,9 @@ QString differenceText(const BooksTotal& total)
 QString engineWord(EngineState state)
 {
     switch (state) {
-    case EngineState::Running: return OverviewWords::tr("runs");
-    case EngineState::Draining: return OverviewWords::tr("drains");
-    case EngineState::Silent: return OverviewWords::tr("silent");
+    case EngineState::Running: return OverviewWords::tr("running");
+    case EngineState::Draining: return OverviewWords::tr("draining");
+    case EngineState::Silent: return OverviewWords::tr("no heartbeat");
     case EngineState::Stopped: return OverviewWords::tr("stopped");
     }
     return {};

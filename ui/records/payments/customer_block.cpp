@@ -46,10 +46,10 @@ void CustomerBlock::setRecord(const PaymentRecord& record)
 
 void CustomerBlock::retranslate()
 {
-    m_title->setText(tr("To tell the customer"));
+    m_title->setText(tr("Message for the customer"));
     setAccessibleName(m_title->text());
     for (Line& line : m_lines)
-        line.copy->setIcon(Icon::Copy, tr("Copy the sentence in %1").arg(line.language->text()));
+        line.copy->setIcon(Icon::Copy, tr("Copy the message in %1").arg(line.language->text()));
 }
 
 } // namespace tekil::ui::payments

@@ -15,19 +15,19 @@ constexpr const char* kProcessing = QT_TRANSLATE_NOOP(
     "CustomerWords", "Your payment of %1 is being processed. Please do not pay again.");
 constexpr const char* kChecked = QT_TRANSLATE_NOOP(
     "CustomerWords",
-    "Your payment of %1 is being checked with the bank. Please do not pay again; we will tell you how it ended.");
+    "We are confirming your payment of %1 with the bank. Please do not pay again; we will let you know the result.");
 constexpr const char* kUnknown = QT_TRANSLATE_NOOP(
     "CustomerWords",
-    "The bank has not confirmed your payment of %1 yet. Please do not pay again; we will tell you how it ended.");
+    "The bank has not confirmed your payment of %1 yet. Please do not pay again; we will let you know the result.");
 constexpr const char* kFailed = QT_TRANSLATE_NOOP("CustomerWords",
                                                   "Your payment of %1 did not go through, and you were not charged.");
 constexpr const char* kCharged = QT_TRANSLATE_NOOP("CustomerWords", "Your payment of %1 was charged on %2.");
 constexpr const char* kBackWhole = QT_TRANSLATE_NOOP(
-    "CustomerWords", "Your payment of %1 was charged on %2 and has been given back in full.");
-constexpr const char* kBackPart = QT_TRANSLATE_NOOP(
-    "CustomerWords", "Your payment of %1 was charged on %2, and %3 of it has been given back.");
+    "CustomerWords", "Your payment of %1 was charged on %2 and has been refunded in full.");
+constexpr const char* kBackPart = QT_TRANSLATE_NOOP("CustomerWords",
+                                                    "Your payment of %1 was charged on %2, and %3 has been refunded.");
 constexpr const char* kBackUnderWay = QT_TRANSLATE_NOOP(
-    "CustomerWords", "Your payment of %1 was charged on %2. A refund of %3 is being worked on.");
+    "CustomerWords", "Your payment of %1 was charged on %2. A refund of %3 is being processed.");
 
 // The window's own translator speaks one language only.
 const QTranslator& turkish()

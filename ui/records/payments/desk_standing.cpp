@@ -26,10 +26,11 @@ QString proofSoFar(const PaymentRecord& record)
 {
     const auto sent = std::count_if(record.attempts.begin(), record.attempts.end(),
                                     [](const Attempt& attempt) { return attempt.state != u"not_sent"_s; });
-    const QString sends = Words::tr("sent %n times", nullptr, static_cast<int>(sent));
-    return record.standing->asked > 0 ? Words::tr("none: %1, %2", "how often sent, how often asked")
-                                            .arg(sends, Words::tr("asked %n times", nullptr, record.standing->asked))
-                                      : Words::tr("none: %1, not asked yet", "how often sent").arg(sends);
+    const QString sends = Words::tr("%n attempts", nullptr, static_cast<int>(sent));
+    return record.standing->asked > 0
+               ? Words::tr("%1, %2", "how often sent, how often asked")
+                     .arg(sends, Words::tr("%n status inquiries", nullptr, record.standing->asked))
+               : Words::tr("%1, no status inquiry yet", "how often sent").arg(sends);
 }
 
 // What the provider said when it was asked last.
@@ -78,13 +79,13 @@ QVector<DeskNote> deskNotesOf(const Rows& rows)
 QString asksAgainWords(const DeskStanding& standing, std::int64_t nowUs)
 {
     if (!standing.canAsk)
-        return Words::tr("cannot be asked");
+        return Words::tr("Not supported");
     if (standing.isAsking)
-        return Words::tr("being asked");
+        return Words::tr("In progress");
     const QString at = momentText(standing.againUs, nowUs);
     if (standing.engineAsks)
-        return standing.isDue ? Words::tr("next") : at;
-    return standing.isDue ? Words::tr("queued since %1", "no engine asks").arg(at)
+        return standing.isDue ? Words::tr("Due now") : at;
+    return standing.isDue ? Words::tr("Queued since %1", "no engine asks").arg(at)
                           : Words::tr("%1, no engine", "when it would be asked").arg(at);
 }
 
@@ -98,14 +99,15 @@ QVector<Fact> standingFactsOf(const PaymentRecord& record, std::int64_t nowUs)
     if (!record.standing)
         return {};
     const DeskStanding& standing = *record.standing;
-    QVector<Fact> facts{{Words::tr("Proof so far"), proofSoFar(record)}};
+    QVector<Fact> facts{{Words::tr("Calls so far"), proofSoFar(record)}};
     if (standing.askedUs > 0) {
         const QString at = momentText(standing.askedUs, nowUs), said = lastAnswer(record);
-        facts << Fact{Words::tr("Last asked"), said.isEmpty() ? at : at + u": "_s + said};
+        facts << Fact{Words::tr("Last inquiry"), said.isEmpty() ? at : at + u": "_s + said};
     }
-    facts << Fact{Words::tr("Asks again"), asksAgainWords(standing, nowUs)};
-    facts << Fact{Words::tr("With"), standing.takenBy.isEmpty() ? Words::tr("nobody")
-                                                                : takerWords(standing.takenBy, standing.isTakerAway)};
+    facts << Fact{Words::tr("Next inquiry"), asksAgainWords(standing, nowUs)};
+    facts << Fact{Words::tr("Assignee"), standing.takenBy.isEmpty()
+                                             ? Words::tr("Unassigned")
+                                             : takerWords(standing.takenBy, standing.isTakerAway)};
     return facts;
 }
 

@@ -27,7 +27,7 @@ void NotesBlock::setNotes(const QVector<DeskNote>& notes)
         const QString when = formatter().date(note.atUs) + QChar(u' ') + formatter().shortTime(note.atUs);
         m_column->addWidget(
             new Label(tr("%1, %2", "a person, when").arg(note.who, when), Face::Second, QFont::Normal, Ink::Second));
-        auto* text = new Label(note.text.isEmpty() ? tr("Your role does not read it.") : note.text, Face::Second);
+        auto* text = new Label(note.text.isEmpty() ? tr("Hidden for your role.") : note.text, Face::Second);
         text->setWordWrap(true);
         text->setSelectable();
         m_column->addWidget(text);

@@ -115,7 +115,7 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
             Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
     });
     retranslate();
-    showNotice(tr("No payment is selected."), tr("Choose one in the list, or find one with Ctrl+K."));
+    showNotice(tr("No payment selected."), tr("Select one in the list, or search with Ctrl+K."));
     onStateChanged();
 }
 
@@ -237,9 +237,9 @@ void PaymentInspector::showLate()
     if (m_record || m_wanted.isEmpty())
         return;
     if (m_session->state().reads())
-        showNotice(tr("The payment is being read."), m_wanted);
+        showNotice(tr("Loading the payment…"), m_wanted);
     else
-        showNotice(tr("This payment cannot be read now."), tr("It is read as soon as the database answers."));
+        showNotice(tr("Could not load the payment."), tr("It will load when the database responds."));
 }
 
 void PaymentInspector::refresh()
@@ -270,7 +270,7 @@ void PaymentInspector::answer(const QString& operationId, const Answer& got)
     std::optional<PaymentRecord> read = recordOf(got);
     if (!read) {
         m_record.reset();
-        return showNotice(tr("There is no payment with this id."), operationId);
+        return showNotice(tr("No payment has this ID."), operationId);
     }
     if (m_record == read)
         return;
@@ -338,8 +338,8 @@ void PaymentInspector::showSummary(const PaymentRecord& record)
                                formatter().duration(change.atUs - before)};
         before = change.atUs;
     }
-    way.proofs.insert(PaymentState::Completed, tr("proof: charged"));
-    way.proofs.insert(PaymentState::Failed, tr("proof: not charged"));
+    way.proofs.insert(PaymentState::Completed, tr("if charged"));
+    way.proofs.insert(PaymentState::Failed, tr("if not charged"));
     m_diagram->setWay(way);
     const std::int64_t now = m_session->serverNowUs();
     m_facts->setFacts(factsOf(record, now));
@@ -354,20 +354,20 @@ void PaymentInspector::showSummary(const PaymentRecord& record)
                            line.owner.isEmpty() ? u"–"_s : line.owner,
                            {line.amountMinor, line.exponent, line.currency}};
     m_entries->setEntries(lines, written               ? QString()
-                                 : isEnd(record.state) ? tr("none written")
-                                                       : tr("none written; if charged:"));
+                                 : isEnd(record.state) ? tr("none posted")
+                                                       : tr("none posted; if charged:"));
 }
 
 void PaymentInspector::showRequest(const PaymentRecord& record)
 {
     clearColumn(m_requestColumn);
-    m_requestColumn->addWidget(blockTitle(tr("What the merchant asked for")));
+    m_requestColumn->addWidget(blockTitle(tr("Merchant's request")));
     auto* facts = new FactsList;
     facts->setFacts(requestFactsOf(record));
     m_requestColumn->addWidget(facts);
     if (record.stored && !record.stored->responseBody.isEmpty()) {
-        m_requestColumn->addWidget(blockTitle(tr("Stored answer, the same for every repeat")));
-        m_requestColumn->addWidget(bodyBlock(record.stored->responseBody, tr("Stored answer")));
+        m_requestColumn->addWidget(blockTitle(tr("Stored response, returned for every retry")));
+        m_requestColumn->addWidget(bodyBlock(record.stored->responseBody, tr("Stored response")));
     }
 }
 
@@ -376,25 +376,25 @@ void PaymentInspector::showAttempts(const PaymentRecord& record)
     clearColumn(m_attemptsColumn);
     if (record.attempts.isEmpty())
         m_attemptsColumn->addWidget(
-            new Label(tr("Nothing has been sent to a provider."), Face::Second, QFont::Normal, Ink::Second));
+            new Label(tr("No request has been sent to a provider."), Face::Second, QFont::Normal, Ink::Second));
     for (const Attempt& attempt : record.attempts) {
         m_attemptsColumn->addWidget(blockTitle(tr("Attempt %1 · %2").arg(attempt.number).arg(attemptOutcome(attempt))));
         auto* facts = new FactsList;
         QVector<Fact> lines{{tr("Provider"), attempt.provider}, {tr("Started"), formatter().full(attempt.startedUs)}};
         if (attempt.endedUs > 0)
-            lines << Fact{tr("Took"), formatter().duration(attempt.endedUs - attempt.startedUs)};
-        lines << Fact{tr("Send before"), formatter().full(attempt.sendBeforeUs)};
+            lines << Fact{tr("Duration"), formatter().duration(attempt.endedUs - attempt.startedUs)};
+        lines << Fact{tr("Send deadline"), formatter().full(attempt.sendBeforeUs)};
         facts->setFacts(lines);
         m_attemptsColumn->addWidget(facts);
         for (const auto& [body, name] :
-             {std::pair(attempt.requestBody, tr("Sent")), std::pair(attempt.answerBody, tr("Came back"))}) {
+             {std::pair(attempt.requestBody, tr("Request body")), std::pair(attempt.answerBody, tr("Response body"))}) {
             if (body.isEmpty())
                 continue;
             m_attemptsColumn->addWidget(new Label(name, Face::Second, QFont::Normal, Ink::Third));
             m_attemptsColumn->addWidget(bodyBlock(body, name));
         }
         if (attempt.requestBody.isEmpty())
-            m_attemptsColumn->addWidget(new Label(tr("Your role does not read what was sent and what came back."),
+            m_attemptsColumn->addWidget(new Label(tr("Your role cannot view request and response bodies."),
                                                   Face::Second, QFont::Normal, Ink::Second));
     }
 }
@@ -422,11 +422,11 @@ void PaymentInspector::showActs()
     m_acts->setOffered(u"resolve_not_charged"_s, unknown);
     QString why = whyNot(m_session->facts().role, u"operations"_s);
     if (why.isEmpty() && !m_session->state().reads())
-        why = tr("Not connected: nothing can be asked for.");
+        why = tr("Not connected. Requests are unavailable.");
     if (why.isEmpty() && m_record->request)
-        why = tr("A request for it is open already.");
+        why = tr("A request for this payment is already open.");
     if (why.isEmpty() && completed && m_record->leftMinor <= 0)
-        why = tr("All of it was given back.");
+        why = tr("The payment is fully refunded.");
     for (const QString& act : {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s})
         m_acts->setAllowed(act, why.isEmpty());
     m_acts->setReason(completed || unknown ? why : QString());
@@ -471,16 +471,16 @@ void PaymentInspector::retranslate()
     m_tabs->setTabText(RequestTab, tr("Request"));
     m_tabs->setTabText(AttemptsTab, tr("Attempts"));
     m_tabs->setTabText(HistoryTab, tr("History"));
-    m_tabs->setAccessibleName(tr("Parts of the payment"));
+    m_tabs->setAccessibleName(tr("Payment tabs"));
     m_acts->button(u"copy"_s)->setText(tr("Copy summary"));
     m_acts->button(u"customer"_s)->setText(tr("Customer's payments"));
     m_customer->retranslate();
-    m_acts->button(u"reverse_payment"_s)->setText(tr("Request reversal…"));
-    m_acts->button(u"resolve_charged"_s)->setText(tr("Request: charged…"));
-    m_acts->button(u"resolve_not_charged"_s)->setText(tr("Request: not charged…"));
+    m_acts->button(u"reverse_payment"_s)->setText(tr("Request refund…"));
+    m_acts->button(u"resolve_charged"_s)->setText(tr("Mark as charged…"));
+    m_acts->button(u"resolve_not_charged"_s)->setText(tr("Mark as not charged…"));
     m_showRequest->setText(tr("Show"));
     m_timeline->setGroups(timelineGroups());
-    setAccessibleName(tr("Inspector"));
+    setAccessibleName(tr("Details panel"));
 }
 
 void PaymentInspector::changeEvent(QEvent* event)
@@ -491,7 +491,7 @@ void PaymentInspector::changeEvent(QEvent* event)
     retranslate();
     if (m_record)
         return showRecord(*m_record);
-    showNotice(tr("No payment is selected."), tr("Choose one in the list, or find one with Ctrl+K."));
+    showNotice(tr("No payment selected."), tr("Select one in the list, or search with Ctrl+K."));
     showLate();
     refresh();
 }

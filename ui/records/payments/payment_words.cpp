@@ -25,43 +25,43 @@ struct Words {
 QString sentence(const QString& code)
 {
     if (code == u"no_answer"_s || code == u"timeout"_s)
-        return Words::tr("No answer came after the request was sent");
+        return Words::tr("No response after the request was sent");
     if (code == u"unreadable_answer"_s)
-        return Words::tr("The provider's answer could not be read");
+        return Words::tr("The provider's response was not valid");
     if (code == u"amount_mismatch"_s)
-        return Words::tr("The provider says another amount than was asked for");
+        return Words::tr("The provider reported a different amount");
     if (code == u"other_operation"_s)
-        return Words::tr("The provider answered for another operation");
+        return Words::tr("The provider's response was for another operation");
     if (code == u"pending"_s)
-        return Words::tr("The provider is still working on it");
+        return Words::tr("Pending at the provider");
     if (code == u"not_sent"_s)
-        return Words::tr("It could not be sent before its deadline");
+        return Words::tr("Could not be sent before the deadline");
     if (code == u"send_deadline"_s)
-        return Words::tr("Its deadline for sending has passed");
+        return Words::tr("The send deadline has passed");
     if (code == u"insufficient_funds"_s)
-        return Words::tr("The account has too little money");
+        return Words::tr("Insufficient funds");
     if (code == u"account_closed"_s)
         return Words::tr("The account is closed");
     if (code == u"declined"_s)
-        return Words::tr("The provider declined it");
+        return Words::tr("Declined by the provider");
     if (code == u"not_charged"_s)
-        return Words::tr("People have shown that it was not charged");
+        return Words::tr("Manually marked as not charged");
     if (code == u"provider_refused"_s)
-        return Words::tr("The provider refused the request itself");
+        return Words::tr("The provider rejected the request as invalid");
     if (code == u"not_refunded"_s)
-        return Words::tr("The provider did not give it back");
+        return Words::tr("The provider did not make the refund");
     if (code == u"posting_failed"_s)
-        return Words::tr("The provider's answer could not be booked");
+        return Words::tr("The provider's response could not be posted");
     if (code == u"sender_lost"_s)
-        return Words::tr("The engine that sent it ended before an answer came");
+        return Words::tr("The engine stopped before the response arrived");
     if (code == u"inquiry_failed"_s)
         return Words::tr("The status inquiry failed");
     if (code == u"restored"_s)
         return Words::tr("It may have been sent before the database was restored");
     if (code == u"not_found"_s)
-        return Words::tr("The provider does not know it");
+        return Words::tr("Not found at the provider");
     if (code == u"duplicate-operation"_s)
-        return Words::tr("there is a payment for this invoice already");
+        return Words::tr("this invoice already has a payment");
     return {};
 }
 
@@ -69,7 +69,7 @@ QString httpSentence(const QString& code)
 {
     if (!code.startsWith(u"http_"_s))
         return {};
-    return Words::tr("The provider answered with HTTP status %1").arg(code.mid(5));
+    return Words::tr("The provider returned HTTP %1").arg(code.mid(5));
 }
 
 QString known(const QString& code)
@@ -87,7 +87,7 @@ QString moneyOf(const PaymentRecord& record)
 QString orCode(const QString& code)
 {
     const QString words = known(code);
-    return words.isEmpty() ? Words::tr("Declined with the code %1").arg(code) : words;
+    return words.isEmpty() ? Words::tr("Declined with code %1").arg(code) : words;
 }
 
 const Attempt* attemptIn(const PaymentRecord& record, const QJsonObject& facts)
@@ -104,11 +104,12 @@ QString answerSentence(const PaymentRecord& record, const KeyEvent& event)
     const QString proof = event.facts.value(u"proof"_s).toString();
     const QString code = event.facts.value(u"code"_s).toString();
     if (proof == u"captured"_s)
-        return Words::tr("%1 captured it", "the provider's name").arg(record.provider);
+        return Words::tr("Charged by %1", "the provider's name").arg(record.provider);
     if (proof == u"declined"_s)
-        return Words::tr("%1 declined it", "the provider's name").arg(record.provider);
+        return Words::tr("Declined by %1", "the provider's name").arg(record.provider);
     const QString why = known(code);
-    return why.isEmpty() ? Words::tr("%1 answered: no proof", "the provider's name").arg(record.provider) : why;
+    return why.isEmpty() ? Words::tr("%1 responded without an outcome", "the provider's name").arg(record.provider)
+                         : why;
 }
 
 QString times(const KeyEvent& event)
@@ -137,7 +138,7 @@ QString refundSentence(const PaymentRecord& record, const KeyEvent& event)
         return Words::tr("Refund of %1 failed at the provider and was reversed")
             .arg(formatter().money(minor, record.exponent, record.currency));
     if (facts.value(u"step"_s) == u"booked"_s)
-        return Words::tr("Refund of %1, made at the provider, was booked")
+        return Words::tr("Refund of %1, made at the provider, was posted")
             .arg(formatter().money(minor, record.exponent, record.currency));
     return Words::tr("Refund of %1: %2", "money, a state")
         .arg(formatter().money(minor, record.exponent, record.currency), word);
@@ -146,7 +147,7 @@ QString refundSentence(const PaymentRecord& record, const KeyEvent& event)
 // What it led to follows as its own change of state; a reason why nothing came of it is said with it.
 QString eventSentence(const PaymentRecord& record, const KeyEvent& event)
 {
-    const QString told = Words::tr("%1 told something of it by itself", "the provider's name").arg(record.provider);
+    const QString told = Words::tr("Event received from %1", "the provider's name").arg(record.provider);
     const QString why = known(event.facts.value(u"outcome"_s).toString());
     return why.isEmpty() ? told : Words::tr("%1 (%2)", "what happened, why nothing came of it").arg(told, why);
 }
@@ -156,24 +157,25 @@ QString settlementSentence(const PaymentRecord& record, const KeyEvent& event)
 {
     const QString verdict = event.facts.value(u"verdict"_s).toString();
     if (verdict == u"charged"_s)
-        return Words::tr("A settlement file of %1 shows that it was charged", "the provider's name")
-            .arg(record.provider);
+        return Words::tr("A settlement file from %1 confirms the charge", "the provider's name").arg(record.provider);
     if (verdict == u"not_charged"_s || verdict == u"missing_charge"_s)
-        return Words::tr("The complete settlement files of %1 lack it", "the provider's name").arg(record.provider);
-    if (verdict == u"missing_refund"_s)
-        return Words::tr("The complete settlement files of %1 lack a refund of it", "the provider's name")
+        return Words::tr("Missing from the complete settlement files of %1", "the provider's name")
             .arg(record.provider);
-    return Words::tr("A settlement file of %1 tells of it", "the provider's name").arg(record.provider);
+    if (verdict == u"missing_refund"_s)
+        return Words::tr("A refund is missing from the complete settlement files of %1", "the provider's name")
+            .arg(record.provider);
+    return Words::tr("Listed in a settlement file from %1", "the provider's name").arg(record.provider);
 }
 
 QString resolvedSentence(const PaymentRecord& record, const KeyEvent& event)
 {
     if (event.facts.value(u"cause"_s).toString() == u"settlement"_s)
-        return Words::tr("Settled by files of %1: it was not charged", "the provider's name").arg(record.provider);
+        return Words::tr("Not charged, according to the settlement files of %1", "the provider's name")
+            .arg(record.provider);
     if (event.facts.value(u"resolution"_s).toString() != u"charged"_s)
-        return Words::tr("Two people showed that it was not charged");
+        return Words::tr("Marked as not charged, with dual approval");
     const std::int64_t minor = event.facts.value(u"chargedMinor"_s).toInteger(record.chargedMinor);
-    return Words::tr("Two people showed that %1 was charged")
+    return Words::tr("%1 marked as charged, with dual approval")
         .arg(formatter().money(minor, record.exponent, record.currency));
 }
 
@@ -208,7 +210,7 @@ QString actSentence(const KeyEvent& event)
     const QString act = event.facts.value(u"act"_s).toString(), by = event.facts.value(u"by"_s).toString();
     const QString kind = actions::kindWord(event.facts.value(u"kind"_s).toString());
     if (act == u"request"_s)
-        return Words::tr("%1 asked for: %2", "a person, an act").arg(by, kind);
+        return Words::tr("%1 requested: %2", "a person, an act").arg(by, kind);
     if (act == u"approve"_s)
         return Words::tr("%1 approved: %2", "a person, an act").arg(by, kind);
     if (act == u"reject"_s)
@@ -219,19 +221,19 @@ QString actSentence(const KeyEvent& event)
         return Words::tr("%1 withdrew: %2", "a person, an act").arg(by, kind);
     const QString heir = event.facts.value(u"to"_s).toString();
     if (act == u"hand_over"_s)
-        return heir.isEmpty() ? Words::tr("%1 gave it back", "a person").arg(by)
-                              : Words::tr("%1 handed it over to %2", "persons").arg(by, heir);
+        return heir.isEmpty() ? Words::tr("Unassigned by %1", "a person").arg(by)
+                              : Words::tr("Reassigned by %1 to %2", "persons").arg(by, heir);
     if (act == u"take"_s)
-        return Words::tr("%1 took it", "a person").arg(by);
+        return Words::tr("Assigned to %1", "a person").arg(by);
     if (act == u"ask_now"_s)
-        return Words::tr("%1 had the provider asked", "a person").arg(by);
+        return Words::tr("%1 requested a status inquiry", "a person").arg(by);
     const QString type = event.facts.value(u"type"_s).toString(u"–"_s);
     const bool isWebhook = event.facts.value(u"stage"_s) == u"webhook"_s;
     if (act == u"retry_message"_s)
         return (isWebhook ? Words::tr("%1 retried webhook %2") : Words::tr("%1 retried message %2")).arg(by, type);
     if (act == u"discard_message"_s)
         return (isWebhook ? Words::tr("%1 discarded webhook %2") : Words::tr("%1 discarded message %2")).arg(by, type);
-    return Words::tr("%1 did something with it", "a person").arg(by);
+    return Words::tr("Action by %1", "a person").arg(by);
 }
 
 // What happens to a payment beyond its own way: refunds, what the provider tells by itself, people.
@@ -294,39 +296,39 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
         out.text = answerSentence(record, event);
         out.group = u"attempts"_s;
     } else if (kind == u"no_answer"_s) {
-        out.text = Words::tr("No answer");
+        out.text = Words::tr("No response");
         out.group = u"attempts"_s;
     } else if (kind == u"takeover"_s) {
-        out.text
-            = Words::tr("%1 went on with it", "an engine's name").arg(engineOr(event, Words::tr("Another engine")));
+        out.text = Words::tr("%1 took over", "an engine's name").arg(engineOr(event, Words::tr("Another engine")));
     } else if (kind == u"lease_lost"_s) {
-        out.text = Words::tr("%1 found that another engine had gone on").arg(engineOr(event, Words::tr("An engine")));
+        out.text = Words::tr("%1 lost its lease to another engine").arg(engineOr(event, Words::tr("An engine")));
     } else if (kind == u"inquiry"_s) {
-        out.text = Words::tr("Asked %1", "the provider's name").arg(record.provider);
+        out.text = Words::tr("Status inquiry to %1", "the provider's name").arg(record.provider);
         out.icon = Icon::Question;
         out.group = u"inquiries"_s;
         out.idle = true;
     } else if (kind == u"duplicate"_s) {
-        out.text = Words::tr("Same request again, answered 409");
+        out.text = Words::tr("Retried while in progress, returned 409");
         out.note = times(event);
         out.group = u"repeats"_s;
         out.idle = true;
     } else if (kind == u"mismatch"_s) {
-        out.text = Words::tr("Another request with this key, refused with 422");
+        out.text = Words::tr("Idempotency key reused for a different request, returned 422");
         out.note = times(event);
         out.group = u"repeats"_s;
     } else if (kind == u"replay"_s) {
-        out.text = Words::tr("Same request again, stored answer given");
+        out.text = Words::tr("Retried, returned the stored response");
         out.note = times(event);
         out.group = u"repeats"_s;
         out.idle = true;
     } else if (kind == u"refused"_s) {
-        out.text = Words::tr("Refused: %1").arg(known(event.facts.value(u"code"_s).toString()));
+        out.text = Words::tr("Rejected: %1").arg(known(event.facts.value(u"code"_s).toString()));
         out.group = u"repeats"_s;
     } else if (kind == u"released"_s) {
-        out.text = Words::tr("%1 gave it back unsent", "an engine's name").arg(engineOr(event, Words::tr("An engine")));
+        out.text = Words::tr("%1 released it before sending", "an engine's name")
+                       .arg(engineOr(event, Words::tr("An engine")));
     } else if (kind == u"restored"_s) {
-        out.text = Words::tr("Written again after the database had lost it");
+        out.text = Words::tr("Recreated after database data loss");
     } else {
         laterWordsFor(record, event, out);
     }
@@ -405,19 +407,18 @@ QString sentenceOf(const FilterProblem& problem)
                                                        : Words::tr(" Did you mean %1?").arg(problem.suggestion);
     switch (problem.kind) {
     case FilterProblem::Kind::NotAField: return Words::tr("“%1” is not a field.").arg(problem.word) + meant + at;
-    case FilterProblem::Kind::NotAState: return Words::tr("“%1” is not a state.").arg(problem.word) + meant + at;
+    case FilterProblem::Kind::NotAState: return Words::tr("“%1” is not a status.").arg(problem.word) + meant + at;
     case FilterProblem::Kind::NotAnAmount:
-        return Words::tr("“%1” is not an amount; write it like %2.")
+        return Words::tr("“%1” is not a valid amount. Use the format %2.")
                    .arg(problem.word, typedAmount(100'050, 2, formatter().language()))
                + meant + at;
     case FilterProblem::Kind::NotADate:
-        return Words::tr("“%1” is not a day; write today, yesterday or 2026-03-05.").arg(problem.word) + at;
+        return Words::tr("“%1” is not a valid date. Use today, yesterday or 2026-03-05.").arg(problem.word) + at;
     case FilterProblem::Kind::NotAnAccount:
-        return Words::tr("“%1” is not an account; write 101 or 101..199.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a whole operation id.").arg(problem.word) + at;
-    case FilterProblem::Kind::Twice: return Words::tr("“%1” says again what another word says.").arg(problem.word) + at;
-    case FilterProblem::Kind::ValueMissing:
-        return Words::tr("“%1:” wants a value after the colon.").arg(problem.word) + at;
+        return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word) + at;
+    case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a complete payment ID.").arg(problem.word) + at;
+    case FilterProblem::Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word) + at;
+    case FilterProblem::Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word) + at;
     case FilterProblem::Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.") + at;
     }
     return {};
@@ -426,25 +427,25 @@ QString sentenceOf(const FilterProblem& problem)
 QString reasonWords(const QString& code)
 {
     const QString words = known(code);
-    return words.isEmpty() ? Words::tr("The provider's answer proves nothing (%1)").arg(code) : words;
+    return words.isEmpty() ? Words::tr("The provider's response has no outcome (%1)").arg(code) : words;
 }
 
 QString reasonInShort(const QString& code)
 {
     if (code == u"no_answer"_s || code == u"timeout"_s)
-        return Words::tr("No answer");
+        return Words::tr("No response");
     if (code == u"unreadable_answer"_s)
-        return Words::tr("Unreadable answer");
+        return Words::tr("Invalid response");
     if (code == u"amount_mismatch"_s)
-        return Words::tr("Another amount");
+        return Words::tr("Amount mismatch");
     if (code == u"other_operation"_s)
-        return Words::tr("Another operation");
+        return Words::tr("Operation mismatch");
     if (code == u"pending"_s)
-        return Words::tr("Provider works on it");
+        return Words::tr("Pending at provider");
     if (code == u"sender_lost"_s)
-        return Words::tr("Engine ended");
+        return Words::tr("Engine stopped");
     if (code == u"posting_failed"_s)
-        return Words::tr("Could not be booked");
+        return Words::tr("Posting failed");
     return reasonWords(code);
 }
 
@@ -454,8 +455,7 @@ QString whyUnknown(const PaymentRecord& record)
     if ((code == u"no_answer"_s || code == u"timeout"_s) && !record.attempts.isEmpty()) {
         const Attempt& last = record.attempts.back();
         if (last.endedUs > 0)
-            return Words::tr("No answer within %1 after the request was sent")
-                .arg(formatter().duration(last.endedUs - last.startedUs));
+            return Words::tr("Timeout: no response within %1").arg(formatter().duration(last.endedUs - last.startedUs));
     }
     return reasonWords(code);
 }
@@ -473,12 +473,12 @@ QString whyFailed(const PaymentRecord& record)
 QString attemptOutcome(const Attempt& attempt)
 {
     if (attempt.state == u"open"_s)
-        return Words::tr("under way");
+        return Words::tr("in flight");
     if (attempt.state == u"not_sent"_s)
         return Words::tr("not sent");
     if (attempt.state == u"no_answer"_s)
-        return Words::tr("no answer");
-    return attempt.httpStatus ? Words::tr("answered with HTTP %1").arg(*attempt.httpStatus) : Words::tr("answered");
+        return Words::tr("no response");
+    return attempt.httpStatus ? Words::tr("returned HTTP %1").arg(*attempt.httpStatus) : Words::tr("response received");
 }
 
 namespace {
@@ -487,23 +487,23 @@ QString caseSentence(const Case& found)
 {
     const QString& kind = found.kind;
     if (kind == u"late_send"_s)
-        return Words::tr("sent after the time to send it by");
+        return Words::tr("sent after its deadline");
     if (kind == u"amount_mismatch"_s)
-        return Words::tr("the provider charged another amount");
+        return Words::tr("the provider charged a different amount");
     if (kind == u"late_capture"_s)
         return Words::tr("charged by the provider after it had failed");
     if (kind == u"late_decline"_s)
         return Words::tr("declined by the provider after it had completed");
     if (kind == u"cannot_post"_s)
-        return Words::tr("the provider's answer could not be booked");
+        return Words::tr("the provider's response could not be posted");
     if (kind == u"duplicate_charge"_s)
-        return Words::tr("the provider tells a second charge");
+        return Words::tr("the provider reports a duplicate charge");
     if (kind == u"refund_mismatch"_s)
-        return Words::tr("the provider gave back another amount");
+        return Words::tr("the provider refunded a different amount");
     if (kind == u"refund_contradicted"_s)
-        return Words::tr("the provider tells of a refund the opposite of what was booked");
+        return Words::tr("the provider's refund outcome contradicts the ledger");
     if (kind == u"unexpected_charge"_s)
-        return Words::tr("a settlement file tells a charge that is no payment here");
+        return Words::tr("a settlement file lists a charge with no matching payment");
     if (kind == u"unexpected_refund"_s)
         return Words::tr("the provider reports a refund that Tekil did not request");
     if (kind == u"report_contradicted"_s)
@@ -515,23 +515,23 @@ QString caseSentence(const Case& found)
     if (kind == u"missing_charge"_s)
         return Words::tr("missing from complete settlement files");
     if (kind == u"missing_refund"_s)
-        return Words::tr("a refund of it is missing from complete settlement files");
+        return Words::tr("a refund is missing from complete settlement files");
     if (kind == u"fee_variance"_s)
-        return Words::tr("the provider kept another commission than was agreed");
+        return Words::tr("the provider's fee differs from the agreed fee");
     if (kind == u"charge_found"_s)
-        return Words::tr("told by a settlement file after it was written off");
+        return Words::tr("listed in a settlement file after it was written off");
     if (kind == u"chargeback"_s)
-        return Words::tr("the customer's bank has taken the money back");
+        return Words::tr("the customer's bank issued a chargeback");
     if (kind == u"corrected_line"_s)
-        return Words::tr("a settlement file tells a known line with other content");
+        return Words::tr("a settlement file changes a line that was already imported");
     if (kind == u"payout_short"_s)
-        return Words::tr("less was paid out than the provider says");
+        return Words::tr("the payout was underpaid");
     if (kind == u"payout_over"_s)
-        return Words::tr("more was paid out than the provider says");
+        return Words::tr("the payout was overpaid");
     if (kind == u"payout_not_arrived"_s)
-        return Words::tr("a payout has not arrived on the bank account");
+        return Words::tr("a payout has not reached the bank account");
     if (kind == u"commits_lost"_s)
-        return Words::tr("the database has lost commits that it had confirmed");
+        return Words::tr("the database lost committed transactions");
     return kind;
 }
 
@@ -544,24 +544,24 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         if (found.isOpen)
             facts << Fact{Words::tr("Case"), caseSentence(found), true};
     if (record.state == PaymentState::Unknown) {
-        facts << Fact{Words::tr("Why unknown"), whyUnknown(record), true};
+        facts << Fact{Words::tr("Cause"), whyUnknown(record), true};
         facts += standingFactsOf(record, nowUs);
-        facts << Fact{Words::tr("Still holds"), Words::tr("the reservation, until there is proof")};
-        facts << Fact{Words::tr("Ends with"), Words::tr("the provider's answer, settlement, or two people")};
+        facts << Fact{Words::tr("Funds"), Words::tr("reserved until the outcome is known")};
+        facts << Fact{Words::tr("Resolved by"), Words::tr("provider response, settlement file or dual approval")};
     }
     if (record.state == PaymentState::Failed) {
-        facts << Fact{Words::tr("Why failed"), whyFailed(record), true};
+        facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
         if (!record.declineCode.isEmpty())
             facts << Fact{Words::tr("Decline code"), record.declineCode, false, true};
     }
     facts << Fact{Words::tr("Provider"), record.provider};
     if (!record.providerReference.isEmpty())
         facts << Fact{Words::tr("Reference"), record.providerReference, false, true};
-    facts << Fact{Words::tr("Key"), record.key, false, true};
+    facts << Fact{Words::tr("Idempotency key"), record.key, false, true};
     facts << Fact{Words::tr("Accounts"),
                   Words::tr("from %1 to %2").arg(record.accountId).arg(record.collectionAccountId)};
     if (record.completedUs > 0)
-        facts << Fact{Words::tr("Ended"), formatter().full(record.completedUs)};
+        facts << Fact{Words::tr("Finished"), formatter().full(record.completedUs)};
     return facts;
 }
 
@@ -569,7 +569,7 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
 {
     const auto orDash = [](const QString& text) { return text.isEmpty() ? u"–"_s : text; };
     QVector<Fact> facts{
-        {Words::tr("Key"), record.key, false, true},
+        {Words::tr("Idempotency key"), record.key, false, true},
         {Words::tr("Merchant"), record.merchant},
         {Words::tr("Invoice"), record.invoice, true},
         {Words::tr("Amount"), moneyOf(record), true},
@@ -577,26 +577,26 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
         {Words::tr("Type"), record.type},
         {Words::tr("Customer"), orDash(record.customer)},
         {Words::tr("Description"), orDash(record.description)},
-        {Words::tr("First seen"), formatter().full(record.createdUs)},
+        {Words::tr("First received"), formatter().full(record.createdUs)},
     };
     if (!record.stored) {
-        facts << Fact{Words::tr("Key's record"), Words::tr("past its retention")};
+        facts << Fact{Words::tr("Key record"), Words::tr("expired")};
         return facts;
     }
     const StoredKey& stored = *record.stored;
-    facts << Fact{Words::tr("Key ends"), formatter().full(stored.expiresUs)};
+    facts << Fact{Words::tr("Key expires"), formatter().full(stored.expiresUs)};
     facts << Fact{Words::tr("Fingerprint"), u"v%1 "_s.arg(stored.hashVersion) + stored.requestHash, false, true};
-    facts << Fact{Words::tr("Repeats get"), stored.responseStatus
-                                                ? Words::tr("the stored answer, HTTP %1").arg(*stored.responseStatus)
-                                                : Words::tr("409, until it has ended")};
+    facts << Fact{Words::tr("Retries receive"),
+                  stored.responseStatus ? Words::tr("the stored response, HTTP %1").arg(*stored.responseStatus)
+                                        : Words::tr("409 while in progress")};
     return facts;
 }
 
 QVector<TimelineGroup> timelineGroups()
 {
     return {{u"attempts"_s, Words::tr("Attempts")}, {u"inquiries"_s, Words::tr("Inquiries")},
-            {u"repeats"_s, Words::tr("Repeats")},   {u"refunds"_s, Words::tr("Refunds")},
-            {u"webhooks"_s, Words::tr("Webhooks")}, {u"acts"_s, Words::tr("People")}};
+            {u"repeats"_s, Words::tr("Retries")},   {u"refunds"_s, Words::tr("Refunds")},
+            {u"webhooks"_s, Words::tr("Webhooks")}, {u"acts"_s, Words::tr("Operators")}};
 }
 
 QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind)
@@ -605,7 +605,7 @@ QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind
     for (const auto& [event, lastUs] : foldRetries(record.events)) {
         TimelineEvent words = wordsFor(record, event);
         if (!event.operationId.isEmpty() && event.operationId != record.operationId)
-            words.text = Words::tr("Earlier claim of this key: %1").arg(words.text);
+            words.text = Words::tr("Earlier use of this key: %1").arg(words.text);
         if (kind == TimelineKind::History) {
             words.details = lastUs > event.atUs
                                 ? Words::tr("Last retry at %1").arg(formatter().inList(lastUs, event.atUs))
@@ -628,19 +628,19 @@ QString ticketSummaryOf(const PaymentRecord& record)
 {
     QStringList lines{
         Words::tr("Payment %1").arg(record.operationId),
-        Words::tr("State: %1, since %2").arg(wordOf(shapeOf(record.state)), formatter().full(record.stateSinceUs())),
+        Words::tr("Status: %1, since %2").arg(wordOf(shapeOf(record.state)), formatter().full(record.stateSinceUs())),
         Words::tr("Amount: %1").arg(moneyOf(record)),
         Words::tr("Invoice: %1").arg(record.invoice),
-        Words::tr("Merchant: %1, key %2").arg(record.merchant, record.key),
+        Words::tr("Merchant: %1, idempotency key %2").arg(record.merchant, record.key),
         Words::tr("Created: %1").arg(formatter().full(record.createdUs)),
         Words::tr("Provider: %1, reference %2")
             .arg(record.provider, record.providerReference.isEmpty() ? u"–"_s : record.providerReference),
         Words::tr("Attempts: %1").arg(record.attempts.size()),
     };
     if (record.state == PaymentState::Unknown)
-        lines << Words::tr("Why unknown: %1").arg(whyUnknown(record));
+        lines << Words::tr("Cause: %1").arg(whyUnknown(record));
     if (record.state == PaymentState::Failed)
-        lines << Words::tr("Why failed: %1").arg(whyFailed(record));
+        lines << Words::tr("Failure reason: %1").arg(whyFailed(record));
     if (record.reservation)
         lines << Words::tr("Reservation: %1").arg(wordOf(shapeOf(record.reservation->state)));
     return lines.join(u'\n');

@@ -36,13 +36,13 @@ void ReservationBlock::setReservation(const std::optional<Reservation>& reservat
 QStringList ReservationBlock::lines() const
 {
     if (!m_reservation)
-        return {tr("none was made")};
+        return {tr("none")};
     const QString ended = momentText(m_reservation->endedUs, m_nowUs);
     QStringList out{tr("since %1").arg(momentText(m_reservation->createdUs, m_nowUs))};
     switch (m_reservation->state) {
-    case ReservationState::Active: out << tr("freed by proof only"); break;
-    case ReservationState::Finalized: out << tr("spent %1").arg(ended); break;
-    case ReservationState::Released: out << tr("freed %1").arg(ended); break;
+    case ReservationState::Active: out << tr("until the outcome is known"); break;
+    case ReservationState::Finalized: out << tr("finalized %1").arg(ended); break;
+    case ReservationState::Released: out << tr("released %1").arg(ended); break;
     }
     return out;
 }

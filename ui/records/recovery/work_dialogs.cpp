@@ -13,14 +13,14 @@ namespace tekil::ui::recovery {
 
 NoteDialog::NoteDialog(QWidget* over, const QString& subject) : FormDialog(over), m_note(actions::linesField(4))
 {
-    setHeading(tr("Add a note"), subject);
-    auto* row = new FormRow(tr("Note for whoever looks at it next"), m_note);
+    setHeading(tr("Add note"), subject);
+    auto* row = new FormRow(tr("Note"), m_note);
     body()->addWidget(row);
-    actButton()->setText(tr("Add the note"));
+    actButton()->setText(tr("Add note"));
     connect(actButton(), &Button::clicked, this, [this, row] {
         const QString note = m_note->toPlainText().trimmed();
         if (note.isEmpty()) {
-            row->setNote(FieldNote::Kind::Wrong, tr("Write the note."));
+            row->setNote(FieldNote::Kind::Wrong, tr("Enter a note."));
             return m_note->setFocus();
         }
         Q_EMIT noteGiven(note);
@@ -32,20 +32,20 @@ NoteDialog::NoteDialog(QWidget* over, const QString& subject) : FormDialog(over)
 HandOverDialog::HandOverDialog(Session* session, QWidget* over, const QString& subject)
     : FormDialog(over), m_person(new QComboBox)
 {
-    setHeading(tr("Hand over"), subject);
+    setHeading(tr("Reassign"), subject);
     m_person->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto* row = new FormRow(tr("To whom"), m_person);
+    auto* row = new FormRow(tr("New assignee"), m_person);
     body()->addWidget(row);
-    actButton()->setText(tr("Hand over"));
+    actButton()->setText(tr("Reassign"));
     actButton()->setEnabled(false);
     session->ask(Lane::Inspector, {peopleQuery()}, this, [this, row](const Answer& got) {
         if (got.failed())
-            return row->setNote(FieldNote::Kind::Wrong, tr("The people could not be read."));
+            return row->setNote(FieldNote::Kind::Wrong, tr("Could not load the operators."));
         for (const Row& person : got.rows.front())
             m_person->addItem(person.text(0) + QStringLiteral(" · ") + roleName(person.text(1)), person.text(0));
         actButton()->setEnabled(m_person->count() > 0);
         if (m_person->count() == 0)
-            row->setNote(FieldNote::Kind::Plain, tr("Nobody else works on the desk."));
+            row->setNote(FieldNote::Kind::Plain, tr("No other operator can be assigned."));
     });
     connect(actButton(), &Button::clicked, this, [this] {
         Q_EMIT personChosen(m_person->currentData().toString());

@@ -36,11 +36,11 @@ QString nameOf(Work work)
 QString lineOf(Work work, const QString& subject, const QString& text)
 {
     switch (work) {
-    case Work::Take: return Words::tr("take %1", "payments").arg(subject);
-    case Work::GiveBack: return Words::tr("give back %1", "payments").arg(subject);
-    case Work::HandOver: return Words::tr("hand %1 over to %2", "payments, a person").arg(subject, text);
-    case Work::Note: return Words::tr("note on %1", "payments").arg(subject);
-    case Work::AskNow: return Words::tr("have the provider asked about %1", "payments").arg(subject);
+    case Work::Take: return Words::tr("assign %1 to me", "payments").arg(subject);
+    case Work::GiveBack: return Words::tr("unassign %1", "payments").arg(subject);
+    case Work::HandOver: return Words::tr("reassign %1 to %2", "payments, a person").arg(subject, text);
+    case Work::Note: return Words::tr("add a note to %1", "payments").arg(subject);
+    case Work::AskNow: return Words::tr("status inquiry for %1", "payments").arg(subject);
     }
     return {};
 }
@@ -85,17 +85,17 @@ Tally tallyOf(const QJsonObject& answer)
 QString tallySentence(Work work, const Tally& tally, std::int64_t queuedSinceUs)
 {
     if (tally.done == 0)
-        return Words::tr("Nothing was done.");
+        return Words::tr("Nothing was changed.");
     switch (work) {
-    case Work::Take: return Words::tr("%n taken.", nullptr, tally.done);
-    case Work::GiveBack: return Words::tr("%n given back.", nullptr, tally.done);
-    case Work::HandOver: return Words::tr("%n handed over.", nullptr, tally.done);
-    case Work::Note: return Words::tr("The note stands at %n payments.", nullptr, tally.done);
+    case Work::Take: return Words::tr("%n assigned to you.", nullptr, tally.done);
+    case Work::GiveBack: return Words::tr("%n unassigned.", nullptr, tally.done);
+    case Work::HandOver: return Words::tr("%n reassigned.", nullptr, tally.done);
+    case Work::Note: return Words::tr("Note added to %n payments.", nullptr, tally.done);
     case Work::AskNow:
         return queuedSinceUs > 0
-                   ? Words::tr("%n queued since %1: no engine runs that asks providers.", nullptr, tally.done)
+                   ? Words::tr("%n queued since %1: no running engine has the recovery role.", nullptr, tally.done)
                          .arg(formatter().shortTime(queuedSinceUs))
-                   : Words::tr("%n are asked about next.", nullptr, tally.done);
+                   : Words::tr("%n status inquiries queued.", nullptr, tally.done);
     }
     return {};
 }
@@ -105,7 +105,7 @@ QString tallyRefusals(const Tally& tally)
     QStringList parts;
     for (auto one = tally.refused.begin(); one != tally.refused.end(); ++one) {
         const RefusalWords words = refusalWords(one.key(), one.value() == 1 ? tally.facts : QJsonObject());
-        parts << Words::tr("%1 not: %2", "how many, why").arg(formatter().count(one.value()), words.sentence);
+        parts << Words::tr("%1 skipped: %2", "how many, why").arg(formatter().count(one.value()), words.sentence);
         if (tally.refused.size() == 1)
             parts << words.whatToDo;
     }

@@ -133,7 +133,7 @@ private:
 FlowDiagram::FlowDiagram(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-    setAccessibleName(tr("Flow of payments"));
+    setAccessibleName(tr("Payment flow"));
     for (const PaymentState state : kOrder) {
         auto* node = new FlowNode(state, this);
         connect(node, &QAbstractButton::clicked, this, [this, state] { Q_EMIT stateActivated(state); });
@@ -162,7 +162,7 @@ qreal FlowDiagram::widthOf(std::int64_t perMinute)
 void FlowDiagram::setFace(const FlowFace& face)
 {
     m_face = face;
-    QStringList words{tr("%1 came", "rate of payments").arg(face.came)};
+    QStringList words{tr("%1 received", "rate of payments").arg(face.came)};
     for (const FlowWay& way : face.ways)
         words << tr("%1 to %2: %3").arg(wordOf(shapeOf(way.from)), wordOf(shapeOf(way.to)), way.rate);
     setAccessibleDescription(words.join(QStringView(u", ")));
@@ -290,7 +290,7 @@ void FlowDiagram::changeEvent(QEvent* event)
     if (event->type() == QEvent::ApplicationFontChange)
         arrange();
     if (event->type() == QEvent::LanguageChange)
-        setAccessibleName(tr("Flow of payments"));
+        setAccessibleName(tr("Payment flow"));
 }
 
 } // namespace tekil::ui

@@ -216,9 +216,9 @@ void StateDiagram::addNode(PaymentState state)
     node->setStanding(current, step && !current);
     QString name = wordOf(shapeOf(state));
     if (current)
-        name = tr("%1, the current state since %2").arg(name, step->at);
+        name = tr("%1, current state since %2").arg(name, step->at);
     else if (step)
-        name = tr("%1, passed at %2").arg(name, step->at);
+        name = tr("%1, entered at %2").arg(name, step->at);
     else if (!caption.isEmpty())
         name = tr("%1, still possible, %2").arg(name, caption);
     node->setObjectName(name);

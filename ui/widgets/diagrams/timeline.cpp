@@ -341,7 +341,7 @@ void Timeline::rebuild()
         }
         const std::int64_t key = shown.at(at).atUs;
         const QString idle = formatter().age(shown.at(end - 1).atUs - key);
-        auto* pill = new FoldPill(tr("%1 idle, %n events folded", "how long, how many", end - at).arg(idle));
+        auto* pill = new FoldPill(tr("%1 idle, %n events collapsed", "how long, how many", end - at).arg(idle));
         add(at, new FoldRow(pill));
         connect(pill, &QAbstractButton::clicked, this, [this, key] {
             m_unfolded.insert(key);

@@ -50,7 +50,7 @@ EntriesBlock::Columns EntriesBlock::columnsFor(int width) const
 {
     const QFontMetrics plain(faceFont(Face::Second)), strong(faceFont(Face::Second, QFont::Bold));
     const auto money = [](const Amount& amount) { return formatter().amount(amount.minor, amount.exponent); };
-    int account = plain.horizontalAdvance(tr("Sum")), amounts = 0;
+    int account = plain.horizontalAdvance(tr("Total")), amounts = 0;
     for (const EntryLine& line : m_lines) {
         account = std::max(account, plain.horizontalAdvance(line.account));
         amounts = std::max(amounts, plain.horizontalAdvance(money(line.amount)));
@@ -114,7 +114,7 @@ void EntriesBlock::paintEvent(QPaintEvent*)
     for (const Amount& sum : all.amounts()) {
         row.translate(0, px(20));
         drawHairline(painter, QRectF(at.side, row.top(), width() - at.side, 1), Qt::TopEdge, t.lineStrong);
-        text(plain, t.ink2, 0, tr("Sum"));
+        text(plain, t.ink2, 0, tr("Total"));
         text(plain, t.ink3, at.names, sum.currency);
         right(strong, t.ink, formatter().amount(sum.minor, sum.exponent));
     }

@@ -92,7 +92,7 @@ void InspectorHeader::setAge(const QString& age)
     m_age->setContentsMargins(px(24) + metrics.horizontalAdvance(wordOf(m_head.shape)) + px(8) + clock, 0, 0, 0);
     m_age->setText(age);
     setAccessibleName(tr("%1 %2, %3").arg(wordOf(m_head.shape), age, m_amount->text() + u' ' + m_currency->text()));
-    setAccessibleDescription(m_head.pending ? tr("A request waits for it.") : QString());
+    setAccessibleDescription(m_head.pending ? tr("A request is pending approval.") : QString());
     update();
 }
 
@@ -104,9 +104,9 @@ void InspectorHeader::setInOwnWindow(bool own)
 
 void InspectorHeader::retranslate()
 {
-    m_copyId->setIcon(Icon::Copy, tr("Copy the id"));
-    m_copy->setIcon(Icon::Copy, tr("Copy a summary"));
-    m_open->setIcon(Icon::Open, tr("Open in a window"));
+    m_copyId->setIcon(Icon::Copy, tr("Copy ID"));
+    m_copy->setIcon(Icon::Copy, tr("Copy summary"));
+    m_open->setIcon(Icon::Open, tr("Open in new window"));
     m_close->setIcon(Icon::Close, tr("Close"));
 }
 

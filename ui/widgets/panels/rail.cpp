@@ -24,7 +24,7 @@ public:
     void setBadge(int count)
     {
         m_badge = count;
-        setAccessibleName(count > 0 ? Rail::tr("%1, %n waiting", nullptr, count).arg(m_item.word) : m_item.word);
+        setAccessibleName(count > 0 ? Rail::tr("%1, %n pending", nullptr, count).arg(m_item.word) : m_item.word);
         update();
     }
 

@@ -36,7 +36,7 @@ QStringList AmountSums::texts() const
     for (const Amount& amount : m_amounts)
         parts << formatter().money(amount.minor, amount.exponent, amount.currency);
     for (const QString& currency : m_leftOut)
-        parts << QCoreApplication::translate("tekil::ui::AmountSums", "more %1 than can be summed").arg(currency);
+        parts << QCoreApplication::translate("tekil::ui::AmountSums", "%1 total too large to show").arg(currency);
     return parts;
 }
 

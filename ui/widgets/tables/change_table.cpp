@@ -51,7 +51,7 @@ bool isChanged(const ChangeRow& row, int step)
 ChangeTable::ChangeTable(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("What changes"));
+    setAccessibleName(tr("Changes"));
 }
 
 void ChangeTable::setSteps(const QStringList& steps)
@@ -181,7 +181,7 @@ void ChangeTable::paintCell(QPainter& painter, const QRect& cell, const QString&
 PostingTable::PostingTable(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Entries that will be written"));
+    setAccessibleName(tr("Entries to be posted"));
 }
 
 void PostingTable::setPostings(const QVector<PostingLine>& lines, const QVector<PostingLine>& sums, bool balanced)
@@ -202,8 +202,8 @@ QString PostingTable::text() const
                                    line.debit.isEmpty() ? tr("credit %1").arg(line.credit)
                                                         : tr("debit %1").arg(line.debit));
     for (const PostingLine& sum : m_sums)
-        words << tr("sum %1 %2, debit %3, credit %4")
-                     .arg(sum.account, m_balanced ? tr("debit equals credit") : tr("debit and credit differ"),
+        words << tr("total %1 %2, debit %3, credit %4")
+                     .arg(sum.account, m_balanced ? tr("debits equal credits") : tr("debits and credits differ"),
                           sum.debit, sum.credit);
     return words.join(u"; "_s);
 }
@@ -256,14 +256,14 @@ void PostingTable::paintEvent(QPaintEvent*)
     }
     for (const PostingLine& sum : m_sums) {
         const QFont bold = faceFont(Face::Body, QFont::Bold);
-        pen.left(bold, t.ink, px(kPad), row, at.names - px(kPad), tr("Sum"));
+        pen.left(bold, t.ink, px(kPad), row, at.names - px(kPad), tr("Total"));
         const int size = px(14);
         const QRect sign(at.names, row.center().y() - size / 2, size, size);
         if (m_balanced)
             drawIcon(painter, sign, Icon::Check, t.ink2);
         else
             drawShape(painter, sign, Shape::Warning, Strength::Subject, t);
-        const QString words = m_balanced ? tr("debit equals credit") : tr("debit and credit differ");
+        const QString words = m_balanced ? tr("debits equal credits") : tr("debits and credits differ");
         pen.left(faceFont(Face::Body), t.ink2, at.names + px(20), row, room - px(20),
                  sum.account.isEmpty() ? words : sum.account + u" · "_s + words);
         pen.right(bold, t.ink, at.debit, row, sum.debit);

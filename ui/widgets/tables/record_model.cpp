@@ -62,8 +62,8 @@ QString notReadWords(const RecordModel& model)
 {
     if (model.rowCount() > 0 || model.total() || model.status().kind == RecordStatus::Kind::Ready)
         return {};
-    return model.status().kind == RecordStatus::Kind::Loading ? RecordModel::tr("being read")
-                                                              : RecordModel::tr("could not be read");
+    return model.status().kind == RecordStatus::Kind::Loading ? RecordModel::tr("loading")
+                                                              : RecordModel::tr("could not be loaded");
 }
 
 Shape shapeIn(const QVariant& raw)
@@ -150,7 +150,7 @@ QString RecordModel::accessible(int row, int column) const
     if (value.isValid() && about.kind == ColumnKind::Money)
         text += u' ' + value.value<Amount>().currency;
     if (about.kind == ColumnKind::State && isPending(row))
-        text += u", "_s + QCoreApplication::translate("tekil::ui::RecordModel", "a request is waiting");
+        text += u", "_s + QCoreApplication::translate("tekil::ui::RecordModel", "request pending approval");
     return QCoreApplication::translate("tekil::ui::RecordModel", "%1: %2", "column and its value, for a screen reader")
         .arg(about.title, text);
 }

@@ -550,7 +550,7 @@ void RecordTable::fillColumnMenu(QMenu* menu)
         if (column.kind == ColumnKind::Currency)
             continue;
         const bool dropped = m_dropped.contains(column.id);
-        QAction* action = menu->addAction(dropped ? tr("%1 (no room)", "a column's name").arg(column.title)
+        QAction* action = menu->addAction(dropped ? tr("%1 (does not fit)", "a column's name").arg(column.title)
                                                   : column.title);
         action->setCheckable(true);
         action->setChecked(!m_hidden.contains(column.id));
@@ -674,11 +674,11 @@ void RecordTable::showStatus()
     else if (failed)
         m_notice->show(Shape::Failed, status.what, detail, tr("Try again"));
     else if (status.kind == RecordStatus::Kind::Loading)
-        m_notice->show(std::nullopt, tr("Reading…"), {}, {});
+        m_notice->show(std::nullopt, tr("Loading…"), {}, {});
     else
         m_notice->show(std::nullopt, m_empty.what, m_empty.wayOut, m_empty.action);
     const int held = m_model->heldBack();
-    m_newRows->setText(tr("%n new, show", "rows that arrived above", held));
+    m_newRows->setText(tr("Show %n new", "rows that arrived above", held));
     m_newRows->setVisible(held > 0);
     layoutFrozen();
 }

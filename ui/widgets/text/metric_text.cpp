@@ -46,7 +46,7 @@ constexpr std::array kEntries{
           QT_TRANSLATE_NOOP("MetricText", "Payments and refunds whose outcome is not known."),
           QT_TRANSLATE_NOOP("MetricText", "Contact the provider, then review the Unknown page.")},
     Entry{
-        u"reconcile_age", Unit::Seconds, QT_TRANSLATE_NOOP("MetricText", "Reconcile age"),
+        u"reconcile_age", Unit::Seconds, QT_TRANSLATE_NOOP("MetricText", "Reconciliation lag"),
         QT_TRANSLATE_NOOP("MetricText", "Age of the oldest Unknown payment or refund, or unapplied settlement result."),
         QT_TRANSLATE_NOOP("MetricText", "Import or approve the provider's settlement file.")},
     Entry{u"outbox_backlog", Unit::Count, QT_TRANSLATE_NOOP("MetricText", "Outbox backlog"),

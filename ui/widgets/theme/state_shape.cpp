@@ -220,8 +220,8 @@ QString wordOf(Shape shape)
     case Shape::Alarm2: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Alarm 2"));
     case Shape::Alarm3: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Alarm 3"));
     case Shape::Warning: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Warning"));
-    case Shape::Waiting: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Waiting"));
-    case Shape::NotCurrent: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Not current"));
+    case Shape::Waiting: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Pending"));
+    case Shape::NotCurrent: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Out of date"));
     }
     return {};
 }
