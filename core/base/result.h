@@ -4,6 +4,7 @@
 #include "core/base/check.h"
 #include "core/base/error_code.h"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,11 +12,14 @@
 
 namespace tekil {
 
+struct Reason;
+
 // What went wrong. The detail is a fact for logs and problem+json, in English, without secrets.
 struct Error {
     ErrorCode code;
     std::string detail;
     std::string sqlState = {}; // five characters where PostgreSQL said so, else empty
+    std::shared_ptr<const Reason> reason = {}; // the detail as a code and arguments, where the console translates it
 };
 
 template <class T>
