@@ -4008,7 +4008,7 @@
     </message>
     <message>
         <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
+        <translation>Anahtar</translation>
     </message>
 </context>
 <context>
@@ -5774,7 +5774,7 @@
     </message>
     <message>
         <source>Idempotency key</source>
-        <translation>Idempotency anahtarı</translation>
+        <translation>Anahtar</translation>
     </message>
     <message>
         <source>Cause</source>

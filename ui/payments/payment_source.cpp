@@ -61,7 +61,7 @@ QVector<Column> paymentColumns()
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
         {u"created"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Created")), ColumnKind::Time, 102, false, true, true},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Invoice")), ColumnKind::Text, 132},
-        {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Idempotency key")), ColumnKind::Key, 104},
+        {u"key"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Idempotency key")), ColumnKind::Key, 120},
         {u"merchant"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Merchant")), ColumnKind::Text, 82},
         {u"customer"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Customer")), ColumnKind::Text, 110},
         {u"provider"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Provider")), ColumnKind::Text, 90},

@@ -171,11 +171,10 @@ private Q_SLOTS:
         QCOMPARE(checker->page()->id(), u"approvals"_s);
         choosesRequest(checker, id);
         RequestDetail* detail = approvals(checker)->detail();
-        QCOMPARE(detail->sentence(), u"Refund 400.50 TRY of invoice 45733 at bank, and move it from shop collection "
-                                     "("_s
-                                         + QString::number(detail->record()->head.collectionAccountId)
-                                         + u") back to account 101."_s);
-        QCOMPARE(detail->approveButton()->text(), u"Approve reversal of 400.50 TRY, invoice 45733"_s);
+        QCOMPARE(detail->sentence(),
+                 u"Refund 400.50 TRY of invoice 45733 through bank, from the collection account of shop ("_s
+                     + QString::number(detail->record()->head.collectionAccountId) + u") to account 101."_s);
+        QCOMPARE(detail->approveButton()->text(), u"Approve refund of 400.50 TRY, invoice 45733"_s);
         QVERIFY(!detail->approveButton()->isDefault() && detail->approveButton()->shortcut().isEmpty());
         QVERIFY(!detail->approveButton()->hasFocus());
         QVERIFY(detail->findChild<PostingTable*>()->text().contains(u"debit 400.50"_s));
@@ -336,7 +335,7 @@ private Q_SLOTS:
             choosesRequest(window, id);
             RequestDetail* detail = approvals(window)->detail();
             QVERIFY(detail->approveButton()->isVisible() && !detail->approveButton()->isEnabled());
-            QVERIFY(detail->footNote().contains(u"does not decide; finance does"_s));
+            QVERIFY(detail->footNote().contains(u"cannot approve requests. The finance role is required"_s));
         }
         MainWindow* operations = signIn(u"operations2"_s);
         choosesRequest(operations, id);
@@ -449,7 +448,7 @@ private Q_SLOTS:
         m_console->seed().ringDoorbell();
         RequestDetail* detail = approvals(checker)->detail();
         QTRY_COMPARE_WITH_TIMEOUT(detail->record()->head.state, RequestState::Unknown, kWait);
-        QVERIFY(detail->footNote().contains(u"What is held stays held"_s));
+        QVERIFY(detail->footNote().contains(u"The funds stay reserved"_s));
     }
 
     // Whoever asked and whoever approved are told how it ended, whatever page they look at; others are not.
@@ -476,13 +475,13 @@ private Q_SLOTS:
         m_console->seed().ringDoorbell();
         for (MainWindow* window : {maker, checker}) {
             QTRY_VERIFY_WITH_TIMEOUT(window->newsBand()->isVisible(), kWait);
-            QCOMPARE(window->newsBand()->sentence(), u"Outcome unknown: reversal of 1,250.00 TRY, invoice 45733"_s);
+            QCOMPARE(window->newsBand()->sentence(), u"Outcome unknown: refund of 1,250.00 TRY, invoice 45733"_s);
         }
         // Its end takes the place of what was told before.
         m_console->seed().endRefunds("refunded");
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("executed"), kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(maker->newsBand()->sentence(), u"Executed: reversal of 1,250.00 TRY, invoice 45733"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(maker->newsBand()->sentence(), u"Executed: refund of 1,250.00 TRY, invoice 45733"_s,
                                   kWait);
         shootScreens(*maker, u"payments-news"_s);
         QTest::mouseClick(maker->newsBand()->showButton(), Qt::LeftButton);
@@ -510,7 +509,7 @@ private Q_SLOTS:
         choosesRequest(checker, QString::fromStdString(id));
         QCOMPARE(approvals(checker)->detail()->record()->others.size(), 1);
         QTRY_VERIFY_WITH_TIMEOUT(
-            textsUnder(approvals(checker)->detail()).contains(u"Reversal, 300.00 TRY, by operations2: Executed"_s),
+            textsUnder(approvals(checker)->detail()).contains(u"Refund, 300.00 TRY, by operations2: Executed"_s),
             kWait);
     }
 
@@ -571,7 +570,7 @@ private Q_SLOTS:
             m_console->sql("select string_agg(code, ',') from tekil.action_code"));
         for (const QString& code : all.split(u','))
             if (code != u"done"_s && code != u"one_more_decider"_s)
-                QVERIFY2(!refusalWords(code, {}).sentence.startsWith(u"It was refused"_s), qPrintable(code));
+                QVERIFY2(!refusalWords(code, {}).sentence.startsWith(u"The action was refused"_s), qPrintable(code));
     }
 };
 

@@ -40,7 +40,7 @@ class LostAnswerTest : public ConsoleTest {
                 preview = QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
         });
         [&] { QTRY_VERIFY_WITH_TIMEOUT(preview.contains(u"effectHash"_s), kWait); }();
-        return actions::requestAct(wanted, preview, u"request reversal of 1,000.00 TRY, invoice 1"_s);
+        return actions::requestAct(wanted, preview, u"request refund of 1,000.00 TRY, invoice 1"_s);
     }
     // Holds the function's answer back in the database, so that the wire can be cut between the act and its answer.
     void slowDown(const std::string& seconds)
@@ -92,8 +92,8 @@ private Q_SLOTS:
         m_wire->cut();
         QTRY_VERIFY_WITH_TIMEOUT(kinds.contains(ActState::Kind::Checking), kWait);
         QVERIFY(m_window->actBand()->isVisible());
-        QVERIFY(m_window->actBand()->sentence().startsWith(u"Outcome not known, checking"_s));
-        QVERIFY(m_window->actBand()->whatToDo().contains(u"It is not sent again"_s));
+        QVERIFY(m_window->actBand()->sentence().startsWith(u"Outcome unknown, checking"_s));
+        QVERIFY(m_window->actBand()->whatToDo().contains(u"It will not be resent automatically"_s));
         m_wire->pass();
         QTRY_COMPARE_WITH_TIMEOUT(kinds.isEmpty() ? ActState::Kind::Sending : kinds.back(), ActState::Kind::Answered,
                                   kWait);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(requests(), "0");
         m_console->sql("drop trigger wait_here on tekil.action_request");
         QVERIFY(m_window->actBand()->isVisible());
-        QVERIFY(m_window->actBand()->sentence().startsWith(u"It did not arrive"_s));
+        QVERIFY(m_window->actBand()->sentence().startsWith(u"Not received by the database"_s));
         QTest::mouseClick(m_window->actBand()->againButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(kinds.back(), ActState::Kind::Answered, kWait);
         QCOMPARE(requests(), "1");
@@ -179,7 +179,7 @@ private Q_SLOTS:
         const QString lost = u"019cbdae-17be-7d51-84cb-d30304861dff"_s;
         for (const QString& one : {id, lost}) {
             settings.beginGroup(u"acts/"_s + one);
-            settings.setValue(u"what"_s, u"request reversal of 1,000.00 TRY, invoice 1"_s);
+            settings.setValue(u"what"_s, u"request refund of 1,000.00 TRY, invoice 1"_s);
             settings.setValue(u"place"_s, place);
             // Of a console that had this process's number before the computer was started anew.
             settings.setValue(u"by"_s, u"%1 7 another-start"_s.arg(QCoreApplication::applicationPid()));

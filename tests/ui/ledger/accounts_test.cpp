@@ -282,7 +282,7 @@ private Q_SLOTS:
         QCOMPARE(detail()->balance()->sentence(),
                  u"Posted 8,999,651.00 TRY, Reserved 2,250.00 TRY, Available 8,997,401.00 TRY"_s);
         QVERIFY2(detail()->headline().contains(u"customer C-20418 · TRY"_s), qPrintable(detail()->headline()));
-        QVERIFY(detail()->headline().contains(u"may not be overdrawn"_s));
+        QVERIFY(detail()->headline().contains(u"no overdraft"_s));
         // The oldest hold first, then what has ended, the last first.
         QCOMPARE(detail()->reservations()->model()->rowCount(), 4);
         QCOMPARE(hold(0, u"state"_s), u"Active"_s);
@@ -383,14 +383,14 @@ private Q_SLOTS:
         const std::string midnight = "date_trunc('day', now(), 'UTC')";
         QTRY_COMPARE_WITH_TIMEOUT(shownBalances(), balancesOf(id, midnight), kWait);
         QCOMPARE(shownBalances().size(), 10);
-        QVERIFY2(detail()->asOfSentence().endsWith(u"posted 2.55 TRY"_s), qPrintable(detail()->asOfSentence()));
+        QVERIFY2(detail()->asOfSentence().endsWith(u"balance 2.55 TRY"_s), qPrintable(detail()->asOfSentence()));
         shootScreens(*m_window, u"accounts-as-of"_s);
         setFormatter(Formatter(Language::English, QTimeZone::utc()));
         typeInto(detail()->asOfField(), u"yesterday 10:00"_s); // before that minute there was nothing
         QTRY_COMPARE_WITH_TIMEOUT(detail()->entries()->rowCount(), 0, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(
-            detail()->ledger()->findChild<TableNotice*>()->what().startsWith(u"Nothing was posted before "_s), kWait);
-        QVERIFY(detail()->asOfSentence().endsWith(u"posted 0.00 TRY"_s));
+            detail()->ledger()->findChild<TableNotice*>()->what().startsWith(u"No entries before "_s), kWait);
+        QVERIFY(detail()->asOfSentence().endsWith(u"balance 0.00 TRY"_s));
         typeInto(detail()->asOfField(), u"4th of March"_s);
         QCOMPARE(detail()->asOfField()->error(), u"Enter a date, with an optional time: 2026-03-04 14:00."_s);
         typeInto(detail()->asOfField(), u"2999-01-01"_s);
@@ -445,7 +445,8 @@ private Q_SLOTS:
             + std::to_string(other));
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(detail()->record()->postedMinor, u"9223372036854775817"_s, kWait);
-        QVERIFY(detail()->check()->sentence().startsWith(u"The stored balance 92233720368547758.17 TRY is not what"_s));
+        QVERIFY(
+            detail()->check()->sentence().startsWith(u"The stored balance 92233720368547758.17 TRY does not match"_s));
     }
 
     void bothLegsStandUnderTheChosenEntryAndLeadToPaymentAndAccount()
@@ -599,17 +600,17 @@ private Q_SLOTS:
         checkBooks();
         signIn();
         open(101);
-        QVERIFY(detail()->check()->sentence().startsWith(u"Running balance equals"_s));
+        QVERIFY(detail()->check()->sentence().startsWith(u"Running balance matches"_s));
         m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
         m_console->seed().ringDoorbell();
-        QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().contains(u"is not what the entries say"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().contains(u"does not match the sum of entries"_s), kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->books()->headline(), u"Ledger out of balance"_s, kWait);
         shootScreens(*m_window, u"accounts-alarm"_s);
         m_console->sql("update tekil.account set available_minor = available_minor - 7 where account_id = 101");
         checkBooks();
         m_console->seed().ringDoorbell();
-        QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().startsWith(u"Running balance equals"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(detail()->check()->sentence().startsWith(u"Running balance matches"_s), kWait);
     }
 
     // An entry may be committed later than the checkpoint thought: until all are added up anew nothing is called wrong.
@@ -805,7 +806,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->table()->currentId(), u"101"_s, kWait);
         QCOMPARE(page()->word(), u"Hesaplar"_s);
         // Each translator that changes says so in an event of its own.
-        QTRY_VERIFY_WITH_TIMEOUT(detail()->balance()->sentence().startsWith(u"Kayıtlı 9.000.000,00 TRY"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(detail()->balance()->sentence().startsWith(u"Bakiye 9.000.000,00 TRY"_s), kWait);
         QTRY_VERIFY_WITH_TIMEOUT(hold(0, u"outcome"_s).contains(u"Belirsiz"_s), kWait);
     }
 };

@@ -71,10 +71,10 @@ private Q_SLOTS:
         signIn();
         QCOMPARE(m_window->page(), page()); // it is where a person lands
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
-        QCOMPARE(face(Tile::Unknown).words, u"44,033.40 TRY held"_s);
+        QCOMPARE(face(Tile::Unknown).words, u"44,033.40 TRY reserved"_s);
         QVERIFY(face(Tile::Unknown).asks);
         QVERIFY(face(Tile::OldestUnknown).value.contains(u's') || face(Tile::OldestUnknown).value.contains(u"min"_s));
-        QCOMPARE(face(Tile::OldestProcessing).words, u"21,480.10 TRY held"_s);
+        QCOMPARE(face(Tile::OldestProcessing).words, u"21,480.10 TRY reserved"_s);
         QCOMPARE(face(Tile::OldestProcessing).note, u"1 payment"_s);
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Completed).count, u"6"_s);
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Failed).count, u"1"_s);
@@ -83,7 +83,7 @@ private Q_SLOTS:
                      "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1")));
         QCOMPARE(page()->books()->headline(), u"Ledger balanced"_s);
         QVERIFY2(page()->books()->detail().contains(u"accounts, 14 entries"_s), qPrintable(page()->books()->detail()));
-        QVERIFY(page()->engines()->lines().front().startsWith(u"tekild · host · 1 runs"_s));
+        QVERIFY(page()->engines()->lines().front().startsWith(u"tekild · host · 1 running"_s));
         QVERIFY(page()->statusParts().contains(u"10 payments"_s));
         QCOMPARE(m_console->seed().problems(), std::string());
         shootScreens(*m_window, u"overview-full"_s);
@@ -168,7 +168,7 @@ private Q_SLOTS:
         signIn();
         QCOMPARE(page()->books()->state(), BooksState::Stale);
         QVERIFY(page()->books()->detail().contains(u"12 min"_s));
-        QVERIFY(page()->books()->detail().contains(u"no engine checks"_s));
+        QVERIFY(page()->books()->detail().contains(u"no engine is checking"_s));
     }
 
     void eachTileOpensTheListThatItCounts()
@@ -221,7 +221,7 @@ private Q_SLOTS:
         m_console->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() - interval '3 minutes'");
         signIn();
         QTRY_VERIFY_WITH_TIMEOUT(engineBand()->isVisible(), kWait);
-        QVERIFY2(engineBand()->sentence().startsWith(u"No engine runs: nothing is being processed since "_s),
+        QVERIFY2(engineBand()->sentence().startsWith(u"No engine is running. Processing stopped at "_s),
                  qPrintable(engineBand()->sentence()));
         QVERIFY(engineBand()->sentence().contains(u"3 min"_s));
         shootScreens(*m_window, u"overview-no-engine"_s);
@@ -270,7 +270,7 @@ private Q_SLOTS:
         QVERIFY(!isCurrent(page()));
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
         QVERIFY(!engineBand()->isVisible()); // nothing is known of engines now
-        QVERIFY(m_window->connectionText().startsWith(u"Not connected · data "_s));
+        QVERIFY(m_window->connectionText().startsWith(u"Not connected · updated "_s));
         // Every page has the same band and the same greyness.
         m_window->showPage(u"payments"_s);
         QVERIFY(connectionBand()->isVisible());
@@ -312,7 +312,7 @@ private Q_SLOTS:
         m_console->sql(
             "create or replace function console.version() returns int language sql immutable as 'select 42'");
         QTRY_VERIFY_WITH_TIMEOUT(connectionBand()->isVisible(), kWait);
-        QVERIFY2(connectionBand()->sentence().contains(u"version 42, this console %1"_s.arg(kConsoleVersion)),
+        QVERIFY2(connectionBand()->sentence().contains(u"has 42 and the console has %1"_s.arg(kConsoleVersion)),
                  qPrintable(connectionBand()->sentence()));
         QVERIFY(!connectionBand()->actButton()->isVisible()); // nothing is offered that would act
         QVERIFY(!isCurrent(page()));

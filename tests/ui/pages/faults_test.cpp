@@ -118,7 +118,8 @@ private Q_SLOTS:
             QVERIFY2(!isCurrent(page), qPrintable(page->id()));
             QVERIFY(window->connectionBand()->isVisible());
         }
-        QVERIFY2(window->connectionText().startsWith(u"Not connected · data "_s), qPrintable(window->connectionText()));
+        QVERIFY2(window->connectionText().startsWith(u"Not connected · updated "_s),
+                 qPrintable(window->connectionText()));
         window->showPage(u"unknown"_s);
         QCOMPARE(unknown->model()->rowCount(), 5);
         QVERIFY(imageOf(*unknown->table()->mainView()->viewport()) != fresh); // hatched

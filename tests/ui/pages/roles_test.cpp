@@ -122,7 +122,8 @@ private Q_SLOTS:
         for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s}) {
             const Button* button = page->acts()->button(act);
             QVERIFY2(button->isVisible() && !button->isEnabled(), qPrintable(act));
-            QVERIFY2(button->accessibleDescription().contains(u"only reads; operations and finance act"_s),
+            QVERIFY2(button->accessibleDescription().contains(
+                         u"is read-only here. The operations or finance role is required"_s),
                      qPrintable(button->accessibleDescription()));
         }
         for (const Qt::Key key : {Qt::Key_T, Qt::Key_O, Qt::Key_P})
@@ -207,7 +208,8 @@ private Q_SLOTS:
         QVERIFY(detail->approveButton()->isVisible());
         if (!decides) {
             QVERIFY(!detail->approveButton()->isEnabled() && !detail->rejectButton()->isEnabled());
-            QVERIFY2(detail->footNote().contains(u"does not decide; finance does"_s), qPrintable(detail->footNote()));
+            QVERIFY2(detail->footNote().contains(u"cannot approve requests. The finance role is required"_s),
+                     qPrintable(detail->footNote()));
             QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
             settle();
             QCOMPARE(m_console->sql(state), "pending");

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
         QCOMPARE(inspector()->record()->wouldWrite.size(), 2);
         QVERIFY(inspector()->record()->entries.isEmpty());
-        QVERIFY(texts(inspector()).contains(u"after the request was sent"_s));
+        QVERIFY(texts(inspector()).contains(u"Timeout: no response within"_s));
         QVERIFY(!texts(inspector()).contains(u"no_answer"_s));
         settle();
         shootScreens(*m_window, u"payments-unknown"_s);
@@ -252,17 +252,17 @@ private Q_SLOTS:
         record.completedUs = 1'772'700'000'000'000;
         const auto english = [&] { return customerSentence(record, Language::English); };
         record.refundHeldMinor = 30'000;
-        QVERIFY(english().endsWith(u"A refund of 300.00 TRY is being worked on."_s));
+        QVERIFY(english().endsWith(u"A refund of 300.00 TRY is being processed."_s));
         record.refundHeldMinor = 0;
         record.refundedMinor = 30'000;
-        QVERIFY(english().endsWith(u"and 300.00 TRY of it has been given back."_s));
+        QVERIFY(english().endsWith(u"and 300.00 TRY has been refunded."_s));
         record.refundedMinor = 100'000;
-        QVERIFY(english().endsWith(u"has been given back in full."_s));
+        QVERIFY(english().endsWith(u"has been refunded in full."_s));
         record.state = PaymentState::Failed;
         record.refundedMinor = 0;
         QVERIFY(english().endsWith(u"you were not charged."_s));
         record.cases << Case{u"late_capture"_s, true, 1}; // the bank says that it was
-        QVERIFY(!english().contains(u"not charged"_s) && english().contains(u"being checked"_s));
+        QVERIFY(!english().contains(u"not charged"_s) && english().contains(u"confirming your payment"_s));
         for (const PaymentState state : kPaymentStates) {
             record.state = state;
             record.cases.clear();
@@ -386,7 +386,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
         QCOMPARE(cell(0, u"invoice"_s), u"2"_s);
         type(u"state:unkown"_s);
-        QCOMPARE(page()->filterField()->error(), u"“unkown” is not a state. Did you mean unknown? (character 7)"_s);
+        QCOMPARE(page()->filterField()->error(), u"“unkown” is not a status. Did you mean unknown? (character 7)"_s);
         QCOMPARE(page()->model()->rowCount(), 1);
         shootScreens(*m_window, u"filter-error"_s);
         type(
@@ -433,7 +433,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), kWait);
         QCOMPARE(answer->hits.size(), 1);
         QCOMPARE(answer->hits.front().id, id);
-        QCOMPARE(answer->hits.front().by, u"reference"_s);
+        QCOMPARE(answer->hits.front().by, u"provider reference"_s);
         type(u"reference:bank-77"_s);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
         // A refund of it leads to it, by its own id and by what the provider calls it.

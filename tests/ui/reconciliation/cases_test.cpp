@@ -244,7 +244,7 @@ private Q_SLOTS:
         QTest::keyClicks(form->evidenceField(), u"letter 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         const ChangeRow charge = form->findChild<ChangeTable*>()->rows().back();
-        QCOMPARE(charge.label + u' ' + charge.cells.join(u' '), u"Charge BNK-3 349.00 given back"_s);
+        QCOMPARE(charge.label + u' ' + charge.cells.join(u' '), u"Charge BNK-3 349.00 refunded"_s);
         shootScreens(*form, u"return-request"_s);
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
@@ -348,7 +348,7 @@ private Q_SLOTS:
         files()->table()->select(QString::fromStdString(id));
         FileDetail* detail = files()->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record(), kWait);
-        QCOMPARE(detail->proof()->counts()->sentence(), u"Read 6 = New 4 + Known 0 + Skipped 1 + Rejected 1"_s);
+        QCOMPARE(detail->proof()->counts()->sentence(), u"Read 6 = New 4 + Duplicate 0 + Skipped 1 + Rejected 1"_s);
         QCOMPARE(detail->record()->report.rules.value(u"R3"_s), 2);
         // The unknown payment was completed by it.
         QCOMPARE(m_console->sql("select status from tekil.payment where invoice_id = '45982'"), "Completed");
@@ -433,7 +433,7 @@ private Q_SLOTS:
         choose(u"unexpected_charge"_s);
         for (const QString& act : {u"take"_s, u"note"_s, u"handOver"_s}) {
             QVERIFY(!cases()->acts()->button(act)->isEnabled());
-            QVERIFY(cases()->acts()->button(act)->accessibleDescription().contains(u"only reads"_s));
+            QVERIFY(cases()->acts()->button(act)->accessibleDescription().contains(u"is read-only here"_s));
         }
         QTest::keyClick(cases()->table()->mainView(), Qt::Key_T);
         settle();

@@ -190,7 +190,7 @@ private Q_SLOTS:
 
     void aSheetIsChosenAndMapped()
     {
-        const std::string rows = textRow({"Date", "Delta"}) + textRow({"2026-03-05", "-4.50"});
+        const std::string rows = textRow({"Day", "Delta"}) + textRow({"2026-03-05", "-4.50"});
         upload(u"book.xlsx"_s,
                QByteArray::fromStdString(storedZip(workbookParts({{"Cover", textRow({"a", "b"})}, {"March", rows}}))));
         QVERIFY(panel()->sheetField()->isVisible());

@@ -110,7 +110,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(panel()->model()->rowCount(), 1, kWait);
         panel()->table()->select(panel()->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(panel()->detail()->record() && panel()->detail()->record()->caseId > 0, kWait);
-        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"25.00 TRY are missing"_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(textsUnder(panel()->detail()).contains(u"Underpaid by 25.00 TRY"_s), kWait);
         QVERIFY(!panel()->detail()->acts()->button(u"undo"_s)->isEnabled()); // not support's to ask for
         QTest::mouseClick(panel()->detail()->acts()->button(u"case"_s), Qt::LeftButton);
         QCOMPARE(m_page->tab(), ReconciliationPage::Tab::Cases);

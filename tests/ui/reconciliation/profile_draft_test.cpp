@@ -16,7 +16,7 @@ namespace {
 Mapping simpleMapping()
 {
     Mapping mapping;
-    mapping.columns = {{u"Date"_s, u"Date"_s, u"event_at"_s}, {u"Total"_s, u"Total"_s, u"gross"_s}};
+    mapping.columns = {{u"Day"_s, u"Day"_s, u"event_at"_s}, {u"Sum"_s, u"Sum"_s, u"gross"_s}};
     mapping.columns[0].datePatterns = {u"dd/MM/yyyy HH:mm"_s};
     mapping.kind = u"settlement"_s;
     mapping.sign = u"signed"_s;
@@ -66,7 +66,7 @@ private Q_SLOTS:
             "dates": "dd/MM/yyyy", "ignore": ["state"], "columns": {"net": "Sum", "fees": "Cost"}})")
                            .object();
         mapping.columns << MappedColumn{
-            u"Status"_s, u"Status"_s, u"status"_s, {{u"açık"_s, 1, {{u"status"_s, u"pending"_s}}}}};
+            u"State"_s, u"State"_s, u"status"_s, {{u"açık"_s, 1, {{u"status"_s, u"pending"_s}}}}};
         const QJsonObject draft = draftOf(mapping);
         QCOMPARE(draft[u"cut_off"].toString(), u"23:00"_s);
         QCOMPARE(wordsOf(draft[u"booked_words"]), QStringList{u"Paid"_s});

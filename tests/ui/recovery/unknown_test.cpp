@@ -181,7 +181,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 44 to me"_s, kWait);
         QCOMPARE(page()->model()->rowCount(), 44);
         press(u"take"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"44 taken."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"44 assigned to you."_s, kWait);
         QCOMPARE(m_console->sql("select count(*) from tekil.desk_take"), "44");
     }
 
@@ -338,9 +338,9 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign all 4 to me"_s, kWait);
         press(u"take"_s);
         QTRY_COMPARE_WITH_TIMEOUT(takes(), "1 operations1,2 operations1,3 operations2,4 operations1", kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"3 taken."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->resultBand()->sentence(), u"3 assigned to you."_s, kWait);
         QCOMPARE(page()->resultBand()->accessibleDescription(),
-                 u"1 not: operations2 works on it. Ask operations2 to hand it over."_s);
+                 u"1 skipped: Assigned to operations2. Ask operations2 to reassign it."_s);
         // One act, one id; each payment has its own line in the log.
         QCOMPARE(m_console->sql("select count(*) from tekil.client_action"), "1");
         QCOMPARE(m_console->sql("select count(*) from tekil.audit_log where act = 'desk.take'"), "4");
@@ -378,10 +378,10 @@ private Q_SLOTS:
                  qPrintable(page()->resultBand()->sentence()));
         const int again = page()->model()->columnOf(u"again"_s);
         const auto shown = [&] { return page()->model()->index(0, again).data().toString(); };
-        QTRY_VERIFY_WITH_TIMEOUT(shown().startsWith(u"queued since "_s), kWait);
+        QTRY_VERIFY_WITH_TIMEOUT(shown().startsWith(u"Queued since "_s), kWait);
         m_console->seed().runEngine(true);
         m_console->seed().ringDoorbell();
-        QTRY_COMPARE_WITH_TIMEOUT(shown(), u"next"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(shown(), u"Due now"_s, kWait);
     }
 
     void anEngineThatStoppedAfterThePageLoadedIsReported()
@@ -416,7 +416,7 @@ private Q_SLOTS:
         page()->table()->select(page()->model()->recordId(0));
         const auto* inspector = static_cast<payments::PaymentInspector*>(page()->inspector());
         QTRY_VERIFY_WITH_TIMEOUT(inspector->record() && inspector->record()->standing, kWait);
-        for (const QString& said : {u"none: sent once, asked 4 times"_s, u": Pending at the provider"_s,
+        for (const QString& said : {u"1 attempt, 4 status inquiries"_s, u": Pending at the provider"_s,
                                     u"bank answers tomorrow"_s, u"operations2, "_s})
             QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(inspector).contains(said), qPrintable(said), kWait);
     }

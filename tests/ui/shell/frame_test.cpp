@@ -133,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(strip()->line(0)->accessibleName().left(8), u"Alarm 1:"_s);
         // Support sees them; answering is for those who act, and the button says so.
         QVERIFY(!strip()->acknowledgeButton(0)->isEnabled());
-        QVERIFY(strip()->acknowledgeButton(0)->toolTip().contains(u"only reads"_s));
+        QVERIFY(strip()->acknowledgeButton(0)->toolTip().contains(u"is read-only here"_s));
         QTest::mouseClick(strip()->line(0), Qt::LeftButton);
         QCOMPARE(m_window->page()->id(), u"unknown"_s);
         QTest::mouseClick(strip()->line(1), Qt::LeftButton);
@@ -166,7 +166,7 @@ private Q_SLOTS:
         QTest::keyClick(payments()->table()->mainView(), Qt::Key_A);
         settle();
         QCOMPARE(m_console->sql("select count(*) from tekil.alarm_answer"), std::string("1"));
-        QMenu* about = menuNamed(strip()->allMenu(), u"shelved by operations1"_s);
+        QMenu* about = menuNamed(strip()->allMenu(), u"snoozed by operations1"_s);
         QVERIFY(about);
         actionNamed(about, u"Acknowledge"_s)->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.alarm_answer"), std::string("2"), kWait);

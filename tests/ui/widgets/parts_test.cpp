@@ -106,7 +106,7 @@ private Q_SLOTS:
             return found;
         };
         QCOMPARE(named(u"event"_s).size(), 4); // three rows and the fold
-        auto* pill = qobject_cast<QAbstractButton*>(named(u"folded"_s).value(0));
+        auto* pill = qobject_cast<QAbstractButton*>(named(u"collapsed"_s).value(0));
         QVERIFY(pill);
         QVERIFY(pill->text().startsWith(u"8 min 00 s idle, 3"));
         pill->click();
@@ -242,7 +242,7 @@ private Q_SLOTS:
             sums.add({minor, 2, u"TRY"_s});
         sums.add({118'000, 2, u"EUR"_s});
         QCOMPARE(sums.amounts(), (QVector<Amount>{{118'000, 2, u"EUR"_s}}));
-        QCOMPARE(sums.text(), u"1,180.00 EUR + more TRY than can be summed"_s);
+        QCOMPARE(sums.text(), u"1,180.00 EUR + TRY total too large to show"_s);
     }
     void ctrlEnterSendsAFormThatIsReady()
     {

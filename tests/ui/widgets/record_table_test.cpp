@@ -305,7 +305,7 @@ private Q_SLOTS:
         desk.model.setHeld(12);
         Button* chip = nullptr;
         for (Button* button : desk.table.findChildren<Button*>())
-            if (button->text().startsWith(u"12"))
+            if (button->text().startsWith(u"Show 12"))
                 chip = button;
         QVERIFY(chip && chip->isVisible());
         chip->click();
@@ -410,8 +410,8 @@ private Q_SLOTS:
         for (const QAction* action : desk.table.columnMenu()->actions())
             if (!action->isSeparator())
                 names << action->text();
-        QCOMPARE(names, (QStringList{u"Status"_s, u"Payment"_s, u"Amount"_s, u"Created"_s, u"Invoice"_s,
-                                     u"Idempotency key"_s, u"Merchant"_s, u"Reset columns"_s}));
+        QCOMPARE(names, (QStringList{u"State"_s, u"Payment"_s, u"Amount"_s, u"Created"_s, u"Invoice"_s, u"Key"_s,
+                                     u"Merchant"_s, u"Reset columns"_s}));
     }
 };
 

@@ -20,13 +20,13 @@ SampleRecords::SampleRecords(int rows, QObject* parent) : RecordModel(parent)
         column.hideable = column.id != u"id";
         m_columns << column;
     };
-    add("state", u"Status"_s, ColumnKind::State, 124, true, false, 0);
+    add("state", u"State"_s, ColumnKind::State, 124, true, false, 0);
     add("id", u"Payment"_s, ColumnKind::Id, 88, true, false, 0);
     add("amount", u"Amount"_s, ColumnKind::Money, 88, true, true, 0);
     add("currency", u"Currency"_s, ColumnKind::Currency, 44, true, false, 0);
     add("created", u"Created"_s, ColumnKind::Time, 104, false, true, 0);
     add("invoice", u"Invoice"_s, ColumnKind::Text, 140, false, false, 0);
-    add("key", u"Idempotency key"_s, ColumnKind::Key, 92, false, false, 1);
+    add("key", u"Key"_s, ColumnKind::Key, 92, false, false, 1);
     add("merchant", u"Merchant"_s, ColumnKind::Text, 88, false, false, 2);
     m_columns.last().secondary = true;
     for (int number = 0; number < rows; ++number)
