@@ -1993,16 +1993,16 @@
         <translation>dosyalarda yok</translation>
     </message>
     <message>
-        <source>Provider reference</source>
-        <translation>Sağlayıcı referansı</translation>
-    </message>
-    <message>
-        <source>Merchant reference</source>
-        <translation>İşyeri referansı</translation>
-    </message>
-    <message>
         <source>unmatched</source>
         <translation>eşleştirmesi kaldırıldı</translation>
+    </message>
+    <message>
+        <source>Provider ref.</source>
+        <translation>Sağlayıcı ref.</translation>
+    </message>
+    <message>
+        <source>Merchant ref.</source>
+        <translation>İşyeri ref.</translation>
     </message>
 </context>
 <context>
@@ -2248,20 +2248,12 @@
         <translation>Ödeme</translation>
     </message>
     <message>
-        <source>Held for refund</source>
-        <translation>İade için bloke</translation>
-    </message>
-    <message>
         <source>Refunded</source>
         <translation>İade edilen</translation>
     </message>
     <message>
         <source>Reservation</source>
         <translation>Bloke</translation>
-    </message>
-    <message>
-        <source>Held</source>
-        <translation>Bloke tutar</translation>
     </message>
     <message>
         <source>Posted</source>
@@ -2423,6 +2415,10 @@
     <message>
         <source>Charge</source>
         <translation>Tahsilat</translation>
+    </message>
+    <message>
+        <source>Refund reserved</source>
+        <translation>İade için bloke</translation>
     </message>
 </context>
 <context>
@@ -4570,10 +4566,6 @@
         <translation>Muhasebeleşmedi</translation>
     </message>
     <message>
-        <source>Timeout: no response within %1</source>
-        <translation>Zaman aşımı: %1 içinde yanıt alınamadı</translation>
-    </message>
-    <message>
         <source>in flight</source>
         <translation>işlemde</translation>
     </message>
@@ -4741,6 +4733,10 @@
         <source>Failure reason: %1</source>
         <translation>Hata nedeni: %1</translation>
     </message>
+    <message>
+        <source>No response within %1</source>
+        <translation>%1 içinde yanıt alınamadı</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -4765,16 +4761,16 @@
         <translation>Durum</translation>
     </message>
     <message>
-        <source>Payout date</source>
-        <translation>Ödeme tarihi</translation>
-    </message>
-    <message>
         <source>Received</source>
         <translation>Hesaba geçen</translation>
     </message>
     <message>
         <source>Source file</source>
         <translation>Kaynak dosya</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>Tarih</translation>
     </message>
 </context>
 <context>
@@ -5096,15 +5092,15 @@
     </message>
     <message>
         <source>it is empty</source>
-        <translation>boş</translation>
+        <translation>değer boş</translation>
     </message>
     <message>
         <source>it is too long</source>
-        <translation>çok uzun</translation>
+        <translation>değer çok uzun</translation>
     </message>
     <message>
         <source>it has two signs</source>
-        <translation>iki işareti var</translation>
+        <translation>iki işaret içeriyor</translation>
     </message>
     <message>
         <source>it begins with a zero</source>
@@ -5124,7 +5120,7 @@
     </message>
     <message>
         <source>more decimals than the currency has</source>
-        <translation>para biriminin ondalığından çok hanesi var</translation>
+        <translation>ondalık basamak sayısı para birimi için fazla</translation>
     </message>
     <message>
         <source>beyond what an amount can hold</source>
@@ -5288,7 +5284,7 @@
     </message>
     <message>
         <source>%1; import the original file, or map the columns and choose the format</source>
-        <translation>%1; özgün dosyayı içe aktarın ya da sütunları eşleyip biçimi seçin</translation>
+        <translation>%1; özgün dosyayı içe aktarın veya sütunları eşleyip biçimi seçin</translation>
     </message>
     <message>
         <source>column &quot;%1&quot; is not in the profile and may carry the %2 (value &quot;%3&quot;); map it or ignore it</source>
@@ -5348,11 +5344,11 @@
     </message>
     <message>
         <source>its digits are not in groups of three</source>
-        <translation>rakamları üçerli gruplanmamış</translation>
+        <translation>basamaklar üçerli gruplanmamış</translation>
     </message>
     <message>
         <source>it has an unexpected character or separator</source>
-        <translation>beklenmeyen bir karakter ya da ayırıcı içeriyor</translation>
+        <translation>beklenmeyen bir karakter veya ayırıcı içeriyor</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid date in the format %2</source>
@@ -5520,7 +5516,7 @@
     </message>
     <message>
         <source>the %1 rows from here on, which no total covers</source>
-        <translation>hiçbir toplamın kapsamadığı %1 satırları</translation>
+        <translation>bu satırdan itibaren hiçbir toplamın kapsamadığı %1 satırları</translation>
     </message>
     <message>
         <source>&quot;%1&quot; in the total row, column &quot;%2&quot;</source>
@@ -6100,12 +6096,12 @@
         <translation>“%1” için sonuç bulunamadı.</translation>
     </message>
     <message>
-        <source>Search payment, key, invoice, customer, amount, account</source>
-        <translation>Ödeme, anahtar, fatura, müşteri, tutar, hesap ara</translation>
-    </message>
-    <message>
         <source>Search</source>
         <translation>Ara</translation>
+    </message>
+    <message>
+        <source>Search ID, key, invoice, customer, amount, account</source>
+        <translation>Ödeme, anahtar, fatura, müşteri, tutar, hesap ara</translation>
     </message>
 </context>
 <context>
@@ -6971,7 +6967,7 @@
     </message>
     <message>
         <source>Decided</source>
-        <translation>Sonuçlanan</translation>
+        <translation>Geçmiş</translation>
     </message>
     <message>
         <source>Expired</source>
@@ -7059,7 +7055,7 @@
     </message>
     <message>
         <source>To approve</source>
-        <translation>Onayımda</translation>
+        <translation>Bekleyen</translation>
     </message>
     <message>
         <source>Pending</source>
@@ -7067,7 +7063,7 @@
     </message>
     <message>
         <source>Mine</source>
-        <translation>Taleplerim</translation>
+        <translation>Benim</translation>
     </message>
     <message>
         <source>Request filter</source>
@@ -7659,7 +7655,7 @@
     </message>
     <message>
         <source>now</source>
-        <translation>şimdi</translation>
+        <translation>şu an</translation>
     </message>
     <message>
         <source>No account matches %1.</source>

@@ -249,7 +249,7 @@ bool FindBox::eventFilter(QObject* watched, QEvent* event)
 
 void FindBox::retranslate()
 {
-    m_field->setPlaceholderText(tr("Search payment, key, invoice, customer, amount, account"));
+    m_field->setPlaceholderText(tr("Search ID, key, invoice, customer, amount, account"));
     m_field->setAccessibleName(tr("Search"));
     m_field->setTrailing(u"Ctrl+K"_s);
 }

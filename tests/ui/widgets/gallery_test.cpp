@@ -97,7 +97,7 @@ QWidget* makeInspector()
     diagram->setWay(way);
     body->addWidget(diagram);
     auto* facts = new FactsList;
-    facts->setFacts({{u"Cause"_s, u"Timeout: no response within 5 s"_s, true},
+    facts->setFacts({{u"Cause"_s, u"No response within 5 s"_s, true},
                      {u"Last inquiry"_s, u"14:21:31, “not found”: no proof at this provider"_s},
                      {u"Next inquiry"_s, u"14:22:31, in 33 s (4th time)"_s},
                      {u"Resolved by"_s, u"bank’s answer, settlement of 5 March, or two people"_s}});

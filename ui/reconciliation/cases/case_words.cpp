@@ -211,8 +211,8 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
         : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
         : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
                                                   : QString());
-    add(Words::tr("Provider reference"), record.providerReference, told.value(u"providerReference"_s).toString());
-    add(Words::tr("Merchant reference"), record.invoice, told.value(u"merchantReference"_s).toString());
+    add(Words::tr("Provider ref."), record.providerReference, told.value(u"providerReference"_s).toString());
+    add(Words::tr("Merchant ref."), record.invoice, told.value(u"merchantReference"_s).toString());
     return rows;
 }
 

@@ -17,7 +17,7 @@ QVector<Column> payoutColumns()
     const auto word = [](const char* text) { return QCoreApplication::translate("PayoutColumns", text); };
     QVector<Column> columns{
         {u"state"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Status")), ColumnKind::State, 118, true, false, false},
-        {u"day"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Payout date")), ColumnKind::Text, 94, false, true, false},
+        {u"day"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Date")), ColumnKind::Text, 94, false, true, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Amount")), ColumnKind::Money, 108, false, false, false},
         {u"arrived"_s, word(QT_TRANSLATE_NOOP("PayoutColumns", "Received")), ColumnKind::Money, 108},
         {u"currency"_s, {}, ColumnKind::Currency, 44},

@@ -153,7 +153,7 @@ private:
         const QString state = stateWordOf(before.value(u"status"_s).toString());
         m_view.changes << ChangeRow{Words::tr("Payment"),
                                     {state, state, stateWordOf(after.value(u"status"_s).toString())}}
-                       << ChangeRow{Words::tr("Held for refund"), {money(held), money(held + amount), money(held)}}
+                       << ChangeRow{Words::tr("Refund reserved"), {money(held), money(held + amount), money(held)}}
                        << ChangeRow{Words::tr("Refunded"),
                                     {money(refunded), money(refunded), money(refunded + amount)}};
     }
@@ -168,7 +168,7 @@ private:
                        << ChangeRow{Words::tr("Reservation"),
                                     {heldWordOf(before.value(u"reservation"_s).toString()),
                                      heldWordOf(after.value(u"reservation"_s).toString())}}
-                       << ChangeRow{Words::tr("Held"),
+                       << ChangeRow{Words::tr("Reserved"),
                                     {money(int64Of(before.value(u"heldMinor"_s))),
                                      money(int64Of(after.value(u"heldMinor"_s)))}};
     }

@@ -455,7 +455,7 @@ QString whyUnknown(const PaymentRecord& record)
     if ((code == u"no_answer"_s || code == u"timeout"_s) && !record.attempts.isEmpty()) {
         const Attempt& last = record.attempts.back();
         if (last.endedUs > 0)
-            return Words::tr("Timeout: no response within %1").arg(formatter().duration(last.endedUs - last.startedUs));
+            return Words::tr("No response within %1").arg(formatter().duration(last.endedUs - last.startedUs));
     }
     return reasonWords(code);
 }
