@@ -29,16 +29,6 @@ struct CloseFile {
 };
 using File = std::unique_ptr<std::FILE, CloseFile>;
 
-std::string headerLine(std::int64_t from, std::int64_t to, const Sha256& previous)
-{
-    return JsonWriter()
-        .number("tekilAudit", 1)
-        .number("from", from)
-        .number("to", to)
-        .member("previous", hex(previous))
-        .take();
-}
-
 Error ioError(const fs::path& file)
 {
     return {ErrorCode::IoFailed, "cannot write " + file.string() + ": " + std::strerror(errno)};

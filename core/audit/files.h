@@ -2,8 +2,8 @@
 // trusted, and the head that was last seen.
 #pragma once
 
-#include "core/audit/entry.h"
-#include "core/audit/key.h"
+#include "core/base/audit_entry.h"
+#include "core/base/audit_key.h"
 #include "core/process/account.h"
 
 #include <filesystem>

@@ -1,5 +1,5 @@
 -- needs: audit/audit_field payments/utc_text
--- What is hashed of a row of the audit log under its number: the encoding's version, then every column. core/audit/entry.cpp
+-- What is hashed of a row of the audit log under its number: the encoding's version, then every column. core/base/audit_entry.cpp
 -- has the same, and a test holds the two equal. Another encoding is another version, for rows with numbers to come.
 create or replace function tekil.audit_bytes(number bigint, entry tekil.audit_log) returns bytea
     language sql stable parallel safe

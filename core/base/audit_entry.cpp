@@ -1,4 +1,4 @@
-#include "core/audit/entry.h"
+#include "core/base/audit_entry.h"
 
 #include "core/base/json.h"
 
@@ -64,6 +64,16 @@ std::string lineOf(const Entry& entry, const Sha256& hash)
         .raw("clientActionId", text(entry.clientActionId))
         .member("facts", entry.facts)
         .member("hash", hex(hash))
+        .take();
+}
+
+std::string headerLine(std::int64_t from, std::int64_t to, const Sha256& previous)
+{
+    return JsonWriter()
+        .number("tekilAudit", 1)
+        .number("from", from)
+        .number("to", to)
+        .member("previous", hex(previous))
         .take();
 }
 

@@ -1,4 +1,4 @@
-#include "core/audit/seal.h"
+#include "core/base/audit_seal.h"
 
 #include "core/base/json.h"
 

@@ -31,6 +31,8 @@ struct Entry {
 Sha256 hashAfter(const Sha256& before, const Entry& entry);
 
 std::string lineOf(const Entry& entry, const Sha256& hash);
+// The first line of an export. `previous` is the hash before entry `from`.
+std::string headerLine(std::int64_t from, std::int64_t to, const Sha256& previous);
 
 // 64 lower-case digits. RequestInvalid.
 Result<Sha256> readHash(std::string_view text);

@@ -1,4 +1,4 @@
-#include "core/audit/key.h"
+#include "core/base/audit_key.h"
 
 #include "core/base/digest.h"
 
