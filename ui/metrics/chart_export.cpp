@@ -1,6 +1,7 @@
 #include "ui/metrics/chart_export.h"
 
 #include "core/base/money.h"
+#include "ui/widgets/text/csv.h"
 #include "ui/widgets/text/metric_text.h"
 #include "ui/widgets/theme/theme.h"
 
@@ -13,7 +14,7 @@ namespace tekil::ui::metrics {
 
 using namespace Qt::Literals::StringLiterals;
 
-// No field needs quoting or can start a formula: the schema limits names to [a-z0-9][a-z0-9_-]*.
+// No field can start a formula: the schema limits names to [a-z0-9][a-z0-9_-]*.
 QByteArray chartsCsv(const charts::MetricHistory& history)
 {
     QString csv = u"time,interval_seconds,metric,series,subject,value,unit\r\n"_s;
@@ -29,7 +30,7 @@ QByteArray chartsCsv(const charts::MetricHistory& history)
                                         line.subject,
                                         QString::fromStdString(decimalFromMinor(point.value, 3)),
                                         unit};
-                csv += cells.join(u',') + u"\r\n"_s;
+                csv += csvLine(cells);
             }
     }
     return csv.toUtf8();

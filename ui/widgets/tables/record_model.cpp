@@ -3,6 +3,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/money.h"
+#include "ui/widgets/text/csv.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -28,14 +29,7 @@ bool holdsWords(ColumnKind kind)
 
 QString harmless(const QString& text, ColumnKind kind)
 {
-    static const QString risky = u"=+-@\t\r"_s;
-    return holdsWords(kind) && !text.isEmpty() && risky.contains(text.front()) ? u'\'' + text : text;
-}
-
-QString csvCell(QString text)
-{
-    const bool quote = text.contains(u',') || text.contains(u'"') || text.contains(u'\n') || text.contains(u'\r');
-    return quote ? u'"' + text.replace(u'"', u"\"\""_s) + u'"' : text;
+    return holdsWords(kind) ? withoutFormula(text) : text;
 }
 
 QString tsvCell(QString text)
@@ -207,10 +201,14 @@ QString RecordModel::sheetText(int row, int column) const
 
 QString RecordModel::machineText(int row, int column) const
 {
-    const QVariant value = raw(row, column);
+    return machineTextOf(raw(row, column), columns().at(column).kind);
+}
+
+QString machineTextOf(const QVariant& value, ColumnKind kind)
+{
     if (!value.isValid())
         return {};
-    switch (columns().at(column).kind) {
+    switch (kind) {
     case ColumnKind::Money:
         return QString::fromStdString(decimalFromMinor(value.value<Amount>().minor, value.value<Amount>().exponent));
     case ColumnKind::State:
@@ -240,13 +238,13 @@ QString csvOf(const RecordModel& model, const QVector<int>& rows, const QVector<
     QString text;
     QStringList heads;
     for (const int column : columns)
-        heads << csvCell(model.columns().at(column).title);
-    text += heads.join(u',') + u"\r\n"_s;
+        heads << model.columns().at(column).title;
+    text += csvLine(heads);
     for (const int row : rows) {
         QStringList cells;
         for (const int column : columns)
-            cells << csvCell(harmless(model.machineText(row, column), model.columns().at(column).kind));
-        text += cells.join(u',') + u"\r\n"_s;
+            cells << harmless(model.machineText(row, column), model.columns().at(column).kind);
+        text += csvLine(cells);
     }
     return text;
 }

@@ -125,6 +125,7 @@ private:
     std::int64_t m_nowUs = 0;
 };
 
+QString machineTextOf(const QVariant& value, ColumnKind kind); // as RecordModel::machineText
 bool isRightAligned(ColumnKind kind);
 // Half a number is another number: the column is as wide as its widest cell.
 bool isFigure(const Column& column);
