@@ -53,6 +53,30 @@ OpenError::Kind kindOfRefusal(const QString& words, const DriverOptions& options
     return OpenError::Kind::Refused;
 }
 
+Result<void> checkColumnTypes(const QSqlRecord& columns, const Query& query)
+{
+    for (int i = 0; i < columns.count(); ++i) {
+        const int type = columns.field(i).metaType().id();
+        if (type == QMetaType::QDateTime || type == QMetaType::QDate || type == QMetaType::QTime
+            || type == QMetaType::Double) {
+            const QByteArray what
+                = (query.name + u": column "_s + columns.fieldName(i) + u" would lose digits"_s).toUtf8();
+            qCritical("%s", what.constData());
+            return Error{ErrorCode::InvalidArgument, what.toStdString()};
+        }
+    }
+    return {};
+}
+
+Row currentRow(const QSqlQuery& statement, int columns)
+{
+    QVariantList cells;
+    cells.reserve(columns);
+    for (int i = 0; i < columns; ++i)
+        cells << statement.value(i);
+    return Row(std::move(cells));
+}
+
 } // namespace
 
 std::int64_t Row::int64(int column) const
@@ -239,25 +263,12 @@ Result<Rows> Connection::runPrepared(QSqlQuery& statement, const Query& query)
 Result<Rows> Connection::readAll(QSqlQuery& statement, const Query& query)
 {
     const QSqlRecord columns = statement.record();
-    for (int i = 0; i < columns.count(); ++i) {
-        const int type = columns.field(i).metaType().id();
-        if (type == QMetaType::QDateTime || type == QMetaType::QDate || type == QMetaType::QTime
-            || type == QMetaType::Double) {
-            const QByteArray what
-                = (query.name + u": column "_s + columns.fieldName(i) + u" would lose digits"_s).toUtf8();
-            qCritical("%s", what.constData());
-            return Error{ErrorCode::InvalidArgument, what.toStdString()};
-        }
-    }
+    if (const Result<void> exact = checkColumnTypes(columns, query); !exact)
+        return exact.error();
     Rows rows;
     rows.reserve(std::max(0, statement.size()));
-    while (statement.next()) {
-        QVariantList cells;
-        cells.reserve(columns.count());
-        for (int i = 0; i < columns.count(); ++i)
-            cells << statement.value(i);
-        rows.append(Row(std::move(cells)));
-    }
+    while (statement.next())
+        rows.append(currentRow(statement, columns.count()));
     // The driver ends a broken answer like a whole one: what is shorter than it should be is no answer.
     if (statement.lastError().isValid())
         return errorOf(statement.lastError());
@@ -292,6 +303,46 @@ Result<QVector<Rows>> Connection::runTogether(const QVector<Query>& queries)
     if (const Result<void> ended = command(u"commit"_s); !ended)
         return ended.error();
     return all;
+}
+
+Result<void> Connection::beginLongRead()
+{
+    // The server checks the socket, so that a statement does not outlive a console that has gone.
+    return command(u"begin isolation level repeatable read read only; set local statement_timeout = 0;"
+                   " set local idle_in_transaction_session_timeout = 0;"
+                   " set local client_connection_check_interval = 1000"_s);
+}
+
+Result<void> Connection::stream(const Query& query, const std::function<Result<void>(const Rows&)>& each)
+{
+    constexpr int kBatchRows = 500;
+    if (const Result<void> here = isOnItsThread(); !here)
+        return here;
+    QSqlQuery statement(m_database);
+    statement.setForwardOnly(true); // libpq's single-row mode
+    if (!statement.prepare(query.text))
+        return errorOf(statement.lastError());
+    for (const auto& [name, value] : query.values)
+        statement.bindValue(name, value);
+    if (!statement.exec())
+        return errorOf(statement.lastError());
+    const QSqlRecord columns = statement.record();
+    Result<void> result = checkColumnTypes(columns, query);
+    Rows batch;
+    while (result && statement.next()) {
+        batch.append(currentRow(statement, columns.count()));
+        if (batch.size() == kBatchRows)
+            result = each(std::exchange(batch, {}));
+    }
+    if (!result) {
+        m_wire->breakOff(); // or the driver would read all remaining rows
+        return result;
+    }
+    if (statement.lastError().isValid())
+        return errorOf(statement.lastError());
+    if (!isOpen())
+        return Error{ErrorCode::DatabaseUnavailable, "the connection was lost before the last row"};
+    return batch.isEmpty() ? result : each(batch);
 }
 
 } // namespace tekil::ui

@@ -12,6 +12,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -98,6 +99,11 @@ public:
     Result<Rows> run(const Query& query);
     // All in one read-only transaction of one snapshot.
     Result<QVector<Rows>> runTogether(const QVector<Query>& queries);
+    // Starts a read-only transaction without a time limit. Its snapshot lasts until the connection closes.
+    Result<void> beginLongRead();
+    // Passes the result to `each` in batches, so that memory use does not depend on its size. An error from `each`
+    // ends the statement and the connection.
+    Result<void> stream(const Query& query, const std::function<Result<void>(const Rows&)>& each);
 
     QSqlDriver* driver() const { return m_database.driver(); }
 

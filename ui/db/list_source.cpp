@@ -59,6 +59,12 @@ std::optional<RecordTotal> ListSource::totalOf(const PageRequest& /*request*/, c
     return RecordTotal{std::max<std::int64_t>(answer.rows.at(1).front().int64(0), page.rows.size()), false};
 }
 
+std::optional<Query> ListSource::headQuery(const PageQuery& query) const
+{
+    const auto queries = queriesFor({0, query, PageRequest::Place::Head, {}, KeysetModel::kPageRows});
+    return queries ? std::optional(queries->front()) : std::nullopt;
+}
+
 void ListSource::request(const PageRequest& request)
 {
     Asked asked{request, 0};

@@ -16,6 +16,10 @@ public:
     void request(const PageRequest& request) override;
     void cancel(quint64 requestId) override;
 
+    // For exports: the statement of the first page, whose ":limit" the caller may replace, and its rows as records.
+    std::optional<Query> headQuery(const PageQuery& query) const;
+    RecordRow recordFrom(const Row& row) const { return rowOf(row); }
+
 Q_SIGNALS:
     void received(const tekil::ui::Answer& answer); // before its rows reach the model
 

@@ -25,7 +25,7 @@ constexpr auto kStuck = 12s;
 } // namespace
 
 Session::Session(const Profile& profile, const QString& password, QObject* parent)
-    : QObject(parent), m_profile(profile), m_listener(new Listener(profile, password)),
+    : QObject(parent), m_profile(profile), m_password(password), m_listener(new Listener(profile, password)),
       m_workers{new Worker(profile, password, u"lists"_s), new Worker(profile, password, u"inspector"_s)},
       m_acts(new Acts(profile, password, this)), m_files(new FileSender(profile, password, this))
 {

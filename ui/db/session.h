@@ -88,6 +88,8 @@ Q_SIGNALS:
     void changed(); // something may have changed: read again. At most every kFeedMs
 
 private:
+    friend class Task; // opens its own connections
+
     struct Waiting {
         Lane lane;
         QPointer<QObject> context;
@@ -108,6 +110,7 @@ private:
     Worker* worker(Lane lane) const { return m_workers[static_cast<std::size_t>(lane)]; }
 
     Profile m_profile;
+    QString m_password;
     Listener* m_listener;
     std::array<Worker*, 2> m_workers;
     Acts* m_acts;
