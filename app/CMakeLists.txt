@@ -14,7 +14,7 @@ tekil_program(tekild daemon tekil_core tekil_sandbox)
 if(TEKIL_UI)
   tekil_program(tekil console tekil_core tekil_ui tekil_sandbox Qt6::DBus)
   # With the console there is one more thing to measure.
-  target_sources(tekil-bench PRIVATE bench/with_ui/console.cpp)
+  target_sources(tekil-bench PRIVATE bench/with_ui/console.cpp bench/with_ui/export.cpp)
   target_compile_definitions(tekil-bench PRIVATE TEKIL_UI)
   target_link_libraries(tekil-bench PRIVATE tekil_ui_bench)
 endif()

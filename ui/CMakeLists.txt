@@ -9,7 +9,8 @@ tekil_room(tekil_widgets ui/widgets tekil_base Qt6::Widgets)
 tekil_room(tekil_ui_db ui/db tekil_widgets Qt6::Sql PostgreSQL::PostgreSQL)
 tekil_embed_sql(tekil_ui_db console)
 tekil_room(tekil_shell ui/shell tekil_ui_db)
-tekil_room(tekil_ui_lists ui/lists tekil_shell)
+tekil_room(tekil_ui_exports ui/exports tekil_ui_db)
+tekil_room(tekil_ui_lists ui/lists tekil_shell tekil_ui_exports)
 tekil_room(tekil_ui_records ui/records tekil_ui_lists)
 tekil_room(tekil_ui_charts ui/charts tekil_shell)
 target_link_libraries(tekil_ui_charts PRIVATE Qt6::Charts)
@@ -25,9 +26,11 @@ tekil_room(tekil_ui_messages ui/messages tekil_ui_records)
 tekil_room(tekil_ui_engine ui/engine tekil_shell)
 target_link_libraries(tekil_ui_engine PRIVATE Qt6::Network)
 tekil_room(tekil_ui_metrics ui/metrics tekil_ui_records tekil_ui_charts)
+tekil_room(tekil_ui_reports ui/reports tekil_ui_records)
+tekil_room(tekil_ui_audit ui/audit tekil_ui_lists)
 
 tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_recovery tekil_ui_actions tekil_ui_reconciliation
-  tekil_ui_payments tekil_ui_ledger tekil_ui_messages tekil_ui_engine tekil_ui_metrics)
+  tekil_ui_payments tekil_ui_ledger tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.

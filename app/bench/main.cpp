@@ -1,6 +1,7 @@
 // tekil-bench: load and measurements. It starts what it measures in a throw-away workspace, or measures what runs.
 #ifdef TEKIL_UI
 #include "app/bench/with_ui/console.h"
+#include "app/bench/with_ui/export.h"
 #endif
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
@@ -29,6 +30,8 @@ std::vector<Measurement> allMeasurements()
 #ifdef TEKIL_UI
     all.push_back({"console", "how long a person waits for the window over the payments of --workspace (see seed)",
                    measureConsole, false});
+    all.push_back({"export", "peak memory of a CSV export of all payments of --workspace, against 10,000 rows",
+                   measureExport, false});
 #endif
     return all;
 }
@@ -90,7 +93,7 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
     if (name == "seed")
         command.add_option("--workspace", options.site.keep, "The workspace to fill; made where there is none")
             ->required();
-    if (name == "console")
+    if (name == "console" || name == "export")
         command.add_option("--workspace", options.site.keep, "A workspace that seed has filled")
             ->check(CLI::ExistingDirectory)
             ->required();

@@ -1585,6 +1585,96 @@
     </message>
 </context>
 <context>
+    <name>AuditDialogs</name>
+    <message>
+        <source>No problems found.</source>
+        <translation>Sorun bulunmadı.</translation>
+    </message>
+    <message>
+        <source>Run tekild verify for the full list.</source>
+        <translation>Tam liste için tekild verify komutunu çalıştırın.</translation>
+    </message>
+    <message>
+        <source>Problems found: %1</source>
+        <translation>%1 sorun bulundu.</translation>
+    </message>
+    <message>
+        <source>Entries checked: %1. Seals: %2, of which unsigned: %3. Entries not sealed yet: %4.</source>
+        <translation>Kontrol edilen kayıt: %1. Mühür: %2, imzasız mühür: %3. Henüz mühürlenmeyen kayıt: %4.</translation>
+    </message>
+    <message>
+        <source>The log is not signed, so the database owner could rewrite it. Give the engines an audit key.</source>
+        <translation>Kayıtlar imzasız olduğu için veritabanı sahibi bunları yeniden yazabilir. Motorlara bir denetim anahtarı tanımlayın.</translation>
+    </message>
+    <message>
+        <source>The signatures match your key file (key %1).</source>
+        <translation>İmzalar anahtar dosyanızla doğrulandı (anahtar %1).</translation>
+    </message>
+    <message>
+        <source>The signatures match key %1, which is stored in the database. To rule out a replaced key, check again with your own key file.</source>
+        <translation>İmzalar veritabanındaki %1 anahtarıyla doğrulandı. Anahtarın değiştirilmediğinden emin olmak için kendi anahtar dosyanızla yeniden kontrol edin.</translation>
+    </message>
+    <message>
+        <source>The log ends at entry %1. To detect entries removed from its end, compare this with the engine&apos;s log or an earlier export. Its hash:</source>
+        <translation>Son kayıt numarası %1. Sondan kayıt silinmediğinden emin olmak için motor günlüğüyle veya önceki bir dışa aktarımla karşılaştırın. Özet değeri:</translation>
+    </message>
+    <message>
+        <source>Verify the ledger</source>
+        <translation>Defteri doğrula</translation>
+    </message>
+    <message>
+        <source>Recalculates all balances and checks them against the stored records.</source>
+        <translation>Tüm bakiyeleri yeniden hesaplar ve kayıtlı değerlerle karşılaştırır.</translation>
+    </message>
+    <message>
+        <source>Checks passed: %1</source>
+        <translation>Başarılı kontrol sayısı: %1</translation>
+    </message>
+    <message>
+        <source>Signed export</source>
+        <translation>İmzalı dışa aktarım</translation>
+    </message>
+    <message>
+        <source>Contains every sealed entry of the filter&apos;s period. Other filters do not apply.</source>
+        <translation>Filtredeki dönemin tüm mühürlü kayıtlarını içerir. Diğer filtreler uygulanmaz.</translation>
+    </message>
+    <message>
+        <source>Signed with key %1. Verify it with tekild audit check.</source>
+        <translation>%1 anahtarıyla imzalı. tekild audit check komutuyla doğrulayabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The file is not signed, because the engines have no audit key.</source>
+        <translation>Motorlarda denetim anahtarı tanımlı olmadığı için dosya imzasız.</translation>
+    </message>
+    <message>
+        <source>Exported entries %1 to %2.</source>
+        <translation>%1–%2 numaralı kayıtlar dışa aktarıldı.</translation>
+    </message>
+</context>
+<context>
+    <name>AuditFilter</name>
+    <message>
+        <source>After %1: enter a date such as 2026-03-05 or 2026-03-05T14:30.</source>
+        <translation>%1: için 2026-03-05 veya 2026-03-05T14:30 biçiminde bir tarih girin.</translation>
+    </message>
+    <message>
+        <source>Unknown filter &quot;%1&quot;. Use person, object, action, from or to.</source>
+        <translation>&quot;%1&quot; diye bir filtre yok. person, object, action, from veya to kullanın.</translation>
+    </message>
+    <message>
+        <source>Enter a value after %1:</source>
+        <translation>%1: için bir değer girin.</translation>
+    </message>
+    <message>
+        <source>Use %1: only once.</source>
+        <translation>%1: yalnızca bir kez kullanılabilir.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be after the end date.</source>
+        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
+    </message>
+</context>
+<context>
     <name>CandidateColumns</name>
     <message>
         <source>Amount</source>
@@ -1675,6 +1765,10 @@
     <message>
         <source>Assignee</source>
         <translation>Sorumlu</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
     </message>
 </context>
 <context>
@@ -2006,6 +2100,29 @@
     </message>
 </context>
 <context>
+    <name>ChainCheck</name>
+    <message>
+        <source>A public key in the database is invalid.</source>
+        <translation>Veritabanındaki açık anahtarlardan biri geçersiz.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is missing.</source>
+        <translation>%1 numaralı kayıt eksik.</translation>
+    </message>
+    <message>
+        <source>Entry %1 was changed after it was sealed.</source>
+        <translation>%1 numaralı kayıt mühürlendikten sonra değiştirilmiş.</translation>
+    </message>
+    <message>
+        <source>The seal at entry %1 does not match the entries.</source>
+        <translation>%1 numaralı kayıttaki mühür kayıtlarla uyuşmuyor.</translation>
+    </message>
+    <message>
+        <source>The seal at entry %1 has no valid signature from a trusted key.</source>
+        <translation>%1 numaralı kayıttaki mühürde güvenilen bir anahtarın geçerli imzası yok.</translation>
+    </message>
+</context>
+<context>
     <name>ChartLabels</name>
     <message>
         <source>No samples</source>
@@ -2037,6 +2154,24 @@
     <message>
         <source>refunds</source>
         <translation>iade</translation>
+    </message>
+</context>
+<context>
+    <name>ColumnTotals</name>
+    <message>
+        <source>Total</source>
+        <translation>Toplam</translation>
+    </message>
+    <message>
+        <source>Too large</source>
+        <translation>Çok büyük</translation>
+    </message>
+</context>
+<context>
+    <name>CsvWriter</name>
+    <message>
+        <source>Rows</source>
+        <translation>Satır sayısı</translation>
     </message>
 </context>
 <context>
@@ -2648,6 +2783,56 @@
     <message>
         <source>File not found.</source>
         <translation>Dosya bulunamadı.</translation>
+    </message>
+</context>
+<context>
+    <name>ExportDialog</name>
+    <message>
+        <source>Export: %1</source>
+        <translation>Dışa aktarım: %1</translation>
+    </message>
+    <message>
+        <source>Export complete. Rows: %1</source>
+        <translation>Dışa aktarım tamamlandı. Satır sayısı: %1</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Kaydet</translation>
+    </message>
+    <message>
+        <source>CSV with commas and decimal points (*.csv)</source>
+        <translation>Virgülle ayrılmış CSV, ondalık nokta (*.csv)</translation>
+    </message>
+    <message>
+        <source>CSV for Turkish Excel, with semicolons and decimal commas (*.csv)</source>
+        <translation>Türkçe Excel için CSV, noktalı virgül ve ondalık virgül (*.csv)</translation>
+    </message>
+</context>
+<context>
+    <name>ExportJob</name>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>A PDF can have at most %1 rows. Select a shorter period, or save as CSV.</source>
+        <translation>PDF en fazla %1 satır içerebilir. Dönemi kısaltın veya CSV olarak kaydedin.</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtre</translation>
+    </message>
+    <message>
+        <source>Exported by</source>
+        <translation>Oluşturan</translation>
+    </message>
+    <message>
+        <source>Exported at</source>
+        <translation>Oluşturma zamanı</translation>
     </message>
 </context>
 <context>
@@ -4870,6 +5055,17 @@
     </message>
 </context>
 <context>
+    <name>PdfWriter</name>
+    <message>
+        <source>Rows: %1</source>
+        <translation>Satır sayısı: %1</translation>
+    </message>
+    <message>
+        <source>Page %1 of %2</source>
+        <translation>Sayfa %1 / %2</translation>
+    </message>
+</context>
+<context>
     <name>PreviewColumns</name>
     <message>
         <source>Line</source>
@@ -5555,10 +5751,292 @@
     </message>
 </context>
 <context>
+    <name>Report</name>
+    <message>
+        <source>Opening balance</source>
+        <translation>Devreden bakiye</translation>
+    </message>
+    <message>
+        <source>Closing balance</source>
+        <translation>Kapanış bakiyesi</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Resolved payment</source>
+        <translation>Sonuçlandırılan ödeme</translation>
+    </message>
+    <message>
+        <source>Funding</source>
+        <translation>Fonlama</translation>
+    </message>
+    <message>
+        <source>Transfer</source>
+        <translation>Virman</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Failed refund</source>
+        <translation>Başarısız iade</translation>
+    </message>
+    <message>
+        <source>Adjustment</source>
+        <translation>Düzeltme</translation>
+    </message>
+    <message>
+        <source>Chargeback</source>
+        <translation>Ters ibraz</translation>
+    </message>
+    <message>
+        <source>Write-off</source>
+        <translation>Zarar kaydı</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>Müşteri</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Clearing</source>
+        <translation>Takas</translation>
+    </message>
+    <message>
+        <source>Suspense</source>
+        <translation>Askı hesabı</translation>
+    </message>
+    <message>
+        <source>Losses</source>
+        <translation>Zararlar</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>İşlem kimliği</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Hesap adı</translation>
+    </message>
+    <message>
+        <source>Total debits</source>
+        <translation>Borç toplamı</translation>
+    </message>
+    <message>
+        <source>Total credits</source>
+        <translation>Alacak toplamı</translation>
+    </message>
+    <message>
+        <source>Debit balance</source>
+        <translation>Borç bakiyesi</translation>
+    </message>
+    <message>
+        <source>Credit balance</source>
+        <translation>Alacak bakiyesi</translation>
+    </message>
+    <message>
+        <source>Debit</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Credit</source>
+        <translation>Alacak</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>Bakiye</translation>
+    </message>
+    <message>
+        <source>Case</source>
+        <translation>Vaka</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Written off</source>
+        <translation>Zarar tutarı</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Requester</source>
+        <translation>Talep eden</translation>
+    </message>
+    <message>
+        <source>Approvers</source>
+        <translation>Onaycılar</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>Gün</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>Ödeme adedi</translation>
+    </message>
+    <message>
+        <source>Charged</source>
+        <translation>Tahsilat tutarı</translation>
+    </message>
+    <message>
+        <source>Matched</source>
+        <translation>Eşleşen adet</translation>
+    </message>
+    <message>
+        <source>Matched amount</source>
+        <translation>Eşleşen tutar</translation>
+    </message>
+    <message>
+        <source>Unmatched amount</source>
+        <translation>Eşleşmeyen tutar</translation>
+    </message>
+    <message>
+        <source>Open cases</source>
+        <translation>Açık vaka</translation>
+    </message>
+    <message>
+        <source>At risk</source>
+        <translation>Riskli tutar</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+    <message>
+        <source>Account statement</source>
+        <translation>Hesap ekstresi</translation>
+    </message>
+    <message>
+        <source>Refunds and write-offs</source>
+        <translation>İadeler ve zarar kayıtları</translation>
+    </message>
+    <message>
+        <source>Daily reconciliation</source>
+        <translation>Günlük mutabakat</translation>
+    </message>
+    <message>
+        <source>Debits, credits and balance of every account at the end of a day.</source>
+        <translation>Her hesabın gün sonu itibarıyla borç, alacak ve bakiyesi.</translation>
+    </message>
+    <message>
+        <source>The entries of one account, with opening, running and closing balances.</source>
+        <translation>Bir hesabın hareketleri; devreden, ara ve kapanış bakiyeleriyle.</translation>
+    </message>
+    <message>
+        <source>Posted refunds and write-offs, with their requesters and approvers.</source>
+        <translation>Muhasebeleşen iadeler ve zarar kayıtları; talep eden ve onaycılarla.</translation>
+    </message>
+    <message>
+        <source>Each day&apos;s completed payments, compared with the settlement files.</source>
+        <translation>Her günün tamamlanan ödemeleri ile mutabakat dosyalarının karşılaştırması.</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>%1, end of day</source>
+        <translation>%1, gün sonu</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+</context>
+<context>
     <name>RequestColumns</name>
     <message>
         <source>Request</source>
         <translation>Talep</translation>
+    </message>
+</context>
+<context>
+    <name>RequestExport</name>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Nesne</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Requester</source>
+        <translation>Talep eden</translation>
+    </message>
+    <message>
+        <source>Requested at</source>
+        <translation>Talep zamanı</translation>
+    </message>
+    <message>
+        <source>Expires at</source>
+        <translation>Son geçerlilik</translation>
+    </message>
+    <message>
+        <source>Approvals required</source>
+        <translation>Gereken onay</translation>
+    </message>
+    <message>
+        <source>Approvals given</source>
+        <translation>Verilen onay</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
     </message>
 </context>
 <context>
@@ -5629,6 +6107,13 @@
     <message>
         <source>manages setup, cannot approve</source>
         <translation>tanımları yönetir, onay veremez</translation>
+    </message>
+</context>
+<context>
+    <name>SignedExport</name>
+    <message>
+        <source>This period has no sealed entries. A running engine seals new entries within seconds.</source>
+        <translation>Bu dönemde mühürlü kayıt yok. Çalışan bir motor yeni kayıtları birkaç saniye içinde mühürler.</translation>
     </message>
 </context>
 <context>
@@ -5744,6 +6229,17 @@
     <message>
         <source>Each payment resumes or gets a status inquiry when its lease expires. None is charged twice.</source>
         <translation>Kilit süresi dolan her ödeme sürdürülür veya sağlayıcıdan sorgulanır. Mükerrer tahsilat yapılmaz.</translation>
+    </message>
+</context>
+<context>
+    <name>TableExport</name>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Başlangıç</translation>
     </message>
 </context>
 <context>
@@ -6047,6 +6543,10 @@
     <message>
         <source>Columns</source>
         <translation>Sütunlar</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
     </message>
 </context>
 <context>
@@ -6876,6 +7376,49 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::TaskDialog</name>
+    <message>
+        <source>Cannot write the file: %1. Check the folder and its free space.</source>
+        <translation>Dosya yazılamadı: %1. Klasörü ve boş alanı kontrol edin.</translation>
+    </message>
+    <message>
+        <source>You do not have permission. Contact an administrator.</source>
+        <translation>Yetkiniz yok. Bir yöneticiye başvurun.</translation>
+    </message>
+    <message>
+        <source>The database connection failed: %1</source>
+        <translation>Veritabanı bağlantısı başarısız oldu: %1</translation>
+    </message>
+    <message>
+        <source>The database returned an error: %1</source>
+        <translation>Veritabanı hata verdi: %1</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>İlerleme</translation>
+    </message>
+    <message>
+        <source>Could not finish.</source>
+        <translation>İşlem tamamlanamadı.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>İptal</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Preparing…</source>
+        <translation>Hazırlanıyor…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::Timeline</name>
     <message>
         <source>Timeline</source>
@@ -7438,6 +7981,206 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::audit::AuditDetail</name>
+    <message>
+        <source>This audit entry does not exist.</source>
+        <translation>Bu denetim kaydı bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Sealed</source>
+        <translation>Mühürlendi</translation>
+    </message>
+    <message>
+        <source>Not sealed yet</source>
+        <translation>Henüz mühürlenmedi</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>kayıt %1</translation>
+    </message>
+    <message>
+        <source>Person</source>
+        <translation>Kişi</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Kaynak</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Engine</source>
+        <translation>Motor</translation>
+    </message>
+    <message>
+        <source>Command line</source>
+        <translation>Komut satırı</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Nesne</translation>
+    </message>
+    <message>
+        <source>Action ID</source>
+        <translation>İşlem kimliği</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Değişiklikler</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>Önce</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Sonra</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Ayrıntılar</translation>
+    </message>
+    <message>
+        <source>Copy the details to see the rest.</source>
+        <translation>Devamını görmek için ayrıntıları kopyalayın.</translation>
+    </message>
+    <message>
+        <source>Same person</source>
+        <translation>Aynı kişi</translation>
+    </message>
+    <message>
+        <source>Same object</source>
+        <translation>Aynı nesne</translation>
+    </message>
+    <message>
+        <source>Copy details</source>
+        <translation>Ayrıntıları kopyala</translation>
+    </message>
+    <message>
+        <source>No audit entry selected.</source>
+        <translation>Denetim kaydı seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden bir kayıt seçin.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::audit::AuditPage</name>
+    <message>
+        <source>The audit log is empty.</source>
+        <translation>Denetim kaydı yok.</translation>
+    </message>
+    <message>
+        <source>No audit entries match this filter.</source>
+        <translation>Bu filtreye uyan denetim kaydı yok.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>Entries: %1</source>
+        <translation>%1 kayıt</translation>
+    </message>
+    <message>
+        <source>Entries: more than %1</source>
+        <translation>En az %1 kayıt</translation>
+    </message>
+    <message>
+        <source>Verify ledger</source>
+        <translation>Defteri doğrula</translation>
+    </message>
+    <message>
+        <source>Check audit chain…</source>
+        <translation>Denetim zincirini kontrol et…</translation>
+    </message>
+    <message>
+        <source>Signed export…</source>
+        <translation>İmzalı dışa aktar…</translation>
+    </message>
+    <message>
+        <source>Audit</source>
+        <translation>Denetim</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::audit::AuditSource</name>
+    <message>
+        <source>Refused</source>
+        <translation>Reddedildi</translation>
+    </message>
+    <message>
+        <source>Recorded</source>
+        <translation>Kaydedildi</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>Kayıt no</translation>
+    </message>
+    <message>
+        <source>Person</source>
+        <translation>Kişi</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Nesne</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Ayrıntılar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::audit::ChainCheckDialog</name>
+    <message>
+        <source>Check the audit chain</source>
+        <translation>Denetim zincirini kontrol et</translation>
+    </message>
+    <message>
+        <source>Detects audit entries that were changed or removed after sealing.</source>
+        <translation>Mühürlendikten sonra değiştirilen veya silinen denetim kayıtlarını bulur.</translation>
+    </message>
+    <message>
+        <source>Public key file (optional)</source>
+        <translation>Açık anahtar dosyası (isteğe bağlı)</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>Gözat…</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Kontrol et</translation>
+    </message>
+    <message>
+        <source>Public key file</source>
+        <translation>Açık anahtar dosyası</translation>
+    </message>
+    <message>
+        <source>The file does not exist or cannot be read.</source>
+        <translation>Dosya bulunamadı veya okunamıyor.</translation>
+    </message>
+    <message>
+        <source>The file has no Ed25519 public key. Use the output of tekild audit key.</source>
+        <translation>Dosyada Ed25519 açık anahtarı yok. tekild audit key çıktısını kullanın.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::charts::RangeBox</name>
     <message>
         <source>Last 5 minutes</source>
@@ -7632,6 +8375,10 @@
     <message>
         <source>A date, with an optional time: 2026-03-04 14:00, today, yesterday</source>
         <translation>Tarih veya tarih ve saat: 04.03.2026 14:00, bugün, dün</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
     </message>
 </context>
 <context>
@@ -8143,6 +8890,26 @@
         <source>Status</source>
         <translation>Durum</translation>
     </message>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Nesne</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::metrics::MetricsPage</name>
@@ -8225,6 +8992,10 @@
     <message>
         <source>Cannot save %1.</source>
         <translation>%1 kaydedilemedi.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
     </message>
 </context>
 <context>
@@ -9042,6 +9813,10 @@
     <message>
         <source>Select one in the list, or import one with Ctrl+O.</source>
         <translation>Listeden seçin veya Ctrl+O ile içe aktarın.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
     </message>
 </context>
 <context>
@@ -10278,6 +11053,10 @@
         <source>Refunds</source>
         <translation>İadeler</translation>
     </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::recovery::RiskLine</name>
@@ -10331,6 +11110,108 @@
         <translation>
             <numerusform>%n ödeme sonuç bekliyor</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reports::ReportForm</name>
+    <message>
+        <source>Account number</source>
+        <translation>Hesap numarası</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>As of</source>
+        <translation>Tarih</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bitiş</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>Enter a time zone such as Europe/Istanbul or UTC.</source>
+        <translation>Europe/Istanbul veya UTC gibi bir saat dilimi girin.</translation>
+    </message>
+    <message>
+        <source>Enter a date such as %1.</source>
+        <translation>Tarihi %1 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>The date cannot be in the future.</source>
+        <translation>İleri bir tarih girilemez.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be after the end date.</source>
+        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
+    </message>
+    <message>
+        <source>Enter a number from the Accounts page.</source>
+        <translation>Hesaplar sayfasındaki bir hesap numarasını girin.</translation>
+    </message>
+    <message>
+        <source>Account %1 does not exist.</source>
+        <translation>%1 numaralı hesap bulunamadı.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reports::ReportsPage</name>
+    <message>
+        <source>Could not load the report.</source>
+        <translation>Rapor yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Yükleniyor…</translation>
+    </message>
+    <message>
+        <source>Nothing to report for these dates.</source>
+        <translation>Bu tarihlerde kayıt yok.</translation>
+    </message>
+    <message>
+        <source>The preview shows the first %1 rows.</source>
+        <translation>Önizlemede ilk %1 satır gösteriliyor.</translation>
+    </message>
+    <message>
+        <source>Export the report to get all rows and the totals.</source>
+        <translation>Tüm satırlar ve toplamlar için raporu dışa aktarın.</translation>
+    </message>
+    <message>
+        <source>Select Preview to see the report here.</source>
+        <translation>Raporu burada görmek için Önizle düğmesine basın.</translation>
+    </message>
+    <message>
+        <source>Rows: %1</source>
+        <translation>Satır sayısı: %1</translation>
+    </message>
+    <message>
+        <source>Loading the report</source>
+        <translation>Rapor yükleniyor</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>Rapor</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Önizle</translation>
+    </message>
+    <message>
+        <source>Export CSV</source>
+        <translation>CSV&apos;ye aktar</translation>
+    </message>
+    <message>
+        <source>Export PDF</source>
+        <translation>PDF&apos;ye aktar</translation>
+    </message>
+    <message>
+        <source>Reports</source>
+        <translation>Raporlar</translation>
     </message>
 </context>
 </TS>

@@ -3,6 +3,7 @@
 
 #include "core/base/uuid.h"
 #include "sql_console.h"
+#include "ui/actions/request_export.h"
 #include "ui/actions/request_list.h"
 #include "ui/db/problem.h"
 #include "ui/db/short_list_source.h"
@@ -69,7 +70,8 @@ ApprovalsPage::ApprovalsPage(Session* session)
                              [session](const Row& row) { return requestRow(headOf(row), session->serverNowUs()); }),
                          .detail = new RequestDetail(session),
                          .listWidth = 340,
-                         .reading = ListSpec::Reading::EvenWhileHidden}),
+                         .reading = ListSpec::Reading::EvenWhileHidden,
+                         .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
       m_tabs(new CountTabs), m_footnote(new Label({}, Face::Second, QFont::Normal, Ink::Second))
 {
     showAsRequestCards(*table());

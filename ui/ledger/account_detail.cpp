@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "sql_console.h"
 #include "ui/db/problem.h"
+#include "ui/exports/export_dialog.h"
 #include "ui/ledger/account_words.h"
 #include "ui/ledger/balance_block.h"
 #include "ui/ledger/entry_source.h"
@@ -107,13 +108,14 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
       m_ledgerScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_balance(new BalanceBlock), m_check(new CheckLine),
       m_asOf(new Field(Field::Kind::Filter, {})), m_legs(new EntriesBlock), m_toPayment(new Button({})),
-      m_toOther(new Button({}))
+      m_toOther(new Button({})), m_export(new Button({}))
 {
     build();
     makeTables();
     m_later.setSingleShot(true);
     connect(&m_later, &QTimer::timeout, this, &AccountDetail::refresh);
     connect(m_asOf, &Field::settled, this, &AccountDetail::applyAsOf);
+    connect(m_export, &Button::clicked, this, &AccountDetail::exportEntries);
     connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"payments"_s, m_payment); });
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
@@ -169,6 +171,8 @@ void AccountDetail::build()
     ledger->setStretch(1, 1);
     m_asOf->setFixedWidth(px(250));
     ledger->addWidget(m_asOf);
+    m_export->setLineIcon(Icon::Export);
+    ledger->addWidget(m_export);
     auto* error = new QHBoxLayout;
     error->setContentsMargins(px(16), 0, px(16), 0);
     error->addStretch(1);
@@ -244,6 +248,17 @@ void AccountDetail::makeTables()
             Q_EMIT changed();
         });
     showEmptyText();
+}
+
+void AccountDetail::exportEntries()
+{
+    std::optional<TableExport> list = listExport(u"account_entries"_s, m_ledgerTitle->text(), *m_source,
+                                                 m_model->query(), entryColumns());
+    if (!list || !m_asOf->error().isEmpty())
+        return m_asOf->setFocus();
+    list->filter = (u"account:%1 "_s.arg(m_wanted) + m_asOf->text()).trimmed();
+    list->withoutTotal = {u"balance"_s};
+    exportCsv(this, *m_session, *list);
 }
 
 void AccountDetail::open(std::int64_t accountId)
@@ -490,6 +505,7 @@ void AccountDetail::retranslate()
     m_asOf->setPlaceholderText(tr("as of 2026-03-04 14:00"));
     m_asOf->setAccessibleName(tr("As of"));
     m_asOf->setToolTip(tr("A date, with an optional time: 2026-03-04 14:00, today, yesterday"));
+    m_export->setText(tr("Export"));
     m_toPayment->setText(tr("Open payment"));
 }
 

@@ -64,6 +64,7 @@ private:
     void build();
     QWidget* buildLegs();
     void makeTables();
+    void exportEntries();
     void ask();
     void answer(std::int64_t accountId, const Answer& got);
     void showNotice(const QString& what, const QString& wayOut);
@@ -91,6 +92,7 @@ private:
     Field* m_asOf;
     EntriesBlock* m_legs;
     Button *m_toPayment, *m_toOther;
+    Button* m_export;
     std::int64_t m_wanted = 0; // 0: none
     std::int64_t m_untilUs = 0; // the first instant of the ledger that is not shown; 0: all is
     std::optional<AccountRecord> m_record;

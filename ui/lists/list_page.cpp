@@ -1,5 +1,6 @@
 #include "ui/lists/list_page.h"
 
+#include "ui/exports/export_dialog.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/tables/amount_sums.h"
 #include "ui/widgets/tables/record_view.h"
@@ -28,6 +29,7 @@ ListPage::ListPage(Session* session, ListSpec spec)
     connect(session, &Session::changed, this, &ListPage::refreshIfShown);
     connect(session, &Session::stateChanged, this, &ListPage::updateState);
     connect(m_actions, &ActionBar::triggered, this, &ListPage::trigger);
+    connect(m_header.exportButton, &Button::clicked, this, &ListPage::exportList);
 }
 
 ListPage::~ListPage()
@@ -185,6 +187,16 @@ void ListPage::focusContent()
 void ListPage::showColumnsBelow(const QWidget* anchor)
 {
     m_table->columnMenu()->popup(anchor->mapToGlobal(QPoint(0, anchor->height())));
+}
+
+void ListPage::exportList()
+{
+    std::optional<TableExport> list = listExport(id(), word(), *m_spec.source, m_model->query(), m_spec.columns());
+    if (!list || (m_filterBar && !filterField()->error().isEmpty()))
+        return focusFilter();
+    if (m_spec.adjustExport)
+        m_spec.adjustExport(*list);
+    exportCsv(this, *m_session, *list);
 }
 
 void ListPage::open(const QString& recordId)

@@ -14,6 +14,8 @@
 
 namespace tekil::ui {
 
+struct TableExport;
+
 struct ListSpec {
     enum class Reading : std::uint8_t { FromFirstShow, FromSignIn, EvenWhileHidden };
 
@@ -30,6 +32,7 @@ struct ListSpec {
     bool selectsMany = false;
     int listWidth = 0; // if set, the detail view takes the rest of the page instead of the window's inspector
     Reading reading = Reading::FromFirstShow;
+    std::function<void(TableExport&)> adjustExport = {}; // replaces cells that are only for display
 };
 
 class ListPage : public DeskPage {
@@ -55,6 +58,7 @@ public:
     void open(const QString& recordId) override;
 
     void showColumnsBelow(const QWidget* anchor);
+    void exportList(); // all rows that match the filter
     QString filter() const;
     const PageHeader& header() const { return m_header; }
     RecordTable* table() const { return m_table; }

@@ -15,6 +15,7 @@ struct PageHeader {
     QHBoxLayout* row;
     Label *title, *subtitle;
     Button* columns;
+    Button* exportButton; // the page connects it
 };
 
 } // namespace tekil::ui

@@ -15,6 +15,10 @@ TabbedPage::TabbedPage()
     column->addWidget(m_header.widget);
     column->addWidget(m_tabs);
     column->addWidget(m_pages, 1);
+    connect(m_header.exportButton, &Button::clicked, this, [this] {
+        if (auto* list = qobject_cast<ListPage*>(current()))
+            list->exportList();
+    });
 }
 
 void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
@@ -35,6 +39,7 @@ void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
         m_pages->setCurrentIndex(tab);
         m_inspectors->setCurrentIndex(tab);
         m_header.columns->setVisible(qobject_cast<ListPage*>(current()) != nullptr);
+        m_header.exportButton->setHidden(m_header.columns->isHidden());
         if (!m_tabs->hasFocus())
             focusContent();
         Q_EMIT statusChanged();

@@ -64,6 +64,11 @@ Query retryableQuery(MessageList list, const QString& filter, int limit)
     return query.order(u"oldest"_s).value(u":limit"_s, limit).build();
 }
 
+void adjustMessageExport(TableExport& table)
+{
+    table.setColumn(u"next"_s, ColumnKind::Time, [](const Row& row) { return qint64{messageFrom(row).nextUs}; });
+}
+
 std::optional<QVector<Query>> MessageSource::queriesFor(const PageRequest& request) const
 {
     const MessageFilter filter = parseMessageFilter(request.query.filter);

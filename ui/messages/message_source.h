@@ -2,12 +2,14 @@
 #pragma once
 
 #include "ui/db/list_source.h"
+#include "ui/exports/table_export.h"
 
 namespace tekil::ui::messages {
 
 enum class MessageList : std::uint8_t { Parked, Waiting };
 
 QVector<Column> parkedColumns();
+void adjustMessageExport(TableExport& table);
 QVector<Column> waitingColumns();
 
 // The first `limit` messages that match a valid filter and that a retry would change. The first column is the id.

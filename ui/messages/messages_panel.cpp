@@ -17,7 +17,8 @@ MessagesPanel::MessagesPanel(Session* session, MessageList list)
                          .order = list == MessageList::Parked ? Qt::DescendingOrder : Qt::AscendingOrder,
                          .syntax = messageFilterSyntax(),
                          .actions = {u"retry"_s, u"retryAll"_s, u"discard"_s},
-                         .selectsMany = true}),
+                         .selectsMany = true,
+                         .adjustExport = adjustMessageExport}),
       m_list(list)
 {
     addKey(u"R"_s, u"retry"_s);

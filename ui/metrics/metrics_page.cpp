@@ -1,5 +1,7 @@
 #include "ui/metrics/metrics_page.h"
 
+#include "ui/exports/export_dialog.h"
+#include "ui/metrics/alarm_export.h"
 #include "ui/metrics/chart_export.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
@@ -27,9 +29,10 @@ MetricsPage::MetricsPage(Session* session, QWidget* parent)
         m_breakdown->addItem(QString(), charts::codeOf(breakdown));
     m_breakdown->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_save->setLineIcon(Icon::Export);
+    m_exportAlarms->setLineIcon(Icon::Export);
     m_save->setMenu(new QMenu(this));
     m_save->menu()->addActions({m_savePng, m_saveCsv});
-    for (QWidget* control : QWidgetList{m_zoomOut, m_range, m_breakdown, m_save})
+    for (QWidget* control : QWidgetList{m_zoomOut, m_range, m_breakdown, m_save, m_exportAlarms})
         head()->addWidget(control);
     for (QWidget* panel : QWidgetList{m_charts, m_alarms, m_thresholds}) {
         m_tabs->add({});
@@ -60,6 +63,7 @@ void MetricsPage::connectControls()
     connect(m_savePng, &QAction::triggered, this,
             [this] { save(u"png"_s, chartsPng(*m_charts->grid(), rangeText())); });
     connect(m_saveCsv, &QAction::triggered, this, [this] { save(u"csv"_s, chartsCsv(m_history)); });
+    connect(m_exportAlarms, &Button::clicked, this, [this] { exportCsv(this, *session(), alarmExport()); });
     connect(m_dismiss, &Button::clicked, m_saveFailure, &QWidget::hide);
 }
 
@@ -128,6 +132,8 @@ void MetricsPage::updateControls()
     const bool showsCharts = m_tabs->currentIndex() == ChartsTab;
     for (QWidget* control : QWidgetList{m_range, m_breakdown, m_save})
         control->setVisible(showsCharts);
+    m_exportAlarms->setText(tr("Export"));
+    m_exportAlarms->setVisible(m_tabs->currentIndex() == AlarmsTab);
     m_zoomOut->setVisible(showsCharts && !m_zooms.isEmpty());
     m_save->setEnabled(m_history.range.seconds() > 0);
 }

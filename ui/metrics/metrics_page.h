@@ -53,6 +53,7 @@ private:
     AlarmsPanel* m_alarms;
     ThresholdsPanel* m_thresholds;
     Button *m_zoomOut, *m_save;
+    Button* m_exportAlarms = new Button({});
     QAction *m_savePng, *m_saveCsv;
     charts::RangeBox* m_range;
     QComboBox* m_breakdown;

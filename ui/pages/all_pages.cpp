@@ -2,6 +2,7 @@
 #include "ui/pages/all_pages.h"
 
 #include "ui/actions/approvals_page.h"
+#include "ui/audit/audit_page.h"
 #include "ui/engine/engines_page.h"
 #include "ui/ledger/accounts_page.h"
 #include "ui/messages/messages_page.h"
@@ -10,16 +11,23 @@
 #include "ui/payments/payments_page.h"
 #include "ui/reconciliation/reconciliation_page.h"
 #include "ui/recovery/unknown_page.h"
+#include "ui/reports/reports_page.h"
 
 namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
-    return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
-            pageMaker<messages::MessagesPage>(), pageMaker<engine::EnginesPage>(),
-            pageMaker<metrics::MetricsPage>()};
+    return {pageMaker<overview::OverviewPage>(),
+            pageMaker<recovery::UnknownPage>(),
+            pageMaker<actions::ApprovalsPage>(),
+            pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<payments::PaymentsPage>(),
+            pageMaker<ledger::AccountsPage>(),
+            pageMaker<messages::MessagesPage>(),
+            pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>(),
+            pageMaker<reports::ReportsPage>(),
+            audit::makeAuditPage};
 }
 
 } // namespace tekil::ui

@@ -48,7 +48,8 @@ PaymentsPanel::PaymentsPanel(Session* session)
                          .syntax = payments::paymentSyntax<unknownFilter>(unknownFilterOffers),
                          .actions = {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s},
                          .selectsMany = true,
-                         .reading = ListSpec::Reading::FromSignIn}),
+                         .reading = ListSpec::Reading::FromSignIn,
+                         .adjustExport = adjustUnknownExport}),
       m_risk(new RiskLine), m_causes(new CauseList), m_order(new Button({}))
 {
     column()->insertWidget(1, m_risk);

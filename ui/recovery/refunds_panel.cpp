@@ -2,6 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/db/short_list_source.h"
+#include "ui/exports/table_export.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_words.h"
@@ -49,6 +50,19 @@ QVector<Column> columns()
             {u"refund"_s, RefundsPanel::tr("Refund ID"), ColumnKind::Key, 130}};
 }
 
+QVector<Query> listQueries()
+{
+    return {statement(sql::console::recovery::refunds, {{u":limit"_s, 1'000}})};
+}
+
+void adjustExport(TableExport& table)
+{
+    table.setColumn(u"next"_s, ColumnKind::Time, [](const Row& row) {
+        return row.boolean(HasInquiry) && !row.isNull(Due) ? QVariant(qint64{row.int64(Due)}) : QVariant();
+    });
+    table.useField(u"payment"_s, ColumnKind::Id, Payment, RefundsPanel::tr("Payment"));
+}
+
 RecordRow recordOf(const Row& row, std::int64_t nowUs)
 {
     QString next = RefundsPanel::tr("Contact the provider");
@@ -66,13 +80,14 @@ RecordRow recordOf(const Row& row, std::int64_t nowUs)
 } // namespace
 
 RefundsPanel::RefundsPanel(Session* session)
-    : ListPage(session, {.id = u"refunds"_s,
-                         .columns = columns,
-                         .source = new ShortListSource(
-                             session, [] { return QVector{statement(sql::console::recovery::refunds)}; },
-                             [session](const Row& row) { return recordOf(row, session->serverNowUs()); }),
-                         .detail = new payments::PaymentInspector(session),
-                         .actions = kResolutions + QStringList{u"request"_s}})
+    : ListPage(session,
+               {.id = u"refunds"_s,
+                .columns = columns,
+                .source = new ShortListSource(
+                    session, listQueries, [session](const Row& row) { return recordOf(row, session->serverNowUs()); }),
+                .detail = new payments::PaymentInspector(session),
+                .actions = kResolutions + QStringList{u"request"_s},
+                .adjustExport = adjustExport})
 {
     connect(spec().source, &ListSource::received, this, [this](const Answer& answer) { m_rows = answer.rows.front(); });
     start();

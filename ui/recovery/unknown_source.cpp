@@ -89,6 +89,14 @@ std::optional<Query> UnknownSource::idsQuery(int most) const
     return list->order(u"oldest"_s).value(u":as_of"_s, 0).value(u":limit"_s, most).build();
 }
 
+void adjustUnknownExport(TableExport& table)
+{
+    table.useField(u"last"_s, ColumnKind::Time, 16);
+    table.setColumn(u"again"_s, ColumnKind::Time,
+                    [](const Row& row) { return row.boolean(11) ? QVariant(qint64{row.int64(13)}) : QVariant(); });
+    table.useField(u"with"_s, ColumnKind::Person, 14);
+}
+
 std::optional<QVector<Query>> UnknownSource::queriesFor(const PageRequest& request) const
 {
     const bool byTime = request.query.sortColumn == kByTime;

@@ -3,6 +3,7 @@
 
 #include "ui/db/list_query.h"
 #include "ui/db/list_source.h"
+#include "ui/exports/table_export.h"
 #include "ui/recovery/unknown_reading.h"
 
 #include <optional>
@@ -16,6 +17,7 @@ inline const QString kByTime = QStringLiteral("created"), kByAmount = QStringLit
                      kByRisk = QStringLiteral("risk");
 
 QVector<Column> unknownColumns();
+void adjustUnknownExport(TableExport& table);
 
 // What the list shows, what is counted and what an act on all of it takes.
 struct Narrowed {

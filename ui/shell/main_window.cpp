@@ -43,7 +43,8 @@ int railGroupOf(const QString& page)
     static const QVector<QStringList> groups{{u"overview"_s},
                                              {u"unknown"_s, u"approvals"_s, u"reconciliation"_s},
                                              {u"payments"_s, u"accounts"_s, u"messages"_s},
-                                             {u"engines"_s, u"metrics"_s, u"audit"_s}};
+                                             {u"engines"_s, u"metrics"_s},
+                                             {u"reports"_s, u"audit"_s}};
     for (int i = 0; i < groups.size(); ++i)
         if (groups.at(i).contains(page))
             return i;
@@ -131,7 +132,8 @@ void MainWindow::makePage(int index)
 {
     if (index == m_makers.size())
         return begin();
-    addPage(m_makers.at(index)(m_session.get()));
+    if (DeskPage* made = m_makers.at(index)(m_session.get())) // null: not for this role
+        addPage(made);
     QTimer::singleShot(0, m_frame, [this, index] { makePage(index + 1); });
 }
 

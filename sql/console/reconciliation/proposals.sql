@@ -7,4 +7,4 @@ select s.proposal_id, s.proposed_us, s.amount_minor, s.currency, s.exponent, s.r
   from console.settlement_proposal s
  where s.state = 'proposed'
  order by s.proposal_id desc
- limit 500
+ limit :limit

@@ -63,6 +63,12 @@ QVector<Column> caseColumns()
     return columns;
 }
 
+void adjustCaseExport(TableExport& table)
+{
+    table.useField(u"with"_s, ColumnKind::Person, 13);
+    table.useField(u"payment"_s, ColumnKind::Id, 12, QCoreApplication::translate("CaseColumns", "Payment"));
+}
+
 std::optional<QVector<Query>> CaseSource::queriesFor(const PageRequest& request) const
 {
     const std::optional<CaseScope> scope = caseScopeOf(request.query.filter);

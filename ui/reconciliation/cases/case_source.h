@@ -3,6 +3,7 @@
 
 #include "ui/db/list_query.h"
 #include "ui/db/list_source.h"
+#include "ui/exports/table_export.h"
 
 namespace tekil::ui::reconciliation {
 
@@ -12,6 +13,7 @@ QString filterOf(CaseScope scope);
 std::optional<CaseScope> caseScopeOf(const QString& filter);
 
 QVector<Column> caseColumns();
+void adjustCaseExport(TableExport& table);
 
 class CaseSource : public ListSource {
     Q_OBJECT

@@ -34,7 +34,8 @@ CasesPanel::CasesPanel(Session* session)
                          .scopes = {filterOf(CaseScope::Open), filterOf(CaseScope::Overdue), filterOf(CaseScope::Mine),
                                     filterOf(CaseScope::Resolved)},
                          .actions = {u"take"_s, u"note"_s, u"handOver"_s},
-                         .reading = ListSpec::Reading::FromSignIn})
+                         .reading = ListSpec::Reading::FromSignIn,
+                         .adjustExport = adjustCaseExport})
 {
     addKey(u"T"_s, u"take"_s);
     addKey(u"O"_s, u"note"_s);

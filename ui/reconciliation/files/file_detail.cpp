@@ -1,6 +1,7 @@
 // Its lists are read when their tab is opened: a file may have a million lines.
 #include "ui/reconciliation/files/file_detail.h"
 
+#include "ui/exports/export_dialog.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/proof_block.h"
 #include "ui/reconciliation/files/reason_words.h"
@@ -98,6 +99,7 @@ void FileDetail::build()
     column->addWidget(m_pages, 1);
     m_acts->add(u"payment"_s, {});
     m_acts->add(u"release"_s, {});
+    m_acts->add(u"export"_s, {})->setLineIcon(Icon::Export);
     column->addWidget(m_acts);
 }
 
@@ -227,13 +229,30 @@ void FileDetail::showActs()
     m_acts->setReason(isHeld && !role.isEmpty()               ? role
                       : isHeld && !session()->state().reads() ? tr("Not connected. Actions are unavailable.")
                                                               : QString());
-    m_acts->setVisible(isList || isHeld);
+    m_acts->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
+    m_acts->setVisible(m_tabs->currentIndex() != ProofTab || isHeld);
+}
+
+void FileDetail::exportRows()
+{
+    static const QHash<int, std::pair<FileRows, QString>> lists{{LinesTab, {FileRows::Lines, u"file_lines"_s}},
+                                                                {OpenTab, {FileRows::Open, u"file_open"_s}},
+                                                                {RejectsTab, {FileRows::Rejects, u"file_rejects"_s}}};
+    const auto [what, id] = lists.value(m_tabs->currentIndex());
+    if (std::optional<TableExport> list = listExport(id, m_tabs->tabText(m_tabs->currentIndex()),
+                                                     *m_sources.at(at(what)), m_models.at(at(what))->query(),
+                                                     columnsOf(what))) {
+        list->filter.prepend(u"file:"_s);
+        exportCsv(this, *session(), *list);
+    }
 }
 
 void FileDetail::act(const QString& id)
 {
     if (id == u"release"_s)
         Q_EMIT releaseWanted();
+    else if (id == u"export"_s)
+        exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
         Q_EMIT recordWanted(u"payments"_s, payment);
 }
@@ -247,6 +266,7 @@ void FileDetail::retranslate()
     m_tabs->setTabText(LinesTab, tr("Lines"));
     m_tabs->setTabText(RejectsTab, tr("Rejected"));
     m_toRequest->setText(tr("Show request"));
+    m_acts->button(u"export"_s)->setText(tr("Export"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
     m_acts->button(u"release"_s)->setText(tr("Request approval…"));
     if (m_record) {

@@ -45,6 +45,7 @@ Q_SIGNALS:
 private:
     void build();
     void makeTables();
+    void exportRows();
     QVector<Query> queries() const override { return fileQueries(recordId().toLongLong()); }
     void received(const Answer& got) override;
     void showRecord();

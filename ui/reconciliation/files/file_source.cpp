@@ -40,6 +40,11 @@ QVector<Column> fileColumns()
     return columns;
 }
 
+void adjustFileExport(TableExport& table)
+{
+    table.useField(u"day"_s, ColumnKind::Text, 4);
+}
+
 std::optional<QVector<Query>> FileSource::queriesFor(const PageRequest& request) const
 {
     ListQuery list(sql::console::reconciliation::files);

@@ -3,12 +3,14 @@
 
 #include "ui/db/list_query.h"
 #include "ui/db/list_source.h"
+#include "ui/exports/table_export.h"
 
 namespace tekil::ui::reconciliation {
 
 inline const QString kAllFiles = QStringLiteral("all"), kOpenFiles = QStringLiteral("open");
 
 QVector<Column> fileColumns();
+void adjustFileExport(TableExport& table);
 
 class FileSource : public ListSource {
     Q_OBJECT

@@ -15,7 +15,8 @@ FilesPanel::FilesPanel(Session* session)
                          .source = new FileSource(session),
                          .detail = new FileDetail(session),
                          .sortColumn = u"imported"_s,
-                         .scopes = {kAllFiles, kOpenFiles}})
+                         .scopes = {kAllFiles, kOpenFiles},
+                         .adjustExport = adjustFileExport})
 {
     connect(detail(), &FileDetail::releaseWanted, this, [this, session] {
         const FileRecord& file = *detail()->record();

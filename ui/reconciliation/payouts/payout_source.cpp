@@ -34,6 +34,11 @@ QVector<Column> payoutColumns()
     return columns;
 }
 
+void adjustPayoutExport(TableExport& table)
+{
+    table.useField(u"day"_s, ColumnKind::Text, 1);
+}
+
 std::optional<QVector<Query>> PayoutSource::queriesFor(const PageRequest& request) const
 {
     ListQuery list(sql::console::reconciliation::payouts);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/db/list_source.h"
+#include "ui/exports/table_export.h"
 
 namespace tekil::ui::reconciliation {
 
@@ -10,6 +11,7 @@ inline const QString kAllPayouts = QStringLiteral("all"), kAwaitedPayouts = QStr
                      kWrongPayouts = QStringLiteral("wrong");
 
 QVector<Column> payoutColumns();
+void adjustPayoutExport(TableExport& table);
 
 class PayoutSource : public ListSource {
     Q_OBJECT

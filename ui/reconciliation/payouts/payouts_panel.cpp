@@ -15,7 +15,8 @@ PayoutsPanel::PayoutsPanel(Session* session)
                          .source = new PayoutSource(session),
                          .detail = new PayoutDetail(session),
                          .sortColumn = u"day"_s,
-                         .scopes = {kAllPayouts, kAwaitedPayouts, kWrongPayouts}})
+                         .scopes = {kAllPayouts, kAwaitedPayouts, kWrongPayouts},
+                         .adjustExport = adjustPayoutExport})
 {
     connect(detail(), &PayoutDetail::takingBackWanted, this, [this, session] {
         requestTakingBack(session, *detail()->record(), this, [this](const QString&) { refreshNow(); });

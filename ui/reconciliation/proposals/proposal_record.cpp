@@ -41,7 +41,7 @@ QVector<Column> proposalColumns()
 
 Query proposalsQuery()
 {
-    return statement(sql::console::reconciliation::proposals);
+    return statement(sql::console::reconciliation::proposals, {{QStringLiteral(":limit"), 500}});
 }
 
 QVector<Proposal> proposalsOf(const Rows& rows)

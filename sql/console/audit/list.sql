@@ -1,0 +1,34 @@
+-- A page of the audit log by (at, entry_id).
+select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.subject, l.facts::text, l.client_action_id::text
+  from console.audit_log l
+ where true
+{{where}}
+{{after}}
+{{order}}
+ limit :limit
+--@ where entry
+   and l.entry_id = :entry_id::bigint
+--@ where person
+   and l.actor like :person
+--@ where action
+   and l.act like :action
+--@ where object
+   and l.subject like :object
+--@ where text
+   and (l.subject ilike :text or l.actor ilike :text or l.act ilike :text)
+--@ where from
+   and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
+--@ where until
+   and l.at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint
+--@ after older
+   and (l.at, l.entry_id) < (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::bigint)
+--@ after older_or_same
+   and (l.at, l.entry_id) <= (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::bigint)
+--@ after newer
+   and (l.at, l.entry_id) > (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::bigint)
+--@ after newer_or_same
+   and (l.at, l.entry_id) >= (timestamptz 'epoch' + interval '1 microsecond' * :cursor_us::bigint, :cursor_id::bigint)
+--@ order newest
+ order by l.at desc, l.entry_id desc
+--@ order oldest
+ order by l.at, l.entry_id

@@ -1,0 +1,4 @@
+-- The number of rows that an export will have. The export's own statement takes the place of "exported".
+select count(*) from (
+exported
+) x

@@ -1,0 +1,2 @@
+-- Audits an export, and returns the outcome.
+select console.record_export(:subject::text, :format::text, :filter::jsonb, :rows::bigint) ->> 'outcome'

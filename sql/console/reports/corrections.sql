@@ -1,0 +1,9 @@
+-- Refunds and write-offs that were posted in a period.
+select c.posted_us, c.kind, c.transaction_id::text, c.invoice_id, c.case_id, c.currency, c.exponent,
+       case when c.kind <> 'write_off' then c.amount_minor end, case when c.kind = 'write_off' then c.amount_minor end,
+       c.reason_code, c.requested_by, c.approved_by
+  from console.ledger_correction c
+ where c.posted_at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
+   and c.posted_at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint
+ order by c.posted_at, c.transaction_id
+ limit :limit

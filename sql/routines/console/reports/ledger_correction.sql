@@ -1,0 +1,28 @@
+-- needs: console/version
+-- Posted refunds and write-offs, with their requester and approvers. A merchant's refund has no request. Amounts are
+-- negative for a refund that failed after it was posted, and for money that arrived beyond what was expected.
+create view console.ledger_correction as
+select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) * 1000000)::bigint as posted_us,
+       p.operation_id, p.invoice_id, k.case_id, e.currency, c.exponent,
+       case t.kind when 'reversal' then e.credited when 'refund_failure' then - e.credited else e.cleared end as amount_minor,
+       r.request_id, r.reason_code, coalesce(o.login, f.requested_by, t.posted_by) as requested_by,
+       (select string_agg(a.login, ', ' order by d.at)
+          from tekil.action_decision d join tekil.operator a on a.operator_id = d.decided_by
+         where d.request_id = r.request_id and d.decision = 'approve') as approved_by
+  from tekil.ledger_transaction t
+ cross join lateral (
+       select min(x.currency) as currency, (sum(x.amount_minor) filter (where x.amount_minor > 0))::bigint as credited,
+              coalesce(sum(x.amount_minor) filter (where a.purpose = 'clearing'), 0)::bigint as cleared
+         from tekil.ledger_entry x join tekil.account a on a.account_id = x.account_id
+        where x.transaction_id = t.transaction_id) e
+  join tekil.currency c on c.code = e.currency
+  left join tekil.refund f on f.refund_id = t.transaction_id
+  left join tekil.action_request asked on asked.refund_id = t.transaction_id
+  left join tekil.action_request r
+         on r.request_id = coalesce(asked.request_id, substring(t.posted_by from '^request ([0-9a-f-]{36})$')::uuid)
+  left join tekil.operator o on o.operator_id = r.requested_by
+  left join tekil.reconciliation_case k
+         on k.case_id = case when r.kind in ('write_off', 'book_difference') then r.object_id::bigint end
+  left join tekil.payment p on p.operation_id = coalesce(t.operation_id, k.operation_id)
+ where t.kind in ('reversal', 'refund_failure', 'write_off');
+grant select on console.ledger_correction to tekil_support, tekil_auditor, tekil_admin;

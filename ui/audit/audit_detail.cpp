@@ -1,0 +1,186 @@
+#include "ui/audit/audit_detail.h"
+
+#include "core/base/json.h"
+#include "sql_console.h"
+#include "ui/audit/audit_filter.h"
+#include "ui/audit/audit_source.h"
+#include "ui/widgets/text/format.h"
+
+#include <QClipboard>
+#include <QGridLayout>
+#include <QGuiApplication>
+#include <QRegularExpression>
+#include <QScrollArea>
+
+namespace tekil::ui::audit {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+using Values = QMap<QString, QString>;
+
+// Names nested values by their path: "filter.text". Numbers keep their digits, which QJsonDocument would round.
+void flatten(const JsonValue& value, const QString& path, Values& into)
+{
+    const QString prefix = path.isEmpty() ? path : path + u'.';
+    if (value.isObject()) {
+        for (const auto& [name, member] : value.members)
+            flatten(member, prefix + QString::fromStdString(name), into);
+    } else if (value.isArray()) {
+        for (std::size_t i = 0; i < value.items.size(); ++i)
+            flatten(value.items.at(i), prefix + QString::number(i + 1), into);
+    } else if (value.isBool()) {
+        into.insert(path, value.boolean ? u"true"_s : u"false"_s);
+    } else if (!value.isNull()) {
+        into.insert(path, QString::fromStdString(value.text));
+    }
+}
+
+// Removes "before" or "after" from the facts and returns its values.
+Values takeSide(Values& facts, const QString& side)
+{
+    Values values;
+    for (const QString& name : facts.keys())
+        if (name.section(u'.', 0, 0) == side)
+            values.insert(name.section(u'.', 1), facts.take(name));
+    return values;
+}
+
+// A label wraps only between words, and ids and URLs have none.
+Label* wrappingLabel(QString text, QFont::Weight weight, Ink ink)
+{
+    static const QRegularExpression longWord(u"(\\S{14})(?=\\S)"_s);
+    auto* label = new Label(text.isEmpty() ? u"–"_s : text.replace(longWord, u"\\1\u200b"_s), Face::Second, weight,
+                            ink);
+    label->setWordWrap(true);
+    return label;
+}
+
+} // namespace
+
+AuditDetail::AuditDetail(Session* session)
+    : RecordInspector(session), m_head(new RecordHead), m_grid(new QGridLayout), m_actions(new ActionBar)
+{
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(px(16), px(12), px(16), px(16));
+    column->addLayout(m_grid);
+    column->addStretch(1);
+    m_grid->setHorizontalSpacing(px(12));
+    m_grid->setVerticalSpacing(px(6));
+    for (int i = 0; i < 3; ++i)
+        m_grid->setColumnStretch(i, 1);
+    body()->addWidget(m_head);
+    body()->addWidget(scrolled(content), 1);
+    body()->addWidget(m_actions);
+    for (const QString& action : {u"person"_s, u"object"_s, u"copy"_s})
+        m_actions->add(action, {});
+    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
+    connect(m_actions, &ActionBar::triggered, this, [this](const QString& action) {
+        if (m_entry && action == u"copy"_s)
+            QGuiApplication::clipboard()->setText(m_entry->text(Facts));
+        else if (m_entry)
+            Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
+    });
+    AuditDetail::retranslate();
+}
+
+QVector<Query> AuditDetail::queries() const
+{
+    ListQuery list(sql::console::audit::list);
+    return {list.where(u"entry"_s, {{u":entry_id"_s, recordId().toLongLong()}}).value(u":limit"_s, 1).build()};
+}
+
+void AuditDetail::received(const Answer& answer)
+{
+    if (answer.rows.front().isEmpty()) {
+        m_entry.reset();
+        return showNotice(tr("This audit entry does not exist."), {});
+    }
+    const Row& entry = answer.rows.front().front();
+    const bool isShown = m_entry && m_entry->int64(EntryId) == entry.int64(EntryId)
+                         && m_entry->isNull(Number) == entry.isNull(Number);
+    m_entry = entry;
+    if (isShown)
+        showBody();
+    else
+        showEntry(entry);
+}
+
+void AuditDetail::addHeading(const QStringList& texts)
+{
+    for (int i = 0; i < texts.size(); ++i) {
+        auto* label = new Label(texts.at(i), Face::Body, QFont::Bold);
+        label->setContentsMargins(0, px(12), 0, 0);
+        m_grid->addWidget(label, m_lines, i);
+    }
+    ++m_lines;
+}
+
+void AuditDetail::addLine(const QString& name, const QStringList& values, bool isChanged)
+{
+    m_grid->addWidget(wrappingLabel(name, QFont::Normal, Ink::Second), m_lines, 0, Qt::AlignTop);
+    for (int i = 0; i < values.size(); ++i)
+        m_grid->addWidget(wrappingLabel(values.at(i), isChanged ? QFont::Bold : QFont::Normal, Ink::First), m_lines,
+                          i + 1, 1, values.size() == 1 ? 2 : 1, Qt::AlignTop);
+    ++m_lines;
+}
+
+void AuditDetail::showEntry(const Row& entry)
+{
+    constexpr int kMostLines = 200;
+    while (const QLayoutItem* item = m_grid->takeAt(0)) {
+        delete item->widget();
+        delete item;
+    }
+    m_lines = 0;
+    const bool isSealed = !entry.isNull(Number);
+    m_head->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
+                              : StateWord{Shape::Processing, tr("Not sealed yet"), {}},
+                     isSealed ? tr("entry %1").arg(entry.int64(Number)) : QString(),
+                     entry.text(Action),
+                     formatter().full(entry.int64(AtUs)),
+                     {}});
+    const QString kind = entry.text(ActorKind);
+    addLine(tr("Person"), {entry.text(Actor)});
+    addLine(tr("Source"), {kind == u"person"_s   ? tr("Operator")
+                           : kind == u"engine"_s ? tr("Engine")
+                                                 : tr("Command line")});
+    addLine(tr("Object"), {entry.text(Subject)});
+    if (!entry.isNull(ActionId))
+        addLine(tr("Action ID"), {entry.text(ActionId)});
+    Values facts;
+    if (const auto json = parseJson(entry.text(Facts).toStdString()))
+        flatten(*json, {}, facts);
+    else
+        facts.insert({}, entry.text(Facts));
+    const Values before = takeSide(facts, u"before"_s);
+    const Values after = takeSide(facts, u"after"_s);
+    Values both = before;
+    both.insert(after);
+    if (!both.isEmpty())
+        addHeading({tr("Changes"), tr("Before"), tr("After")});
+    for (const QString& name : both.keys().mid(0, kMostLines))
+        addLine(name, {before.value(name), after.value(name)}, before.value(name) != after.value(name));
+    if (!facts.isEmpty())
+        addHeading({tr("Details")});
+    for (const QString& name : facts.keys().mid(0, kMostLines))
+        addLine(name, {facts.value(name)});
+    if (std::max(both.size(), facts.size()) > kMostLines)
+        addLine(u"…"_s, {tr("Copy the details to see the rest.")});
+    showBody();
+}
+
+void AuditDetail::retranslate()
+{
+    m_actions->button(u"person"_s)->setText(tr("Same person"));
+    m_actions->button(u"object"_s)->setText(tr("Same object"));
+    m_actions->button(u"copy"_s)->setText(tr("Copy details"));
+    if (m_entry)
+        showEntry(*m_entry);
+    else
+        showNotice(tr("No audit entry selected."), tr("Select one in the list."));
+}
+
+} // namespace tekil::ui::audit

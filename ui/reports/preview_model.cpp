@@ -1,0 +1,46 @@
+#include "ui/reports/preview_model.h"
+
+#include "ui/exports/column_totals.h"
+#include "ui/widgets/text/format.h"
+
+namespace tekil::ui::reports {
+
+PreviewModel::PreviewModel(const TableExport& table, const Rows& rows, QObject* parent)
+    : RecordModel(parent), m_columns(table.columns), m_isComplete(rows.size() <= kMaxRows),
+      m_reportRows(static_cast<int>(std::min<qsizetype>(rows.size(), kMaxRows)))
+{
+    ColumnTotals totals(table);
+    for (const Row& row : rows.first(m_reportRows)) {
+        m_rows << table.cells(row);
+        totals.add(m_rows.back());
+    }
+    const Formatter inZone(formatter().language(), table.zone); // the table would use the window's zone
+    for (qsizetype i = 0; i < m_columns.size(); ++i) {
+        Column& column = m_columns[i];
+        if (column.kind == ColumnKind::Time) {
+            column.kind = ColumnKind::Text;
+            column.whole = true;
+            for (QVariantList& cells : m_rows)
+                if (const qint64 us = cells.at(i).toLongLong(); cells.at(i).isValid())
+                    cells[i] = QString(inZone.date(us) + u' ' + inZone.shortTime(us));
+        }
+        const int usual = column.kind == ColumnKind::Text && !column.whole ? 150 : 64;
+        column.width = std::max(usual, (static_cast<int>(column.title.size()) * 7) + 28);
+        if (column.id == u"name")
+            column.width = 300;
+    }
+    if (m_isComplete)
+        m_rows << totals.rows();
+    // A total that is too large is a text, which a money column would show as zero.
+    for (QVariantList& cells : m_rows)
+        for (qsizetype i = 0; i < m_columns.size(); ++i)
+            if (m_columns.at(i).kind == ColumnKind::Money && cells.at(i).typeId() == QMetaType::QString)
+                cells[i].clear();
+}
+
+int PreviewModel::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+} // namespace tekil::ui::reports

@@ -1,0 +1,30 @@
+#include "ui/widgets/text/day.h"
+
+#include <QDateTime>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+
+QDate parseDay(const QString& text, QDate today)
+{
+    const QString word = text.trimmed().toLower();
+    if (word == u"today"_s || word == u"bugün"_s)
+        return today;
+    if (word == u"yesterday"_s || word == u"dün"_s)
+        return today.addDays(-1);
+    const QDate day = QDate::fromString(word, word.contains(u'.') ? u"d.M.yyyy"_s : u"yyyy-MM-dd"_s);
+    return day.year() >= 1970 ? day : QDate();
+}
+
+QDate dayAt(std::int64_t us, const QTimeZone& zone)
+{
+    return QDateTime::fromMSecsSinceEpoch(us / 1'000, zone).date();
+}
+
+std::int64_t dayStartUs(QDate day, const QTimeZone& zone)
+{
+    return day.startOfDay(zone).toMSecsSinceEpoch() * 1'000;
+}
+
+} // namespace tekil::ui
