@@ -61,7 +61,7 @@ function(tekil_tests need noun)
 endfunction()
 
 # The rules of the house, one script each, and the proof that each rule can fail.
-foreach(script layers sources paths selftest)
+foreach(script layers sources paths wording selftest)
   add_test(NAME lint.${script} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
   set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 60)
 endforeach()

@@ -57,7 +57,7 @@ void printNotes(const FileReport& report)
         if (!finding.holds || !finding.declared.empty() || ++count > kMostNotes)
             continue;
         const std::string place = finding.physicalLine > 0 ? "line " + std::to_string(finding.physicalLine) + ": " : "";
-        std::printf("  note: %s%s\n", place.c_str(), finding.what.c_str());
+        std::printf("  note: %s%s\n", place.c_str(), finding.what.text.c_str());
     }
     if (count > kMostNotes)
         std::printf("  and %lld more notes\n", static_cast<long long>(count - kMostNotes));
@@ -85,13 +85,13 @@ void tell(const FileReport& report)
                 std::string(nameOf(report.completeness)).c_str());
     for (const Finding& finding : report.findings)
         if (!finding.holds)
-            std::printf("  line %lld: %s%s\n", static_cast<long long>(finding.physicalLine), finding.what.c_str(),
+            std::printf("  line %lld: %s%s\n", static_cast<long long>(finding.physicalLine), finding.what.text.c_str(),
                         finding.declared.empty()
                             ? ""
                             : (": declared " + finding.declared + ", computed " + finding.computed).c_str());
     printNotes(report);
     for (const RejectedRecord& reject : report.firstRejects)
-        std::printf("  line %lld rejected: %s\n", static_cast<long long>(reject.physicalLine), reject.why.c_str());
+        std::printf("  line %lld rejected: %s\n", static_cast<long long>(reject.physicalLine), reject.why.text.c_str());
     if (const auto more = report.rejected - static_cast<std::int64_t>(report.firstRejects.size()); more > 0)
         std::printf("  and %lld more rejected\n", static_cast<long long>(more));
     for (const SettlementLine& line : report.firstLines)

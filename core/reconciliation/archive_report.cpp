@@ -1,5 +1,7 @@
 #include "core/reconciliation/archive_report.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <algorithm>
 
 namespace tekil::reconciliation {
@@ -63,6 +65,7 @@ void addCounts(FileReport& archive, const FileReport& member)
     archive.read += member.read;
     archive.lines += member.lines;
     archive.skipped += member.skipped;
+    archive.failed += member.failed;
     archive.rejected += member.rejected;
     archive.provisional += member.provisional;
     for (const auto& [kind, count] : member.kinds)
@@ -77,12 +80,12 @@ void addSamples(FileReport& archive, const FileReport& member, const ReadingOpti
         if (archive.firstLines.size() < options.firstLines)
             archive.firstLines.push_back(line);
     for (RejectedRecord reject : member.firstRejects) {
-        reject.why = member.member + ": " + reject.why;
+        reject.why = reason("within", member.member, reject.why);
         if (archive.firstRejects.size() < options.firstRejects)
             archive.firstRejects.push_back(std::move(reject));
     }
     for (Finding finding : member.findings) {
-        finding.what = member.member + ": " + finding.what;
+        finding.what = reason("within", member.member, finding.what);
         if (archive.findings.size() < kMostFindings)
             archive.findings.push_back(std::move(finding));
     }
@@ -116,10 +119,10 @@ void addMember(FileReport& archive, const FileReport& member, const ReadingOptio
     for (const auto& [currency, sums] : member.sums)
         if (!addSums(archive.sums[currency], sums)) {
             archive.proof = ProofState::Contradicted;
-            sound = Error{ErrorCode::Refused, "the archive's " + currency + " total is too large"};
+            sound = failure(ErrorCode::Refused, reason("archive_total_overflow", currency));
         }
     if (!sound && archive.refusal.empty())
-        archive.refusal = member.member + ": " + sound.error().detail;
+        archive.refusal = reason("within", member.member, sound.error());
 }
 
 Sha256 archiveHash(std::vector<Sha256> members)

@@ -2,6 +2,7 @@
 
 #include "core/base/digest_stream.h"
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/workbook/workbook.h"
 
 #include <sys/stat.h>
@@ -21,9 +22,9 @@ namespace {
 constexpr std::size_t kPiece = 65'536;
 constexpr std::string_view kCompoundFile = "\xD0\xCF\x11\xE0";
 
-Error refused(std::string why)
+Error refused(Reason why)
 {
-    return Error{ErrorCode::Refused, std::move(why)};
+    return failure(ErrorCode::Refused, std::move(why));
 }
 
 // pread until the piece is full or the file ends.
@@ -36,7 +37,7 @@ Result<std::size_t> readAt(int fd, std::span<char> target, std::int64_t offset)
         if (got < 0 && errno == EINTR)
             continue;
         if (got < 0)
-            return Error{ErrorCode::IoFailed, std::string("the file cannot be read: ") + std::strerror(errno)};
+            return failure(ErrorCode::IoFailed, reason("file_unreadable", std::strerror(errno)));
         if (got == 0)
             break;
         have += static_cast<std::size_t>(got);
@@ -103,7 +104,7 @@ Result<bool> GzipSource::fill()
 Result<std::size_t> GzipSource::read(std::span<char> target)
 {
     if (!m_isSet)
-        return Error{ErrorCode::IoFailed, "gzip cannot be read: no memory"};
+        return failure(ErrorCode::IoFailed, reason("gzip_out_of_memory"));
     m_stream.next_out = reinterpret_cast<Bytef*>(target.data());
     m_stream.avail_out = static_cast<uInt>(target.size());
     while (m_stream.avail_out == target.size() && !m_ended) {
@@ -112,7 +113,7 @@ Result<std::size_t> GzipSource::read(std::span<char> target)
             return more.error();
         if (!*more) {
             if (m_inMember)
-                return refused("the gzip file is cut");
+                return refused(reason("gzip_truncated"));
             m_ended = true;
             break;
         }
@@ -124,7 +125,7 @@ Result<std::size_t> GzipSource::read(std::span<char> target)
         if (done == Z_STREAM_END)
             m_inMember = false;
         else if (done != Z_OK && done != Z_BUF_ERROR)
-            return refused(std::string("the gzip file is damaged: ") + (m_stream.msg ? m_stream.msg : "bad data"));
+            return refused(reason("gzip_damaged", (m_stream.msg ? m_stream.msg : "bad data")));
     }
     const std::size_t got = target.size() - m_stream.avail_out;
     if (const auto spent = m_budget.spend(got); !spent)
@@ -154,7 +155,7 @@ std::string shownName(std::string name)
 Result<std::size_t> listMembers(OpenContainer& container, const std::shared_ptr<ZipArchive>& archive)
 {
     if (!archive->isConsistent())
-        return refused("the zip archive is damaged");
+        return refused(reason("zip_damaged"));
     std::vector<ZipEntry> files;
     for (const ZipEntry& entry : archive->files())
         if (!isMetadata(entry.name)) {
@@ -162,7 +163,7 @@ Result<std::size_t> listMembers(OpenContainer& container, const std::shared_ptr<
             container.members.push_back(shownName(entry.name));
         }
     if (files.empty())
-        return refused("the zip archive has no files");
+        return refused(reason("zip_empty"));
     container.kind = ContainerKind::Zip;
     container.member = container.members.front();
     container.openPart = [archive, files](std::size_t index) { return archive->read(files[index]); };
@@ -222,11 +223,11 @@ Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits, const
 {
     struct stat found{};
     if (fstat(fd, &found) != 0 || !S_ISREG(found.st_mode))
-        return refused("it is no regular file");
+        return refused(reason("not_regular_file"));
     if (found.st_size == 0)
-        return refused("the file is empty");
+        return refused(reason("file_empty"));
     if (found.st_size > limits.fileBytes)
-        return refused("the file is larger than " + std::to_string(limits.fileBytes) + " bytes");
+        return refused(reason("file_too_large", limits.fileBytes));
     OpenContainer container;
     Sha256Stream hash;
     std::vector<char> piece(kPiece);
@@ -247,9 +248,9 @@ Result<OpenContainer> openContainer(int fd, const ContainerLimits& limits, const
     }
     container.fileSha256 = hash.take();
     if (isEncrypted)
-        return refused("the workbook is protected by a password; save a copy without one");
+        return refused(reason("workbook_encrypted"));
     if (head.starts_with(kCompoundFile))
-        return refused("it is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV");
+        return refused(reason("workbook_xls"));
     if (head.starts_with("PK\x03\x04") || head.starts_with("PK\x05\x06"))
         return openZip(fd, std::move(container), limits, sheet);
     if (head.starts_with("\x1F\x8B")) {
@@ -269,7 +270,7 @@ Result<std::size_t> findSheet(const OpenContainer& workbook, const std::string& 
     if (found == sheets.end() && std::count_if(sheets.begin(), sheets.end(), isAlike) == 1)
         found = std::find_if(sheets.begin(), sheets.end(), isAlike);
     if (found == sheets.end())
-        return refused("the workbook has no visible sheet \"" + name + "\"; its sheets are " + quotedNames(sheets));
+        return refused(reason("sheet_not_found", name, quotedNames(sheets)));
     return static_cast<std::size_t>(found - sheets.begin());
 }
 

@@ -1,6 +1,7 @@
 #include "core/reconciliation/date_rules.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <QDateTime>
 #include <QTimeZone>
@@ -152,13 +153,11 @@ Result<CivilTime> readTime(std::string_view cell, const std::string& pattern)
     while (fits && !left.empty())
         fits = takePart(text, left, text.size() < whole.size() && isDigit(whole[whole.size() - text.size() - 1]), time);
     if (!fits || !text.empty())
-        return Error{ErrorCode::RequestInvalid, "\"" + std::string(whole.substr(0, 40)) + "\" is not a valid date"};
+        return failure(ErrorCode::RequestInvalid, reason("date_invalid", whole.substr(0, 40)));
     if (!exists(time.date))
-        return Error{ErrorCode::RequestInvalid,
-                     "\"" + std::string(trimmed(cell).substr(0, 40)) + "\": the calendar has no such day"};
+        return failure(ErrorCode::RequestInvalid, reason("date_no_such_day", trimmed(cell).substr(0, 40)));
     if (time.hour > 23 || time.minute > 59 || time.second > 59)
-        return Error{ErrorCode::RequestInvalid,
-                     "\"" + std::string(trimmed(cell).substr(0, 40)) + "\": the day has no such time"};
+        return failure(ErrorCode::RequestInvalid, reason("date_no_such_time", trimmed(cell).substr(0, 40)));
     return time;
 }
 
@@ -170,10 +169,10 @@ Result<CivilTime> readTime(std::string_view text, const std::vector<std::string>
         if (time)
             return time;
         // "No such day" says more than "no date".
-        if (!last || time.error().detail.find("no such") != std::string::npos)
+        if (!last || reasonOf(time.error()).code.starts_with("date_no_such_"))
             last = time.error();
     }
-    return last.value_or(Error{ErrorCode::RequestInvalid, "the profile has no form of dates"});
+    return last.value_or(failure(ErrorCode::RequestInvalid, reason("setting_no_dates")));
 }
 
 std::int64_t utcUs(const CivilTime& time, int offsetSeconds)
@@ -188,7 +187,7 @@ Result<Zone> Zone::fromName(const std::string& name)
     // Qt would open whatever file the name leads to.
     if (name.find("..") != std::string::npos || name.starts_with('/')
         || !QTimeZone(QByteArray::fromStdString(name)).isValid())
-        return Error{ErrorCode::InvalidArgument, "\"" + name + "\" is no time zone"};
+        return failure(ErrorCode::InvalidArgument, reason("zone_invalid", name));
     Zone zone;
     zone.m_name = name;
     return zone;
@@ -260,11 +259,10 @@ Result<Interval> readPeriod(std::string_view text, const std::vector<std::string
     const auto from = readTime(text.substr(0, slash), instant);
     const auto to = readTime(slash == std::string_view::npos ? "" : text.substr(slash + 1), instant);
     if (!from || !to)
-        return Error{ErrorCode::RequestInvalid,
-                     "\"" + std::string(text.substr(0, 80)) + "\" is neither a day nor an interval"};
+        return failure(ErrorCode::RequestInvalid, reason("period_invalid", text.substr(0, 80)));
     const Interval period{utcUs(*from, from->offsetSeconds.value_or(0)), utcUs(*to, to->offsetSeconds.value_or(0))};
     if (period.fromUs > period.toUs)
-        return Error{ErrorCode::RequestInvalid, "an interval that ends before it begins"};
+        return failure(ErrorCode::RequestInvalid, reason("period_reversed"));
     return period;
 }
 

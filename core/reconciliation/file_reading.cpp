@@ -3,6 +3,7 @@
 #include "core/base/digest_stream.h"
 #include "core/reconciliation/archive_report.h"
 #include "core/reconciliation/profile_choice.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/sniff.h"
 #include "core/reconciliation/text_lines.h"
 
@@ -79,33 +80,32 @@ FileReport reportOf(const OpenContainer& container)
     return report;
 }
 
-Error within(const std::string& place, Error error)
+// Cancellation is not an error of that part of the file.
+Error within(const Error& error, Reason placed)
 {
-    if (error.code != ErrorCode::Draining)
-        error.detail = place + ": " + error.detail;
-    return error;
+    return error.code == ErrorCode::Draining ? error : failure(error.code, std::move(placed));
 }
 
 // One stream of content: a whole file, a member of an archive, or a sheet.
 struct Content {
     ByteSource& source;
     std::int64_t recordsBefore = 0, bytesBefore = 0;
-    std::vector<std::string> notes = {};
+    std::vector<Reason> notes = {};
 };
 
 Result<Profile> profileFor(std::string_view head, const ReadingOptions& options, ContainerKind kind)
 {
     const bool isSheet = kind == ContainerKind::Workbook;
     if (head.empty())
-        return Error{ErrorCode::Refused, isSheet ? "the sheet is empty" : "the file is empty"};
+        return failure(ErrorCode::Refused, isSheet ? reason("sheet_empty") : reason("file_empty"));
     if (head.starts_with("PK\x03\x04") || head.starts_with("\x1F\x8B"))
-        return Error{ErrorCode::Refused, "a workbook or archive inside an archive cannot be read; unpack it first"};
+        return failure(ErrorCode::Refused, reason("nested_archive"));
     const auto found = chooseProfile(head, options, isSheet);
     if (!found)
         return found.error();
     Profile profile = **found;
     if (isSheet && profile.format != FileFormat::Csv)
-        return Error{ErrorCode::Refused, "the profile " + profile.name + " does not read tables"};
+        return failure(ErrorCode::Refused, reason("profile_not_for_tables", profile.name));
     profile.typedCells = isSheet;
     return profile;
 }
@@ -127,14 +127,14 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
 
     Counting counting(report, options, sink, content.recordsBefore);
     Proof proof(profile->roundingMinor);
-    for (const std::string& note : content.notes)
+    for (const Reason& note : content.notes)
         proof.note(0, note);
     const auto reader = makeReader(*profile, counting, proof);
     Sha256Stream hash;
     const auto total = report.container == ContainerKind::Plain ? std::optional(report.fileBytes) : std::nullopt;
     while (!piece.empty()) {
         if (options.goesOn && !options.goesOn(content.bytesBefore + report.contentBytes, total))
-            return Error{ErrorCode::Draining, "the reading was ended"};
+            return Error{ErrorCode::Draining, "reading was cancelled"};
         hash.add(piece);
         report.contentBytes += static_cast<std::int64_t>(piece.size());
         if (const auto done = reader->read(piece); !done)
@@ -150,6 +150,7 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     report.separator = reader->separator();
     report.unknownColumns = reader->unknownColumns();
     report.refusal = proof.refusal();
+    report.failed = proof.failedRows();
     report.proof = proof.state();
     report.completeness = proof.completeness();
     report.period = proof.period();
@@ -166,12 +167,12 @@ Result<FileReport> readWorkbook(const OpenContainer& workbook, const ReadingOpti
         return source.error();
     Content content{.source = **source};
     for (const std::string& other : choice->others)
-        content.notes.push_back("the sheet \"" + other + "\" is not part of this import");
+        content.notes.push_back(reason("sheet_not_imported", other));
     FileReport report = reportOf(workbook);
     report.sheet = workbook.sheets[choice->index];
     auto read = readContent(content, report, options, sink);
     if (!read)
-        return within("sheet \"" + report.sheet + "\"", read.error());
+        return within(read.error(), reason("in_sheet", report.sheet, read.error()));
     return read;
 }
 
@@ -185,17 +186,16 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
         const std::string& name = container.members[index];
         const auto source = container.openPart(index);
         if (!source)
-            return within(name, source.error());
+            return within(source.error(), reason("within", name, source.error()));
         if (options.onMember)
             options.onMember(index);
         const Content content{.source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes};
         auto member = readContent(content, reportOf(container), ofMember, sink);
         if (!member)
-            return within(name, member.error());
+            return within(member.error(), reason("within", name, member.error()));
         if (index > 0 && member->profile != archive.profile)
-            return Error{ErrorCode::Refused, "the archive's files need different profiles: " + container.member + " ("
-                                                 + archive.profile + ") and " + name + " (" + member->profile
-                                                 + "); import them separately"};
+            return failure(ErrorCode::Refused,
+                           reason("archive_mixed_profiles", container.member, archive.profile, name, member->profile));
         member->member = name;
         hashes.push_back(member->contentSha256);
         addMember(archive, *member, options);
@@ -214,7 +214,7 @@ Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sin
     if (container->kind == ContainerKind::Workbook)
         return readWorkbook(*container, options, sink);
     if (!options.sheet.empty())
-        return Error{ErrorCode::Refused, "a sheet was named, but the file is not an .xlsx workbook"};
+        return failure(ErrorCode::Refused, reason("sheet_without_workbook"));
     if (container->members.size() > 1)
         return readArchive(*container, options, sink);
     FileReport report = reportOf(*container);

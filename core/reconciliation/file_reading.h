@@ -1,6 +1,7 @@
 // Reads one file from its bytes to its proof, and tells what was found. The same for a preview and for an import.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/container.h"
 #include "core/reconciliation/readers/reader.h"
 
@@ -40,12 +41,13 @@ struct FileReport {
     std::string dialect;
     std::int64_t read = 0, lines = 0, skipped = 0, rejected = 0; // read = lines + skipped + rejected
     std::map<std::string, std::int64_t> kinds, skips;            // lines by kind, skipped records by reason
+    std::int64_t failed = 0; // skipped rows whose status says that no money moved
     std::int64_t provisional = 0;                                // lines whose money has not moved yet
     ProofState proof = ProofState::Unproved;
     Completeness completeness = Completeness::Unknown;
     std::optional<Interval> period; // that the file says it covers
     std::vector<Finding> findings;
-    std::string refusal; // why the lines cannot be trusted as read, such as an unmapped status column
+    Reason refusal; // why the lines cannot be trusted as read, such as an unmapped status column
     std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
     std::map<std::string, CurrencySums> sums;
     std::vector<SettlementLine> firstLines;

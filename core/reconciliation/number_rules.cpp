@@ -1,6 +1,7 @@
 #include "core/reconciliation/number_rules.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -10,11 +11,11 @@ namespace {
 
 constexpr std::size_t kMostDigits = 48; // longer is no amount in any currency
 
-Error invalid(std::string_view text, const char* why)
+Error invalid(std::string_view text, Reason why)
 {
     constexpr std::size_t kShown = 40;
     std::string shown(text.substr(0, kShown));
-    return Error{ErrorCode::AmountInvalid, "\"" + shown + "\" is not a valid amount: " + why};
+    return failure(ErrorCode::AmountInvalid, reason("amount_invalid", shown, std::move(why)));
 }
 
 bool isDigit(char c)
@@ -101,23 +102,23 @@ Result<std::string> plainDecimal(std::string_view cell, const NumberRules& rules
 {
     std::string_view text = withoutTokens(trimmed(cell), rules.tokens);
     if (text.empty())
-        return invalid(cell, "it is empty");
+        return invalid(cell, reason("number_empty"));
     if (text.size() > 2 * kMostDigits)
-        return invalid(cell, "it is too long");
+        return invalid(cell, reason("number_too_long"));
     bool negative = false;
     if (!takeSign(text, rules, negative))
-        return invalid(cell, "it has two signs");
+        return invalid(cell, reason("number_two_signs"));
     std::string out;
     if (text.size() > 1 && text.front() == rules.decimal && isDigit(text[1]) && !rules.minorUnits)
         out = "0";
     else if (text.empty() || !isDigit(text.front()))
-        return invalid(cell, "it does not begin with a digit");
+        return invalid(cell, reason("number_no_digit"));
     else if (!takeWhole(text, rules, out))
-        return invalid(cell, "its digits are not in groups of three");
+        return invalid(cell, reason("number_grouping"));
     const std::size_t first = out.find_first_not_of('0');
     if (out.size() > 1 && out.front() == '0') {
         if (!rules.leadingZeros)
-            return invalid(cell, "it begins with a zero");
+            return invalid(cell, reason("number_leading_zero"));
         out.erase(0, first == std::string::npos ? out.size() - 1 : first);
     }
     if (!text.empty() && text.front() == rules.decimal && !rules.minorUnits) {
@@ -128,7 +129,7 @@ Result<std::string> plainDecimal(std::string_view cell, const NumberRules& rules
             text.remove_prefix(1);
         }
         if (decimals.empty() && !rules.openDecimals)
-            return invalid(cell, "no digit stands after the decimal mark");
+            return invalid(cell, reason("number_no_decimals"));
         if (!decimals.empty())
             out += "." + decimals;
     }
@@ -137,14 +138,14 @@ Result<std::string> plainDecimal(std::string_view cell, const NumberRules& rules
         if (power.front() == '+' || power.front() == '-')
             power.remove_prefix(1);
         if (power.empty() || power.size() > 3 || !std::all_of(power.begin(), power.end(), isDigit))
-            return invalid(cell, "its exponent is none");
+            return invalid(cell, reason("number_exponent"));
         out += text;
         text = {};
     }
     if (!text.empty())
-        return invalid(cell, "it has an unexpected character or separator");
+        return invalid(cell, reason("number_character"));
     if (out.size() > kMostDigits)
-        return invalid(cell, "it is too long");
+        return invalid(cell, reason("number_too_long"));
     return negative ? "-" + out : out;
 }
 
@@ -157,12 +158,15 @@ Result<Money> readMoney(std::string_view text, const NumberRules& rules, Currenc
                            ? minorFromDecimal(*decimal + "e-" + std::to_string(rules.impliedDecimals),
                                               currency.exponent())
                            : minorFromDecimal(*decimal, rules.minorUnits ? 0 : currency.exponent());
-    if (!minor)
-        return Error{minor.error().code, "\"" + std::string(trimmed(text)) + "\" is not an amount in "
-                                             + std::string(currency.code()) + ": " + minor.error().detail};
+    if (!minor) {
+// The text is a valid decimal, so it can only be too large or too precise.
+        const ErrorCode code = minor.error().code;
+        Reason why = code == ErrorCode::AmountOverflow ? reason("amount_overflow") : reason("amount_too_precise");
+        return failure(code, reason("amount_not_in_currency", trimmed(text), currency.code(), std::move(why)));
+    }
     // The lowest int64 has no counterpart, and no file has it.
     if (*minor == INT64_MIN)
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return failure(ErrorCode::AmountOverflow, reason("amount_overflow"));
     return Money(*minor, currency);
 }
 

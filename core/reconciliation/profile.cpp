@@ -1,11 +1,11 @@
 #include "core/reconciliation/profile.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <toml++/toml.h>
 
 #include <algorithm>
-#include <sstream>
 
 namespace tekil::reconciliation {
 
@@ -48,7 +48,7 @@ std::string columnKey(const std::string& text)
 // Reads one table strictly: what is wrong is named with its line, and so is what nobody asked for.
 class Table {
 public:
-    Table(const toml::table& table, std::string& wrong) : m_table(table), m_wrong(wrong) {}
+    Table(const toml::table& table, Reason& wrong) : m_table(table), m_wrong(wrong) {}
 
     ~Table() = default;
     Table(const Table&) = delete;
@@ -68,14 +68,14 @@ public:
         if (const auto value = node->value_exact<T>())
             target = *value;
         else
-            wrong(*node, std::string(key) + " has another type");
+            wrong(*node, reason("setting_wrong_type", key));
     }
     void readInt(std::string_view key, int& target, int most)
     {
         std::int64_t value = target;
         read(key, value);
         if (value < 0 || value > most)
-            wrong(*m_table.get(key), std::string(key) + " is out of its bounds");
+            wrong(*m_table.get(key), reason("setting_out_of_range", key));
         else
             target = static_cast<int>(value);
     }
@@ -89,7 +89,7 @@ public:
             if (const auto text = item.value_exact<std::string>())
                 out.push_back(fold ? columnKey(*text) : *text);
             else
-                wrong(item, std::string(key) + " must be a text or a list of texts");
+                wrong(item, reason("setting_not_text", key));
         };
         if (const toml::array* list = node->as_array())
             for (const toml::node& item : *list)
@@ -102,25 +102,25 @@ public:
     {
         const toml::node* node = take(key);
         if (node && !node->is_table())
-            wrong(*node, std::string(key) + " must be a table");
+            wrong(*node, reason("setting_not_table", key));
         return node ? node->as_table() : nullptr;
     }
-    void wrong(const toml::node& node, const std::string& what)
+    void wrong(const toml::node& node, const Reason& what)
     {
         if (m_wrong.empty())
-            m_wrong = "line " + std::to_string(node.source().begin.line) + ": " + what;
+            m_wrong = reason("at_line", node.source().begin.line, what);
     }
-    void wrong(const std::string& what) { wrong(static_cast<const toml::node&>(m_table), what); }
+    void wrong(const Reason& what) { wrong(static_cast<const toml::node&>(m_table), what); }
     void done()
     {
         for (const auto& [key, node] : m_table)
             if (std::find(m_taken.begin(), m_taken.end(), key.str()) == m_taken.end())
-                wrong(node, "\"" + std::string(key.str()) + "\" is not known");
+                wrong(node, reason("setting_unknown", key.str()));
     }
 
 private:
     const toml::table& m_table;
-    std::string& m_wrong;
+    Reason& m_wrong;
     std::vector<std::string> m_taken;
 };
 
@@ -138,22 +138,22 @@ void choose(Table& table, std::string_view key, Value& target,
             return;
         }
     }
-    table.wrong("\"" + word + "\" is no " + std::string(key));
+    table.wrong(reason("setting_invalid", word, key));
 }
 
-void readNumber(const toml::table& source, Profile& profile, std::string& wrong)
+void readNumber(const toml::table& source, Profile& profile, Reason& wrong)
 {
     Table table(source, wrong);
     NumberRules& number = profile.number;
     std::string decimal(1, number.decimal);
     table.read("decimal", decimal);
     if (decimal != "." && decimal != ",")
-        table.wrong("decimal must be \".\" or \",\"");
+        table.wrong(reason("setting_decimal"));
     else
         number.decimal = decimal.front();
     number.grouping = table.words("grouping", false);
     if (std::find(number.grouping.begin(), number.grouping.end(), decimal) != number.grouping.end())
-        table.wrong("grouping and decimal are the same mark");
+        table.wrong(reason("setting_same_marks"));
     number.tokens = table.words("tokens", false);
     table.read("trailing_minus", number.trailingMinus);
     table.read("parentheses", number.parentheses);
@@ -178,7 +178,7 @@ bool isReference(Role role)
     return std::find(kReferences.begin(), kReferences.end(), role) != kReferences.end();
 }
 
-void readColumns(const toml::table& source, Profile& profile, std::string& wrong)
+void readColumns(const toml::table& source, Profile& profile, Reason& wrong)
 {
     Table table(source, wrong);
     for (std::size_t role = 0; role < kRoles; ++role) {
@@ -192,7 +192,7 @@ void readColumns(const toml::table& source, Profile& profile, std::string& wrong
             if (const auto role = roleOf(name))
                 roles->push_back(*role);
             else
-                table.wrong(std::string(key) + ": there is no column \"" + name + "\"");
+                table.wrong(reason("setting_unknown_column", key, name));
         }
     }
     for (const std::string& name : table.words("key", false)) {
@@ -200,12 +200,12 @@ void readColumns(const toml::table& source, Profile& profile, std::string& wrong
         if (role && isReference(*role) && !profile.columns[static_cast<std::size_t>(*role)].empty())
             profile.key.push_back(*role);
         else
-            table.wrong("key: \"" + name + "\" is no column of references here");
+            table.wrong(reason("setting_key_column", name));
     }
     table.done();
 }
 
-void readKinds(const toml::table& source, Profile& profile, std::string& wrong)
+void readKinds(const toml::table& source, Profile& profile, Reason& wrong)
 {
     Table table(source, wrong);
     for (const auto& [key, node] : source) {
@@ -213,14 +213,14 @@ void readKinds(const toml::table& source, Profile& profile, std::string& wrong)
         if (key.str() == "other" || key.str() == "without_gross")
             continue;
         if (!kind) {
-            table.wrong(node, "\"" + std::string(key.str()) + "\" is no kind of line");
+            table.wrong(node, reason("setting_unknown_kind", key.str()));
             continue;
         }
         for (const std::string& word : table.words(key.str(), false)) {
             if (word.ends_with('*'))
                 profile.kindPrefixes.emplace_back(folded(word), *kind);
             else if (profile.kinds.emplace(wordOf(word), *kind).first->second != *kind)
-                table.wrong(node, "\"" + word + "\" stands for two kinds");
+                table.wrong(node, reason("setting_two_kinds", word));
         }
     }
     for (const auto& [key, kind] :
@@ -229,11 +229,11 @@ void readKinds(const toml::table& source, Profile& profile, std::string& wrong)
         table.read(key, name);
         *kind = lineKindOf(name);
         if (!name.empty() && !*kind)
-            table.wrong("\"" + name + "\" is no kind of line");
+            table.wrong(reason("setting_unknown_kind", name));
     }
 }
 
-void readReversedKinds(const toml::table& source, Profile& profile, std::string& wrong)
+void readReversedKinds(const toml::table& source, Profile& profile, Reason& wrong)
 {
     Table table(source, wrong);
     for (const auto& [key, node] : source) {
@@ -242,7 +242,7 @@ void readReversedKinds(const toml::table& source, Profile& profile, std::string&
         if (from && to)
             profile.reversedKinds.emplace(*from, *to);
         else
-            table.wrong(node, "reversed_kinds needs a kind of line on both sides");
+            table.wrong(node, reason("setting_reversed_kinds"));
     }
 }
 
@@ -259,7 +259,7 @@ void readIgnored(Table& table, Profile& profile)
     profile.currencyLabels = table.words("currency_labels", true);
 }
 
-void readControl(const toml::table& source, Profile& profile, std::string& wrong)
+void readControl(const toml::table& source, Profile& profile, Reason& wrong)
 {
     Table table(source, wrong);
     ControlRule rule;
@@ -278,7 +278,7 @@ void readControl(const toml::table& source, Profile& profile, std::string& wrong
     rule.prefix = folded(rule.prefix);
     table.read("ends", rule.ends);
     if (rule.equals.empty() && rule.prefix.empty())
-        table.wrong("a control needs equals or prefix");
+        table.wrong(reason("setting_control_match"));
     for (std::size_t field = 0; field < ControlRule::kFields; ++field) {
         const toml::node* node = table.take(kFieldNames[field]);
         if (!node)
@@ -288,7 +288,7 @@ void readControl(const toml::table& source, Profile& profile, std::string& wrong
         else if (const auto name = node->value_exact<std::string>())
             rule.fields[field].column = columnKey(*name);
         else
-            table.wrong(*node, std::string(kFieldNames[field]) + " must be a cell's number or a column's name");
+            table.wrong(*node, reason("setting_cell_or_column", kFieldNames[field]));
     }
     table.done();
     profile.controls.push_back(std::move(rule));
@@ -302,7 +302,7 @@ void readRecords(Table& table, Profile& profile)
             if (code && Currency::fromCode(*code))
                 profile.currencyNames.emplace(upperCase(key.str()), *code);
             else
-                table.wrong(node, "\"" + std::string(key.str()) + "\" must name a currency's code");
+                table.wrong(node, reason("setting_currency_code", key.str()));
         }
     }
     if (const toml::table* zones = table.table("zones")) {
@@ -312,7 +312,7 @@ void readRecords(Table& table, Profile& profile)
             if (seconds && *seconds >= -kMost && *seconds <= kMost)
                 profile.zones.emplace(upperCase(key.str()), static_cast<int>(*seconds));
             else
-                table.wrong(node, "a zone is an offset in seconds");
+                table.wrong(node, reason("setting_zone_offset"));
         }
     }
     const toml::node* controls = table.take("control");
@@ -320,15 +320,15 @@ void readRecords(Table& table, Profile& profile)
         return;
     const toml::array* list = controls->as_array();
     if (!list) {
-        table.wrong(*controls, "controls are written as [[control]]");
+        table.wrong(*controls, reason("setting_control_syntax"));
         return;
     }
-    std::string wrong;
+    Reason wrong;
     for (const toml::node& item : *list)
         if (const toml::table* control = item.as_table())
             readControl(*control, profile, wrong);
-    if (!wrong.empty() && wrong.find(": ") != std::string::npos)
-        table.wrong(*controls, wrong.substr(wrong.find(": ") + 2));
+    if (!wrong.empty())
+        table.wrong(*controls, wrong.args.back()); // without its own line number
 }
 
 void readFile(Table& table, Profile& profile)
@@ -351,21 +351,21 @@ void readFile(Table& table, Profile& profile)
         if (const auto charset = charsetOf(name))
             profile.charsets.push_back(*charset);
         else
-            table.wrong("\"" + name + "\" is no charset that is read");
+            table.wrong(reason("setting_charset", name));
     }
     table.read("zone", profile.zone);
     if (!Zone::fromName(profile.zone))
-        table.wrong("\"" + profile.zone + "\" is no time zone");
+        table.wrong(reason("zone_invalid", profile.zone));
     std::string cutOff = "00:00";
     table.read("cut_off", cutOff);
     if (const auto minute = readCutOff(cutOff))
         profile.cutOffMinute = *minute;
     else
-        table.wrong("cut_off is a time of the day such as \"23:00\"");
+        table.wrong(reason("setting_cut_off"));
     std::string separator(1, profile.separator);
     table.read("separator", separator);
     if (separator.size() != 1 || std::string_view(",;|\t").find(separator) == std::string_view::npos)
-        table.wrong("separator must be one of , ; | and a tab");
+        table.wrong(reason("setting_separator"));
     else
         profile.separator = separator.front();
     table.read("quotes", profile.quotes);
@@ -379,7 +379,7 @@ void readFile(Table& table, Profile& profile)
     table.read("payouts_balance", profile.payoutsBalance);
     table.read("rounding_minor", profile.roundingMinor);
     if (profile.roundingMinor < 0 || profile.roundingMinor > 1)
-        table.wrong("rounding_minor is 0 or 1 a line");
+        table.wrong(reason("setting_rounding"));
 }
 
 void readMoneyRules(Table& table, Profile& profile)
@@ -396,7 +396,7 @@ void readMoneyRules(Table& table, Profile& profile)
         if (const auto known = Currency::fromCode(currency))
             profile.currency = *known;
         else
-            table.wrong("\"" + currency + "\" is no currency");
+            table.wrong(reason("setting_currency", currency));
     }
     profile.dates = table.words("dates", false);
     profile.debitWords = table.words("debit_words", true);
@@ -412,23 +412,23 @@ void checkWhole(Table& table, const Profile& profile)
         return;
     const auto has = [&](Role role) { return !profile.columns[static_cast<std::size_t>(role)].empty(); };
     if (profile.required.empty())
-        table.wrong("columns.required must name what makes a header one of this profile");
+        table.wrong(reason("setting_required_empty"));
     for (const Role role : profile.required)
         if (!has(role))
-            table.wrong("columns.required names " + std::string(nameOf(role)) + ", which has no column");
+            table.wrong(reason("setting_required_unmapped", nameOf(role)));
     if (!profile.currency && !has(Role::Currency))
-        table.wrong("it says neither currency nor a column of currencies");
+        table.wrong(reason("setting_no_currency"));
     if (!has(Role::Type) && !profile.otherKind)
-        table.wrong("it has no column type, so kinds.other must say what a line is");
+        table.wrong(reason("setting_no_type"));
     if (has(Role::OriginalGross) != has(Role::OriginalCurrency))
-        table.wrong("original_gross and original_currency belong together");
+        table.wrong(reason("setting_original_pair"));
     const bool twoColumns = has(Role::GrossDebit) || has(Role::GrossCredit);
     if (profile.sign == SignRule::DebitCredit ? !twoColumns : !has(Role::Gross))
-        table.wrong("the columns of its sign rule are missing");
+        table.wrong(reason("setting_sign_columns"));
     if (profile.sign == SignRule::Letter && !has(Role::Direction))
-        table.wrong("sign = \"letter\" needs a column direction");
+        table.wrong(reason("setting_direction_column"));
     if (profile.dates.empty())
-        table.wrong("it has no form of dates");
+        table.wrong(reason("setting_no_dates"));
 }
 
 } // namespace
@@ -473,13 +473,13 @@ Result<Profile> readProfile(const std::string& text, const std::string& name)
     try {
         source = toml::parse(text);
     } catch (const toml::parse_error& error) {
-        std::ostringstream where;
-        where << name << ": line " << error.source().begin.line << ": " << error.description();
-        return Error{ErrorCode::InvalidArgument, where.str()};
+        const Reason why = reason("toml_invalid", error.description());
+        return failure(ErrorCode::InvalidArgument,
+                       reason("within", name, reason("at_line", error.source().begin.line, why)));
     }
     Profile profile;
     profile.name = name;
-    std::string wrong;
+    Reason wrong;
     Table table(source, wrong);
     readFile(table, profile);
     readMoneyRules(table, profile);
@@ -497,7 +497,7 @@ Result<Profile> readProfile(const std::string& text, const std::string& name)
     if (wrong.empty())
         checkWhole(table, profile);
     if (!wrong.empty())
-        return Error{ErrorCode::InvalidArgument, name + ": " + wrong};
+        return failure(ErrorCode::InvalidArgument, reason("within", name, wrong));
     return profile;
 }
 

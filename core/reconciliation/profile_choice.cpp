@@ -1,5 +1,6 @@
 #include "core/reconciliation/profile_choice.h"
 
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/sniff.h"
 #include "core/reconciliation/table_fit.h"
 
@@ -38,8 +39,7 @@ SheetProbe probeSheet(const OpenContainer& workbook, std::size_t index, const Re
     const auto own = profile.sheet.empty() ? Result<std::size_t>(index) : findSheet(workbook, profile.sheet);
     probe.fits = own && *own == index;
     if (!probe.fits)
-        probe.error = Error{ErrorCode::Refused, "the profile " + profile.name + " reads only the sheet \""
-                                                    + profile.sheet + "\"; name this sheet to import it"};
+        probe.error = failure(ErrorCode::Refused, reason("sheet_not_in_profile", profile.name, profile.sheet));
     return probe;
 }
 
@@ -62,15 +62,14 @@ Result<std::size_t> onlyFittingSheet(const OpenContainer& workbook, const std::v
     if (fitting.size() == 1)
         return lastFitting;
     if (fitting.size() > 1)
-        return Error{ErrorCode::Refused, "several sheets can be imported: " + quotedNames(fitting)
-                                             + "; choose one at a time (--sheet NAME)"};
+        return failure(ErrorCode::Refused, reason("sheet_ambiguous", quotedNames(fitting)));
     if (filled.empty())
-        return Error{ErrorCode::Refused, "the workbook's visible sheets are empty"};
+        return failure(ErrorCode::Refused, reason("sheets_empty"));
     if (filled.size() == 1 && hasProfile)
         return firstFilled; // its reader names the missing columns
-    const std::string cause = "sheet \"" + filled.front() + "\": " + probes[firstFilled].error->detail;
-    return Error{ErrorCode::Refused,
-                 filled.size() == 1 ? cause : "none of the sheets " + quotedNames(filled) + " can be read; " + cause};
+    const Reason cause = reason("in_sheet", filled.front(), *probes[firstFilled].error);
+    return failure(ErrorCode::Refused,
+                   filled.size() == 1 ? cause : reason("sheets_unreadable", quotedNames(filled), cause));
 }
 
 // Whether a shipped profile of schema 27 recognized such a file. If none did, a custom profile reads it as before.

@@ -1,6 +1,7 @@
 #include "core/reconciliation/profile_store.h"
 
 #include "core/reconciliation/line_batch.h"
+#include "core/reconciliation/reasons.h"
 #include "sql_queries.h"
 
 #include <algorithm>
@@ -50,6 +51,7 @@ Result<int> judgeProfiles(db::Connection& connection)
         params.add(rows->text(row, 0)).add(rows->int64(row, 1));
         params.add(profile ? std::optional(storable(profile->title)) : std::nullopt);
         params.add(profile ? std::nullopt : std::optional(storable(profile.error().detail)));
+        params.add(profile ? std::nullopt : reasonJson(reasonOf(profile.error())));
         if (const auto judged = connection.run(sql::settlement::judgeProfile, params); !judged)
             return judged.error();
     }

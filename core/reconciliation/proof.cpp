@@ -1,5 +1,7 @@
 #include "core/reconciliation/proof.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -117,7 +119,7 @@ void Proof::check(Finding finding)
         m_findings.pop_back();
 }
 
-void Proof::checkMinor(std::int64_t physicalLine, std::string what, std::int64_t declared, std::int64_t computed,
+void Proof::checkMinor(std::int64_t physicalLine, Reason what, std::int64_t declared, std::int64_t computed,
                        int exponent, std::int64_t roundingMinor)
 {
     std::int64_t difference = 0;
@@ -131,7 +133,7 @@ void Proof::checkMinor(std::int64_t physicalLine, std::string what, std::int64_t
                   .rounded = within && difference != 0});
 }
 
-void Proof::contradict(std::int64_t physicalLine, std::string what)
+void Proof::contradict(std::int64_t physicalLine, Reason what)
 {
     check(Finding{.physicalLine = physicalLine, .what = std::move(what), .declared = {}, .computed = {}});
 }
@@ -139,7 +141,7 @@ void Proof::contradict(std::int64_t physicalLine, std::string what)
 void Proof::covers(std::int64_t physicalLine, const Interval& period, bool ofEvents)
 {
     if (m_period && !(*m_period == period))
-        return contradict(physicalLine, "the file names two periods that it covers");
+        return contradict(physicalLine, reason("two_periods"));
     m_period = period;
     m_coversEvents = ofEvents;
 }
@@ -150,36 +152,36 @@ void Proof::comparePeriod()
         return;
     for (const std::optional<Event>& event : {m_first, m_last})
         if (event && (event->at < m_period->fromUs || event->at >= m_period->toUs))
-            return contradict(event->physicalLine, "a line outside of the period that the file covers");
+            return contradict(event->physicalLine, reason("outside_period"));
 }
 
-void Proof::partial(std::int64_t physicalLine, std::string what)
+void Proof::partial(std::int64_t physicalLine, Reason what)
 {
     m_partial = true;
     note(physicalLine, std::move(what));
 }
 
-void Proof::note(std::int64_t physicalLine, std::string what)
+void Proof::note(std::int64_t physicalLine, Reason what)
 {
     check(
         Finding{.physicalLine = physicalLine, .what = std::move(what), .declared = {}, .computed = {}, .holds = true});
 }
 
-void Proof::unchecked(std::int64_t physicalLine, const std::string& what)
+void Proof::unchecked(std::int64_t physicalLine, const Reason& what)
 {
-    note(physicalLine, "not checked: " + what);
+    note(physicalLine, reason("not_checked", what));
 }
 
-void Proof::uncovered(std::int64_t physicalLine, const std::string& what)
+void Proof::uncovered(std::int64_t physicalLine, const Reason& what)
 {
     m_uncovered = true;
     unchecked(physicalLine, what);
 }
 
-void Proof::refuse(std::int64_t physicalLine, const std::string& why)
+void Proof::refuse(std::int64_t physicalLine, const Reason& why)
 {
     if (m_refusal.empty())
-        m_refusal = "line " + std::to_string(physicalLine) + ": " + why;
+        m_refusal = reason("at_line", physicalLine, why);
 }
 
 void Proof::compare(const DeclaredTotals& declared)
@@ -191,23 +193,24 @@ void Proof::compare(const DeclaredTotals& declared)
     const int exponent = declared.currency ? declared.currency->exponent() : 0;
     // A provider that rounds each row may be off by one a row; a profile says so by its rounding.
     const std::int64_t rounding = m_rounding * std::max<std::int64_t>(sums.count, 1);
-    const std::string of = code.empty() ? "" : " " + code;
     m_counted = m_counted || declared.count.has_value();
     if (const std::int64_t count = code.empty() ? m_lines : sums.count; declared.count)
-        checkMinor(declared.physicalLine, "count" + of, *declared.count,
+        checkMinor(declared.physicalLine, code.empty() ? reason("count") : reason("count_in", code), *declared.count,
                    *declared.count == count + m_failedRows ? *declared.count : count, 0);
     struct Part {
-        const char* what;
+        Reason what;
         const std::optional<std::int64_t>& declared;
         std::int64_t computed;
     };
     for (const Part& part :
-         {Part{"gross", declared.gross, sums.gross}, Part{"gross credits", declared.grossCredit, sums.grossCredit},
-          Part{"gross debits", declared.grossDebit, sums.grossDebit}, Part{"fee", declared.fee, sums.fee},
-          Part{"fee credits", declared.feeCredit, sums.feeCredit}, Part{"fee debits", declared.feeDebit, sums.feeDebit},
-          Part{"net", declared.net, sums.net}})
+         {Part{reason("gross"), declared.gross, sums.gross},
+          Part{reason("gross_credits"), declared.grossCredit, sums.grossCredit},
+          Part{reason("gross_debits"), declared.grossDebit, sums.grossDebit},
+          Part{reason("fee"), declared.fee, sums.fee}, Part{reason("fee_credits"), declared.feeCredit, sums.feeCredit},
+          Part{reason("fee_debits"), declared.feeDebit, sums.feeDebit}, Part{reason("net"), declared.net, sums.net}})
         if (part.declared)
-            checkMinor(declared.physicalLine, part.what + of, *part.declared, part.computed, exponent, rounding);
+            checkMinor(declared.physicalLine, code.empty() ? part.what : reason("sum_in", part.what, code),
+                       *part.declared, part.computed, exponent, rounding);
 }
 
 void Proof::conclude(bool payoutsBalance)
@@ -220,13 +223,13 @@ void Proof::conclude(bool payoutsBalance)
     if (payoutsBalance) {
         for (const auto& [key, payout] : m_payouts)
             if (payout.isPaid)
-                checkMinor(payout.physicalLine, "payout " + key.substr(0, key.find('\n')), -payout.paid, payout.moved,
-                           payout.exponent, m_rounding);
+                checkMinor(payout.physicalLine, reason("payout_total", key.substr(0, key.find('\n'))), -payout.paid,
+                           payout.moved, payout.exponent, m_rounding);
         if (m_tooManyPayouts)
-            contradict(0, "more payouts in one file than can be proved");
+            contradict(0, reason("payouts_unchecked"));
     }
     if (m_overflow)
-        contradict(0, "a sum is beyond what an amount can hold");
+        contradict(0, reason("sum_overflow"));
     // A currency that no total names, in a file that declares totals by currency.
     const bool byCurrency = std::any_of(m_declared.begin(), m_declared.end(),
                                         [](const DeclaredTotals& d) { return d.currency.has_value(); });
@@ -235,7 +238,7 @@ void Proof::conclude(bool payoutsBalance)
             return d.currency && d.currency->code() == code;
         });
         if (byCurrency && !named && sums.count > 0)
-            checkMinor(m_declared.back().physicalLine, "gross " + code + ", which no total names", 0, sums.gross,
+            checkMinor(m_declared.back().physicalLine, reason("gross_undeclared", code), 0, sums.gross,
                        exponentOf(code));
     }
 }

@@ -1,6 +1,7 @@
 // A file's own proof: what it declares (totals, counts, balances) against what its lines add up to.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/date_rules.h"
 #include "core/reconciliation/settlement_line.h"
 
@@ -25,7 +26,7 @@ std::string_view nameOf(Completeness completeness);
 // One declaration and what was found.
 struct Finding {
     std::int64_t physicalLine = 0; // of the declaration
-    std::string what;              // "count TRY", "closing balance of TR33… EUR"
+    Reason what;              // "count TRY", "closing balance of TR33… EUR"
     std::string declared, computed;
     bool holds = false;
     bool rounded = false; // it holds within the rounding
@@ -62,40 +63,41 @@ public:
     void declare(const DeclaredTotals& totals);
     // The reader's own checks: balances, control totals, record counts.
     void check(Finding finding);
-    void checkMinor(std::int64_t physicalLine, std::string what, std::int64_t declared, std::int64_t computed,
-                    int exponent, std::int64_t roundingMinor = 0);
-    void contradict(std::int64_t physicalLine, std::string what);
+    void checkMinor(std::int64_t physicalLine, Reason what, std::int64_t declared, std::int64_t computed, int exponent,
+                    std::int64_t roundingMinor = 0);
+    void contradict(std::int64_t physicalLine, Reason what);
     // What the file says that it covers, the same each time that it says so. Where it covers events, a line outside of
     // it contradicts.
     void covers(std::int64_t physicalLine, const Interval& period, bool ofEvents);
     void ended() { m_ended = true; }
-    void partial(std::int64_t physicalLine, std::string what);
+    void partial(std::int64_t physicalLine, Reason what);
     // What people should see, and what neither proves nor contradicts.
-    void note(std::int64_t physicalLine, std::string what);
+    void note(std::int64_t physicalLine, Reason what);
 
     // Something that the file declares and nothing here compares.
-    void unchecked(std::int64_t physicalLine, const std::string& what);
+    void unchecked(std::int64_t physicalLine, const Reason& what);
     // The same where it leaves lines without a check, so that the file is not proved.
-    void uncovered(std::int64_t physicalLine, const std::string& what);
+    void uncovered(std::int64_t physicalLine, const Reason& what);
     // A rejected record may hold money. Only a declared count that holds without it can prove the file then.
     void lost() { m_lost = true; }
     // A row that moved no money. A declared count of all rows may include it.
     void failedRow() { ++m_failedRows; }
     // Sets refusal(), unless it is set.
-    void refuse(std::int64_t physicalLine, const std::string& why);
+    void refuse(std::int64_t physicalLine, const Reason& why);
 
     // After the last line: declared totals are compared here, and payouts where the profile says that they are the
     // sum of what went before.
     void conclude(bool payoutsBalance);
 
     // The first reason why the lines cannot be trusted as read. The file is then never proved.
-    const std::string& refusal() const { return m_refusal; }
+    const Reason& refusal() const { return m_refusal; }
     ProofState state() const;
     Completeness completeness() const;
     const std::optional<Interval>& period() const { return m_period; }
     const std::vector<Finding>& findings() const { return m_findings; }
     const std::map<std::string, CurrencySums>& sums() const { return m_sums; }
     std::int64_t lines() const { return m_lines; }
+    std::int64_t failedRows() const { return m_failedRows; }
 
 private:
     void sum(std::int64_t& target, std::int64_t value);
@@ -117,7 +119,7 @@ private:
     std::map<std::string, Payout> m_payouts; // by payout and currency
     std::vector<DeclaredTotals> m_declared;
     std::vector<Finding> m_findings;
-    std::string m_refusal;
+    Reason m_refusal;
     std::optional<Interval> m_period;
     std::optional<Event> m_first, m_last; // of the lines' events
     std::int64_t m_lines = 0, m_failedRows = 0;

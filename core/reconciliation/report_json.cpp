@@ -3,6 +3,7 @@
 #include "core/base/json.h"
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/json_list.h"
+#include "core/reconciliation/reasons.h"
 
 namespace tekil::reconciliation {
 
@@ -97,10 +98,11 @@ std::string findingJson(const Finding& finding)
 {
     return JsonWriter()
         .number("physicalLine", finding.physicalLine)
-        .member("what", shown(finding.what))
+        .member("what", shown(finding.what.text))
         .member("declared", finding.declared)
         .member("computed", finding.computed)
         .boolean("holds", finding.holds)
+        .raw("reason", reasonJson(finding.what).value_or("null"))
         .take();
 }
 
@@ -174,6 +176,8 @@ std::string reportJson(const FileReport& report)
         .raw("skips", countsJson(report.skips))
         .member("proof", nameOf(report.proof))
         .member("completeness", nameOf(report.completeness));
+    if (report.failed > 0)
+        json.number("skippedAsFailed", report.failed);
     if (report.period)
         json.raw("period", JsonWriter()
                                .member("from", rfc3339(report.period->fromUs))
@@ -186,7 +190,8 @@ std::string reportJson(const FileReport& report)
                                      return JsonWriter()
                                          .number("record", reject.record)
                                          .number("physicalLine", reject.physicalLine)
-                                         .member("why", shown(reject.why))
+                                         .member("why", shown(reject.why.text))
+                                         .raw("reason", reasonJson(reject.why).value_or("null"))
                                          .member("raw", shown(reject.raw))
                                          .take();
                                  }))

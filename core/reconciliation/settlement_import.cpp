@@ -3,6 +3,7 @@
 #include "core/base/json.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/schema27_imports.h"
 #include "sql_queries.h"
 
@@ -60,8 +61,7 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
         return rows.error();
     if (rows->count() == 1) {
         if (rows->boolean(0, 5))
-            return Error{ErrorCode::Refused,
-                         "its lines are payments of another provider than " + std::string(rows->text(0, 1))};
+            return failure(ErrorCode::Refused, reason("provider_mismatch", rows->text(0, 1)));
         Provider provider{rows->int64(0, 0), std::string(rows->text(0, 1)), rows->boolean(0, 2), {}, {}};
         if (!rows->isNull(0, 3)) {
             provider.zone = std::string(rows->text(0, 3));
@@ -73,10 +73,9 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
     for (int row = 0; row < rows->count(); ++row)
         names += (row == 0 ? "" : ", ") + std::string(rows->text(row, 1));
     if (!options.provider.empty())
-        return Error{ErrorCode::Refused, "there is no provider \"" + options.provider + "\""};
-    return Error{ErrorCode::Refused,
-                 rows->count() == 0 ? "there is no provider yet whose file this could be: tekild admin provider add"
-                                    : "whose file this is cannot be told from it; name the provider, one of: " + names};
+        return failure(ErrorCode::Refused, reason("provider_not_found", options.provider));
+    return failure(ErrorCode::Refused,
+                   rows->count() == 0 ? reason("no_providers") : reason("provider_not_detected", names));
 }
 
 // Takes the lines of the second reading into the database, in batches. After an error it only lets the file end.
@@ -108,7 +107,7 @@ public:
     {
         record.raw = record.raw.substr(0, kRejectBytes); // a copy: it frees what is not kept
         if (m_member < m_report.file.members.size())
-            record.why = m_report.file.members[m_member].name + ": " + record.why;
+            record.why = reason("within", m_report.file.members[m_member].name, record.why);
         m_rejects.push_back(std::move(record));
         if (m_rejects.size() >= kMostRejects)
             storeRejects();
@@ -145,8 +144,7 @@ Result<void> countInto(ImportReport& report, const db::Rows& rows)
         const std::string_view what = rows.text(row, 0);
         const std::string name(rows.text(row, 1));
         if (what == "held")
-            return Error{ErrorCode::Refused,
-                         name + " tells the same and waits for two people; have that one decided first"};
+            return failure(ErrorCode::Refused, reason("overlaps_held_file", name));
         if (what == "match")
             report.matches[name] += rows.int64(row, 2);
         else if (what == "cover")
@@ -184,18 +182,19 @@ void Storing::storeLines()
 void Storing::storeRejects()
 {
     std::vector<std::int64_t> records, physicalLines;
-    std::vector<std::string> whys, raws;
+    std::vector<std::string> whys, reasons, raws;
     for (const RejectedRecord& reject : m_rejects) {
         records.push_back(reject.record);
         physicalLines.push_back(reject.physicalLine);
-        whys.push_back(storable(reject.why));
+        whys.push_back(storable(reject.why.text));
+        reasons.push_back(reasonJson(reject.why).value_or("null"));
         raws.push_back(reject.raw);
     }
     m_rejects.clear();
     if (!m_done)
         return;
     db::Params params;
-    params.add(m_report.fileId).add(records).add(physicalLines).add(whys).addByteaArray(raws);
+    params.add(m_report.fileId).add(records).add(physicalLines).add(whys).addByteaArray(raws).add(reasons);
     if (const auto stored = m_transaction.run(sql::settlement::addRejects, params); !stored)
         m_done = stored.error();
 }
@@ -322,6 +321,7 @@ Result<void> Import::run()
     if (!sound) {
         m_report.state = ImportState::Quarantined;
         m_report.why = sound.error().detail;
+        m_report.whyJson = reasonJson(reasonOf(sound.error()));
     }
     if (const auto added = addFile(*transaction); !added)
         return added;
@@ -392,6 +392,8 @@ Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
     }
     if (!rows->isNull(0, 4))
         m_report.why = rows->text(0, 4);
+    if (!rows->isNull(0, 9))
+        m_report.whyJson = rows->text(0, 9);
     return true;
 }
 
@@ -407,6 +409,7 @@ Result<void> Import::addFile(db::Transaction& transaction)
     params.add(isSound ? std::nullopt : std::optional(storable(m_report.why))).add(file.rejected);
     params.add(m_report.held ? "held" : "at_once").add(m_options.by.empty() ? "tekild" : storable(m_options.by, 200));
     params.add(writtenVersion(file)).add(file.members.empty() ? std::nullopt : std::optional(membersJson(file)));
+    params.add(m_report.whyJson);
     const auto rows = transaction.run(sql::settlement::addFile, params);
     if (!rows)
         return rows.error();
@@ -439,13 +442,12 @@ Result<void> Import::storeLines(db::Transaction& transaction, const Profile& pro
     if (const auto stored = storing.finish(); !stored)
         return stored;
     if (read->contentSha256 != m_report.file.contentSha256)
-        return Error{ErrorCode::Refused, "it was changed while it was read; import it once it is whole"};
+        return failure(ErrorCode::Refused, reason("file_changed"));
     for (const auto& [file, count] : m_report.knownFrom)
         m_report.alreadyKnown += count;
     if (m_report.inserted + m_report.alreadyKnown != m_report.file.lines)
-        return Error{ErrorCode::Refused, "of its " + std::to_string(m_report.file.lines) + " lines "
-                                             + std::to_string(m_report.inserted) + " were stored and "
-                                             + std::to_string(m_report.alreadyKnown) + " found known"};
+        return failure(ErrorCode::Refused,
+                       reason("line_count_mismatch", m_report.file.lines, m_report.inserted, m_report.alreadyKnown));
     return {};
 }
 
@@ -494,14 +496,13 @@ Result<void> Import::refuseStrangers(db::Transaction& transaction)
     const std::int64_t strangers = rows->int64(0, 0);
     if (strangers < kMostStrangers)
         return {};
-    return Error{ErrorCode::Refused, "none of its " + std::to_string(strangers) + " charges is a payment of "
-                                         + m_provider.name + "; is it another provider's file?"};
+    return failure(ErrorCode::Refused, reason("no_charge_matches", strangers, m_provider.name));
 }
 
 Result<void> Import::tellMatching() const
 {
     if (m_options.goesOn && !m_options.goesOn({.phase = ImportPhase::Matching, .doneBytes = 0, .totalBytes = {}}))
-        return Error{ErrorCode::Draining, "the import was ended"};
+        return Error{ErrorCode::Draining, "the import was cancelled"};
     return {};
 }
 
@@ -519,9 +520,7 @@ Result<void> Import::commit(db::Transaction& transaction)
 // The answer to the commit was lost: the file's row says whether it happened.
 Result<void> Import::lookAgain()
 {
-    const Error doubt{
-        ErrorCode::CommitInDoubt,
-        "the database was lost as it ended; import the file again: that tells, and changes nothing twice"};
+    const Error doubt = failure(ErrorCode::CommitInDoubt, reason("commit_in_doubt"));
     if (!m_connection.reconnect())
         return doubt;
     auto transaction = db::Transaction::begin(m_connection);
@@ -536,8 +535,7 @@ Result<void> Import::lookAgain()
         return doubt;
     const bool isMine = *known && m_report.fileId == mine.fileId;
     m_report = mine;
-    return isMine ? Result<void>()
-                  : Error{ErrorCode::DatabaseUnavailable, "the database was lost before it ended; nothing was stored"};
+    return isMine ? Result<void>() : failure(ErrorCode::DatabaseUnavailable, reason("commit_lost"));
 }
 
 } // namespace
@@ -623,8 +621,7 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
             profile = &each;
     TEKIL_CHECK(profile != nullptr); // the reading chose it
     if (report.file.lines > kMostLines)
-        return Error{ErrorCode::Refused,
-                     "it has more than " + std::to_string(kMostLines) + " lines; ask for files of shorter times"};
+        return failure(ErrorCode::Refused, reason("too_many_lines", kMostLines));
     if (const auto done = Import(connection, fd, named, *profile, report).run(); !done)
         return done.error();
     return report;
@@ -638,7 +635,7 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     if (const auto gone = connection.run(sql::settlement::withdrawRejected); !gone) {
         if (gone.error().code != ErrorCode::SerializationFailed)
             return gone.error();
-        spdlog::warn("a rejected settlement file is not taken back yet: {}", gone.error().detail);
+        spdlog::warn("cannot withdraw a rejected settlement file yet: {}", gone.error().detail);
     }
     constexpr std::int64_t kMostAtOnce = 200; // of at most 500: their accounts stay locked for as long as this takes
     const auto rows = connection.run(sql::settlement::apply, db::Params().add(instance).add(fileId).add(kMostAtOnce));
@@ -688,6 +685,8 @@ std::string importJson(const ImportReport& report)
     json.member("state", nameOf(report.state)).number("fileId", report.fileId).member("provider", report.provider);
     if (!report.why.empty())
         json.member("why", storable(report.why));
+    if (report.whyJson)
+        json.raw("reason", *report.whyJson);
     if (!report.known.empty())
         json.member("known", report.known);
     json.number("inserted", report.inserted)

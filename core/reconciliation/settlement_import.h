@@ -62,6 +62,7 @@ struct ImportReport {
     FileReport file; // what was read, its proof and its first lines
     ImportState state = ImportState::Imported;
     std::string why; // of a quarantined one; of one that is held whatever way it came
+    std::optional<std::string> whyJson; // of a quarantined one, as reasonJson()
     std::int64_t fileId = 0; // of a preview, of no row that stays
     std::string provider;
     std::string known; // of KnownContent: the name it had, and when it came

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/money.h"
+#include "core/base/reason.h"
 
 #include <cstdint>
 #include <optional>
@@ -97,7 +98,7 @@ struct RejectedRecord {
     std::int64_t record = 0;
     std::int64_t physicalLine = 0;
     std::string raw;
-    std::string why;
+    Reason why;
 };
 
 } // namespace tekil::reconciliation

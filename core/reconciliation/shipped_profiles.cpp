@@ -1,6 +1,7 @@
 // The profiles that are embedded in the programs, and lookup by name.
 #include "core/base/check.h"
 #include "core/reconciliation/profile.h"
+#include "core/reconciliation/reasons.h"
 #include "schema27_profiles.h"
 #include "settlement_profiles.h"
 
@@ -65,14 +66,13 @@ Result<Profile> profileNamed(const std::string& name)
         std::string known;
         for (const Profile& profile : shippedProfiles())
             known += (known.empty() ? "" : ", ") + profile.name;
-        return Error{ErrorCode::InvalidArgument,
-                     "there is no profile \"" + name + "\"; it is a file that ends in .toml, or one of " + known};
+        return failure(ErrorCode::InvalidArgument, reason("profile_not_found", name, known));
     }
     std::ifstream file(name, std::ios::binary);
     std::ostringstream text;
     text << file.rdbuf();
     if (!file)
-        return Error{ErrorCode::InvalidArgument, "the profile " + name + " cannot be read"};
+        return failure(ErrorCode::InvalidArgument, reason("profile_unreadable", name));
     return readProfile(text.str(), name);
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_columns.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/table_fit.h"
 #include "core/reconciliation/text_lines.h"
 
@@ -63,14 +64,12 @@ Error noProfile(const std::vector<Candidate>& misses)
         if (miss.fit.matched > static_cast<int>(miss.fit.missing.size())
             && (!closest || miss.fit.matched > closest->fit.matched))
             closest = &miss;
-    std::string why = "no profile recognizes this file";
     if (closest)
-        why += "; the closest is " + closest->profile->name + ", which also needs "
-               + namesOf(*closest->profile, closest->fit.missing);
-    else if (!misses.empty()
-             && std::ranges::all_of(misses, [](const Candidate& c) { return !c.fit.encodingError.empty(); }))
-        why += " (" + misses.front().fit.encodingError + ")";
-    return refusedAt(1, why + ". If it is a table, map its columns in the console");
+        return refusedAt(1, reason("profile_nearly_detected", closest->profile->name,
+                                   namesOf(*closest->profile, closest->fit.missing)));
+    if (!misses.empty() && std::ranges::all_of(misses, [](const Candidate& c) { return !c.fit.encodingError.empty(); }))
+        return refusedAt(1, reason("profile_not_detected_encoding", misses.front().fit.encodingError));
+    return refusedAt(1, reason("profile_not_detected"));
 }
 
 Result<const Profile*> sniffTable(std::string_view head, std::span<const Profile> profiles, bool isSheet)
@@ -91,8 +90,7 @@ Result<const Profile*> sniffTable(std::string_view head, std::span<const Profile
     std::erase_if(fits, [&](const Candidate& c) { return (c.profile->kind == ReportKind::Statement) != isStatement; });
     std::ranges::sort(fits, std::ranges::greater(), &Candidate::byRows);
     if (fits.size() > 1 && fits[0].byRows() == fits[1].byRows()) {
-        Error error = refusedAt(1, "more than one profile fits its header (" + fits[0].profile->name + ", "
-                                       + fits[1].profile->name + "): name one");
+        Error error = refusedAt(1, reason("profile_ambiguous", fits[0].profile->name, fits[1].profile->name));
         error.code = ErrorCode::InvalidArgument;
         return error;
     }
@@ -108,7 +106,7 @@ Result<const Profile*> sniff(std::string_view head, std::span<const Profile> pro
     const auto found = [&](FileFormat format) -> Result<const Profile*> {
         const Profile* profile = ofFormat(format, profiles);
         if (!profile)
-            return refusedAt(1, "there is no profile for " + std::string(nameOf(format)));
+            return refusedAt(1, reason("profile_missing_for_format", nameOf(format)));
         return profile;
     };
     std::string_view text = head;

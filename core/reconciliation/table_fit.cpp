@@ -2,6 +2,7 @@
 
 #include "core/reconciliation/readers/header_search.h"
 #include "core/reconciliation/readers/reader.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/sniff.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ TableFit fitOf(std::string_view head, const Profile& profile, bool isSheet)
     if (!fit.hasHeader) {
         fit.missing = search.columns().missing(tried);
         if (!read && read.error().code != ErrorCode::Draining)
-            fit.encodingError = read.error().detail;
+            fit.encodingError = reasonOf(read.error());
         return fit;
     }
     fit.knowsAllColumns = std::ranges::all_of(search.columns().unknown(), [&](int column) {

@@ -1,6 +1,7 @@
 // How well a profile fits the first bytes of a table.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/profile.h"
 
 namespace tekil::reconciliation {
@@ -13,7 +14,7 @@ struct TableFit {
     bool hasOwnSeparator = false;
     bool isAsWritten = false; // it also has no more title rows than its `preamble`
     int lines = 0, rejected = 0; // of the first rows
-    std::string encodingError; // why the bytes before the header could not be decoded
+    Reason encodingError; // why the bytes before the header could not be decoded
 };
 
 // isSheet: the bytes are a workbook's sheet (Profile::typedCells).

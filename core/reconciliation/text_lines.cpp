@@ -1,5 +1,7 @@
 #include "core/reconciliation/text_lines.h"
 
+#include "core/reconciliation/reasons.h"
+
 namespace tekil::reconciliation {
 
 namespace {
@@ -10,9 +12,9 @@ constexpr std::string_view kUtf16BeMark = "\xFE\xFF";
 
 } // namespace
 
-Error refusedAt(std::int64_t line, std::string_view why)
+Error refusedAt(std::int64_t line, const Reason& why)
 {
-    return Error{ErrorCode::Refused, "line " + std::to_string(line) + ": " + std::string(why)};
+    return failure(ErrorCode::Refused, reason("at_line", line, why));
 }
 
 TextLines::TextLines(const std::vector<Charset>& charsets, Take take) : m_take(std::move(take))
@@ -84,7 +86,7 @@ Result<void> TextLines::cut(std::string_view bytes)
             if (auto given = give(true); !given)
                 return given;
         if (m_line.size() > kMostLineBytes)
-            return refusedAt(m_number + 1, "it is longer than 1 MiB");
+            return refusedAt(m_number + 1, reason("line_too_long"));
     }
     return {};
 }
@@ -108,7 +110,7 @@ Result<void> TextLines::give(bool hasEnd)
     while (!text && !m_bound && m_at + 1 < m_decoders.size())
         text = m_decoders[++m_at].decode(bytes);
     if (!text)
-        return refusedAt(m_number, "its bytes are no " + std::string(nameOf(m_decoders[m_at].charset())));
+        return refusedAt(m_number, reason("invalid_encoding", nameOf(m_decoders[m_at].charset())));
     m_bound = m_bound || (m_unit == 1 && !isAscii(bytes));
     line.text = std::move(*text);
     auto taken = m_take(line);

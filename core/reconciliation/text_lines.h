@@ -1,6 +1,7 @@
 // Cuts bytes into physical lines (LF, CRLF, CR, mixed) and decodes each; knows its number and its bytes.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/base/result.h"
 #include "core/reconciliation/charset.h"
 
@@ -22,7 +23,7 @@ struct TextLine {
 inline constexpr std::size_t kMostLineBytes = 1'048'576;
 
 // "line 7: why", as a refusal of the whole file.
-Error refusedAt(std::int64_t line, std::string_view why);
+Error refusedAt(std::int64_t line, const Reason& why);
 
 class TextLines {
 public:

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/reconciliation/container.h"
+#include "core/reconciliation/reasons.h"
 
 namespace tekil::reconciliation {
 
@@ -15,11 +16,9 @@ public:
         constexpr std::int64_t kFree = 1'048'576; // allowed at any ratio
         m_unpacked += static_cast<std::int64_t>(bytes);
         if (m_unpacked > m_limits.unpackedBytes)
-            return Error{ErrorCode::Refused,
-                         "its content is larger than " + std::to_string(m_limits.unpackedBytes) + " bytes"};
+            return failure(ErrorCode::Refused, reason("content_too_large", m_limits.unpackedBytes));
         if (m_packed > 0 && m_unpacked > kFree && m_unpacked / m_limits.ratio > m_packed)
-            return Error{ErrorCode::Refused,
-                         "it unpacks to more than " + std::to_string(m_limits.ratio) + " times its size"};
+            return failure(ErrorCode::Refused, reason("compression_ratio", m_limits.ratio));
         return {};
     }
 

@@ -4,6 +4,7 @@
 #include "core/jobs/periodic_task.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/survey/mapping_jobs.h"
 #include "sql_queries.h"
 
@@ -52,7 +53,10 @@ public:
     NamelessFile(const NamelessFile&) = delete;
     NamelessFile& operator=(const NamelessFile&) = delete;
     int fd() const { return m_fd; }
-    Error failed() const { return {ErrorCode::IoFailed, m_path + " cannot be written: " + std::strerror(errno)}; }
+    Error failed() const
+    {
+        return failure(ErrorCode::IoFailed, reason("path_unwritable", m_path, std::strerror(errno)));
+    }
 
 private:
     std::string m_path;
@@ -66,8 +70,7 @@ Result<void> append(int fd, std::string_view bytes)
         if (written < 0 && errno == EINTR)
             continue;
         if (written < 0)
-            return Error{ErrorCode::IoFailed,
-                         std::string("a temporary file cannot be written: ") + std::strerror(errno)};
+            return failure(ErrorCode::IoFailed, reason("temporary_file_unwritable", std::strerror(errno)));
         bytes.remove_prefix(static_cast<std::size_t>(written));
     }
     return {};
@@ -95,7 +98,7 @@ UploadJobs::Outcome UploadJobs::outcomeOf(const ImportReport& report, bool impor
     const bool isRefused = imports && report.state == ImportState::Quarantined;
     const bool isStored = imports && report.state == ImportState::Imported;
     return {resultOf(report), isRefused ? std::optional(report.why) : std::nullopt,
-            isStored ? std::optional(report.fileId) : std::nullopt};
+            isStored ? std::optional(report.fileId) : std::nullopt, isRefused ? report.whyJson : std::nullopt};
 }
 
 // Appends the job's final state to `params`.
@@ -103,7 +106,7 @@ db::Params UploadJobs::endOf(db::Params params, const Outcome& outcome)
 {
     params.add(outcome.refusal ? "refused" : "done").add(outcome.result);
     params.add(outcome.refusal ? std::optional(storable(*outcome.refusal)) : std::nullopt);
-    return params.add(outcome.fileId);
+    return params.add(outcome.fileId).add(outcome.refusalJson);
 }
 
 void UploadJobs::stop()
@@ -177,7 +180,10 @@ Result<bool> UploadJobs::doNext()
 
 Result<std::optional<UploadJobs::Job>> UploadJobs::take()
 {
-    if (const auto ended = m_desk->run(sql::settlement::endLostJobs, db::Params().add(kMostTries)); !ended)
+    const Reason abandoned = reason("job_abandoned", kMostTries);
+    if (const auto ended = m_desk->run(sql::settlement::endLostJobs,
+                                       db::Params().add(kMostTries).add(abandoned.text).add(reasonJson(abandoned)));
+        !ended)
         return ended.error();
     {
         const std::lock_guard lock(m_mutex);
@@ -238,7 +244,9 @@ Result<UploadJobs::Outcome> UploadJobs::work(const Job& job)
                                         : previewOrImport(job, file.fd());
     // Another sheet may be the right one.
     if (!outcome && isTheFiles(outcome.error().code))
-        return Outcome{sheetsJson(file.fd()), outcome.error().detail};
+        return Outcome{.result = sheetsJson(file.fd()),
+                       .refusal = outcome.error().detail,
+                       .refusalJson = reasonJson(reasonOf(outcome.error()))};
     return outcome;
 }
 
@@ -284,13 +292,13 @@ Result<void> UploadJobs::fetch(const Job& job, int fd)
     std::int64_t have = 0;
     for (int number = 0; have < job.bytes; ++number) {
         if (!goesOn({.doneBytes = have, .totalBytes = job.bytes}))
-            return Error{ErrorCode::Draining, "the job was ended"};
+            return Error{ErrorCode::Draining, "the job was cancelled"};
         const auto rows = m_importer->run(sql::settlement::piece, db::Params().add(job.upload).add(number),
                                           db::Mode::Reads);
         if (!rows)
             return rows.error();
         if (rows->count() == 0)
-            return Error{ErrorCode::Refused, "its bytes are not there any more; bring the file again"};
+            return failure(ErrorCode::Refused, reason("upload_gone"));
         const std::string piece = rows->bytes(0, 0);
         if (const auto written = append(fd, piece); !written)
             return written;
@@ -300,8 +308,7 @@ Result<void> UploadJobs::fetch(const Job& job, int fd)
     const timespec begun{.tv_sec = job.begunUs / 1'000'000, .tv_nsec = job.begunUs % 1'000'000 * 1'000};
     const timespec times[2] = {begun, begun};
     if (futimens(fd, times) != 0)
-        return Error{ErrorCode::IoFailed,
-                     std::string("a temporary file's time cannot be set: ") + std::strerror(errno)};
+        return failure(ErrorCode::IoFailed, reason("temporary_file_time", std::strerror(errno)));
     return {};
 }
 
@@ -355,7 +362,7 @@ Result<void> UploadJobs::conclude(const Job& job, const Result<Outcome>& outcome
     if (outcome && (!outcome->refusal || halt == Halt::None)) {
         params = endOf(std::move(params), *outcome);
     } else if (halt == Halt::Cancelled) {
-        params.add("cancelled").addNull().addNull().addNull();
+        params.add("cancelled").addNull().addNull().addNull().addNull();
     } else if (halt == Halt::Stopped) {
         return giveBack(job, 0ms, true);
     } else if (halt == Halt::Lost || outcome.error().code == ErrorCode::LeaseLost) {
@@ -364,6 +371,7 @@ Result<void> UploadJobs::conclude(const Job& job, const Result<Outcome>& outcome
         return giveBack(job, kPause, false);
     } else {
         params.add("failed").addNull().add(storable(outcome.error().detail)).addNull();
+        params.add(reasonJson(reasonOf(outcome.error())));
     }
     // An import that stored its file has ended its job with it: then this finds none.
     const auto ended = m_desk->run(sql::settlement::endJob, params);

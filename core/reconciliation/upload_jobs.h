@@ -51,6 +51,7 @@ private:
     struct Outcome {
         std::optional<std::string> result, refusal;
         std::optional<std::int64_t> fileId = {};
+        std::optional<std::string> refusalJson = {}; // as reasonJson()
     };
     struct Standing {
         std::string phase = "fetching";

@@ -1,6 +1,7 @@
 #include "core/reconciliation/vocabulary.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 #include <array>
@@ -126,6 +127,17 @@ std::string_view nameOf(Aspect aspect)
     case Aspect::Currency: return "currency";
     }
     return "";
+}
+
+Reason reasonOf(Aspect aspect)
+{
+    switch (aspect) {
+    case Aspect::Status: return reason("aspect_status");
+    case Aspect::Direction: return reason("aspect_direction");
+    case Aspect::Type: return reason("aspect_type");
+    case Aspect::Currency: return reason("aspect_currency");
+    }
+    return {};
 }
 
 bool isAboutSomethingElse(std::string_view columnName)

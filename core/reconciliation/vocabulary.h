@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/currency.h"
+#include "core/base/reason.h"
 
 #include <cstdint>
 #include <optional>
@@ -13,6 +14,7 @@ namespace tekil::reconciliation {
 // The properties of a row that change what it does to the ledger.
 enum class Aspect : std::uint8_t { Status, Direction, Type, Currency };
 std::string_view nameOf(Aspect aspect);
+Reason reasonOf(Aspect aspect);
 
 std::optional<Aspect> aspectOfName(std::string_view columnName);
 

@@ -136,7 +136,7 @@ Result<std::vector<std::string>> namesIn(int folder, const std::string& path)
     const int own = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     const std::unique_ptr<DIR, CloseDirectory> directory(own < 0 ? nullptr : fdopendir(own));
     if (!directory)
-        return failed("the folder cannot be read:", path);
+        return failed("cannot read the folder", path);
     std::vector<std::string> names;
     while (const dirent* entry = readdir(directory.get())) // NOLINT(concurrency-mt-unsafe): the stream is this thread's
         if (isFinished(entry->d_name) && names.size() < kMostNames)
@@ -150,15 +150,15 @@ Result<int> WatchedFolder::look(const Take& take)
 {
     const Descriptor folder(open(m_path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (folder.get() < 0)
-        return failed("the folder cannot be opened:", m_path);
+        return failed("cannot open the folder", m_path);
     if (flock(folder.get(), LOCK_EX | LOCK_NB) != 0)
         return 0;
     const Descriptor done(openPlace(folder.get(), "done"));
     if (done.get() < 0)
-        return failed("files cannot be moved, since this is no folder that can be written to:", m_path + "/done");
+        return failed("cannot move files to the folder", m_path + "/done");
     const Descriptor refused(openPlace(folder.get(), "refused"));
     if (refused.get() < 0)
-        return failed("files cannot be moved, since this is no folder that can be written to:", m_path + "/refused");
+        return failed("cannot move files to the folder", m_path + "/refused");
     return takeAll({folder.get(), done.get(), refused.get()}, take);
 }
 
@@ -202,12 +202,12 @@ Result<bool> WatchedFolder::takeOne(const Places& places, const std::string& nam
     // What cannot be read, or not be moved, is not tried at every look.
     seen.pause = std::clamp<std::chrono::seconds>(2 * seen.pause, kFirstPause, kLongestPause);
     seen.tryAt = Clock::now() + seen.pause;
-    Outcome outcome{Fate::Refused, "it is no regular file: links, pipes and devices are not followed"};
+    Outcome outcome{Fate::Refused, "this is not a regular file: links, pipes and devices are not followed"};
     if (S_ISREG(seen.state.st_mode)) {
         const Descriptor file(
             openat(places.folder, name.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
         if (file.get() < 0)
-            return failed("this file cannot be read:", m_path + "/" + worded(name));
+            return failed("cannot read the file", m_path + "/" + worded(name));
         struct stat opened{}, after{};
         if (fstat(file.get(), &opened) != 0 || !isSame(opened, seen.state))
             return false;
@@ -219,7 +219,7 @@ Result<bool> WatchedFolder::takeOne(const Places& places, const std::string& nam
     if (outcome.fate == Fate::Later)
         return false;
     if (!moveAside(places.folder, name, outcome.fate == Fate::Done ? places.done : places.refused, outcome.text))
-        return failed("it was taken, and cannot be moved:", m_path + "/" + worded(name));
+        return failed("cannot move the processed file", m_path + "/" + worded(name));
     m_seen.erase(name);
     return true;
 }

@@ -1,5 +1,7 @@
 #include "core/reconciliation/zip_archive.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <fcntl.h>
 #include <strings.h>
 #include <unistd.h>
@@ -13,9 +15,9 @@ namespace tekil::reconciliation {
 
 namespace {
 
-Error refused(std::string why)
+Error refused(Reason why)
 {
-    return Error{ErrorCode::Refused, std::move(why)};
+    return failure(ErrorCode::Refused, std::move(why));
 }
 
 class EntrySource : public ByteSource {
@@ -32,7 +34,7 @@ public:
     {
         const zip_int64_t got = zip_fread(m_entry, target.data(), target.size());
         if (got < 0)
-            return refused("the zip archive is damaged");
+            return refused(reason("zip_damaged"));
         const auto bytes = static_cast<std::size_t>(got);
         if (const auto spent = m_budget.spend(bytes); !spent)
             return spent.error();
@@ -58,7 +60,7 @@ Result<std::shared_ptr<ZipArchive>> ZipArchive::open(int fd, std::int64_t fileBy
     for (const bool isStrict : {true, false}) {
         const int own = fcntl(fd, F_DUPFD_CLOEXEC, 0);
         if (own < 0)
-            return Error{ErrorCode::IoFailed, std::string("the file cannot be read: ") + std::strerror(errno)};
+            return failure(ErrorCode::IoFailed, reason("file_unreadable", std::strerror(errno)));
         lseek(own, 0, SEEK_SET);
         int error = 0;
         zip_t* opened = zip_fdopen(own, isStrict ? ZIP_CHECKCONS : 0, &error);
@@ -72,7 +74,7 @@ Result<std::shared_ptr<ZipArchive>> ZipArchive::open(int fd, std::int64_t fileBy
             return listed.error();
         return archive;
     }
-    return refused("the zip archive is damaged");
+    return refused(reason("zip_damaged"));
 }
 
 ZipArchive::~ZipArchive()
@@ -84,19 +86,18 @@ Result<void> ZipArchive::list(int mostEntries)
 {
     const zip_int64_t count = zip_get_num_entries(m_archive, 0);
     if (count > mostEntries)
-        return refused("the zip archive has " + std::to_string(count) + " entries; the limit is "
-                       + std::to_string(mostEntries));
+        return refused(reason("zip_too_many_entries", count, mostEntries));
     for (zip_int64_t i = 0; i < count; ++i) {
         zip_stat_t entry;
         zip_stat_init(&entry);
         if (zip_stat_index(m_archive, static_cast<zip_uint64_t>(i), 0, &entry) != 0 || !(entry.valid & ZIP_STAT_NAME))
-            return refused("the zip archive is damaged");
+            return refused(reason("zip_damaged"));
         std::string name = entry.name;
         std::replace(name.begin(), name.end(), '\\', '/'); // as some Windows tools write folders
         if (leadsOut(name))
-            return refused("the zip archive has a name that leads out of it");
+            return refused(reason("zip_unsafe_path"));
         if ((entry.valid & ZIP_STAT_ENCRYPTION_METHOD) != 0 && entry.encryption_method != ZIP_EM_NONE)
-            return refused("the zip archive has a password");
+            return refused(reason("zip_encrypted"));
         if (!name.empty() && name.back() != '/')
             m_files.push_back({std::move(name), entry.index});
     }
@@ -118,7 +119,7 @@ Result<std::unique_ptr<ByteSource>> ZipArchive::read(const ZipEntry& entry)
 {
     zip_file_t* file = zip_fopen_index(m_archive, entry.index, 0);
     if (!file)
-        return refused("the zip archive's file cannot be unpacked");
+        return refused(reason("zip_member_unreadable"));
     return std::unique_ptr<ByteSource>(std::make_unique<EntrySource>(shared_from_this(), file, m_budget));
 }
 

@@ -2927,30 +2927,6 @@
 </context>
 <context>
     <name>FileWords</name>
-    <message>
-        <source>Lines</source>
-        <translation>Satırlar</translation>
-    </message>
-    <message>
-        <source>Lines, %1</source>
-        <comment>a currency</comment>
-        <translation>Satır, %1</translation>
-    </message>
-    <message>
-        <source>Gross, %1</source>
-        <comment>a currency</comment>
-        <translation>Brüt, %1</translation>
-    </message>
-    <message>
-        <source>Fee, %1</source>
-        <comment>a currency</comment>
-        <translation>Komisyon, %1</translation>
-    </message>
-    <message>
-        <source>Net, %1</source>
-        <comment>a currency</comment>
-        <translation>Net, %1</translation>
-    </message>
     <message numerus="yes">
         <source>cases: %1</source>
         <comment>of which kind</comment>
@@ -3069,24 +3045,6 @@
     <message>
         <source>rounding</source>
         <translation>yuvarlama</translation>
-    </message>
-    <message>
-        <source>Unknown column, not read: %1</source>
-        <translation>Bilinmeyen sütun, okunmadı: %1</translation>
-    </message>
-    <message>
-        <source>Not checked: %1</source>
-        <translation>Kontrol edilmedi: %1</translation>
-    </message>
-    <message>
-        <source>Gross credits, %1</source>
-        <comment>a currency</comment>
-        <translation>Brüt alacak, %1</translation>
-    </message>
-    <message>
-        <source>Gross debits, %1</source>
-        <comment>a currency</comment>
-        <translation>Brüt borç, %1</translation>
     </message>
     <message numerus="yes">
         <source>Unknown payments are completed</source>
@@ -3261,6 +3219,14 @@
     <message>
         <source>Period</source>
         <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>credit</source>
+        <translation>alacak</translation>
+    </message>
+    <message>
+        <source>consistent</source>
+        <translation>tutarlı</translation>
     </message>
 </context>
 <context>
@@ -5263,30 +5229,6 @@
 <context>
     <name>Reasons</name>
     <message>
-        <source>line %1: %2: the file says %3, its lines say %4</source>
-        <translation>satır %1: %2: dosya %3 diyor, satırları %4</translation>
-    </message>
-    <message>
-        <source>line %1: none of its records can be read; the first: %2</source>
-        <translation>satır %1: kayıtlarından hiçbiri okunamıyor; ilki: %2</translation>
-    </message>
-    <message>
-        <source>line %1: %2; nothing in the file proves the rest</source>
-        <translation>satır %1: %2; dosyada kalanını kanıtlayan bir şey yok</translation>
-    </message>
-    <message>
-        <source>it has no line and no total: nothing says that this is right</source>
-        <translation>ne satırı ne toplamı var: doğru olduğunu gösteren bir şey yok</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is no number of this file: %2</source>
-        <translation>&quot;%1&quot; bu dosyanın sayılarından değil: %2</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is no amount of %2: %3</source>
-        <translation>&quot;%1&quot; bir %2 tutarı değil: %3</translation>
-    </message>
-    <message>
         <source>it is empty</source>
         <translation>değer boş</translation>
     </message>
@@ -5303,176 +5245,8 @@
         <translation>sıfırla başlıyor</translation>
     </message>
     <message>
-        <source>its digits are not grouped as they should be</source>
-        <translation>rakamları olması gerektiği gibi gruplanmamış</translation>
-    </message>
-    <message>
-        <source>no digit stands after the decimal mark</source>
-        <translation>ondalık işaretinden sonra rakam yok</translation>
-    </message>
-    <message>
-        <source>it has other characters than this file&apos;s numbers have</source>
-        <translation>bu dosyanın sayılarında olmayan karakterleri var</translation>
-    </message>
-    <message>
         <source>more decimals than the currency has</source>
         <translation>ondalık basamak sayısı para birimi için fazla</translation>
-    </message>
-    <message>
-        <source>beyond what an amount can hold</source>
-        <translation>bir tutara sığmayacak kadar büyük</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is below zero, and this profile&apos;s amounts have no sign</source>
-        <translation>&quot;%1&quot; sıfırın altında, bu profilin tutarlarında ise işaret olmaz</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is below zero in a column of debits or credits</source>
-        <translation>&quot;%1&quot; borç ya da alacak sütununda sıfırın altında</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is neither debit nor credit in this profile</source>
-        <translation>&quot;%1&quot; bu profilde ne borç ne alacak</translation>
-    </message>
-    <message>
-        <source>a debit and a credit stand in one line</source>
-        <translation>bir satırda hem borç hem alacak var</translation>
-    </message>
-    <message>
-        <source>the type &quot;%1&quot; is not known to the profile</source>
-        <translation>profil &quot;%1&quot; türünü tanımıyor</translation>
-    </message>
-    <message>
-        <source>its status is &quot;%1&quot;, which the profile does not know</source>
-        <translation>durumu &quot;%1&quot;, profil bunu tanımıyor</translation>
-    </message>
-    <message>
-        <source>it has no amount</source>
-        <translation>tutarı yok</translation>
-    </message>
-    <message>
-        <source>no currency is said</source>
-        <translation>para birimi yazmıyor</translation>
-    </message>
-    <message>
-        <source>not an ISO 4217 currency code in upper case</source>
-        <translation>büyük harfli bir ISO 4217 para birimi kodu değil</translation>
-    </message>
-    <message>
-        <source>gross %1 less fee %2 is not net %3</source>
-        <translation>brüt %1 eksi komisyon %2, net %3 etmiyor</translation>
-    </message>
-    <message>
-        <source>an instalment beyond their number</source>
-        <translation>taksit sayısını aşan bir taksit</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is no number of instalments</source>
-        <translation>&quot;%1&quot; bir taksit sayısı değil</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is no date of this file</source>
-        <translation>&quot;%1&quot; bu dosyanın tarihlerinden değil</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: the calendar has no such day</source>
-        <translation>&quot;%1&quot;: takvimde böyle bir gün yok</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;: the day has no such time</source>
-        <translation>&quot;%1&quot;: günde böyle bir saat yok</translation>
-    </message>
-    <message>
-        <source>the time zone &quot;%1&quot; is not known to the profile</source>
-        <translation>profil &quot;%1&quot; saat dilimini tanımıyor</translation>
-    </message>
-    <message>
-        <source>it has %1 cells where the header has %2</source>
-        <translation>%1 hücresi var, başlığın ise %2</translation>
-    </message>
-    <message>
-        <source>a reference is longer than 512 characters</source>
-        <translation>bir referans 512 karakterden uzun</translation>
-    </message>
-    <message>
-        <source>a quotation mark stands inside a cell that is not quoted</source>
-        <translation>tırnaksız bir hücrenin içinde tırnak işareti var</translation>
-    </message>
-    <message>
-        <source>a quotation mark is not closed before the end of the file</source>
-        <translation>bir tırnak işareti dosyanın sonuna kadar kapanmıyor</translation>
-    </message>
-    <message>
-        <source>a line after the end of the file</source>
-        <translation>dosyanın sonundan sonra bir satır</translation>
-    </message>
-    <message>
-        <source>a line outside of the period that the file covers</source>
-        <translation>dosyanın kapsadığı sürenin dışında bir satır</translation>
-    </message>
-    <message>
-        <source>no profile knows such a file: neither camt, MT940, MT942 nor BAI2, nor a known header</source>
-        <translation>hiçbir profil böyle bir dosya tanımıyor: ne camt, MT940, MT942, BAI2 ne de bilinen bir başlık</translation>
-    </message>
-    <message>
-        <source>more than one profile fits its header: name one</source>
-        <translation>başlığına birden çok profil uyuyor: birini seçin</translation>
-    </message>
-    <message>
-        <source>the file is empty</source>
-        <translation>dosya boş</translation>
-    </message>
-    <message>
-        <source>the file has no end: it was cut, or is a part of one</source>
-        <translation>dosyanın sonu yok: kesilmiş ya da bir dosyanın parçası</translation>
-    </message>
-    <message>
-        <source>the document is cut: it has no end</source>
-        <translation>belge kesilmiş: sonu yok</translation>
-    </message>
-    <message>
-        <source>it has a DTD, which is never read</source>
-        <translation>DTD içeriyor; bu asla okunmaz</translation>
-    </message>
-    <message>
-        <source>it is a spreadsheet (xlsx): save it as CSV, or ask its source for a text format</source>
-        <translation>bu bir elektronik tablo (xlsx): CSV olarak kaydedin ya da kaynağından metin biçimini isteyin</translation>
-    </message>
-    <message>
-        <source>it is an old spreadsheet (xls): save it as CSV, or ask its source for a text format</source>
-        <translation>bu eski bir elektronik tablo (xls): CSV olarak kaydedin ya da kaynağından metin biçimini isteyin</translation>
-    </message>
-    <message>
-        <source>the zip archive has %1 files: bring one at a time</source>
-        <translation>zip arşivinde %1 dosya var: birer birer getirin</translation>
-    </message>
-    <message>
-        <source>the zip archive has a password</source>
-        <translation>zip arşivi parolalı</translation>
-    </message>
-    <message>
-        <source>it was changed while it was read; import it once it is whole</source>
-        <translation>okunurken değişti; tamamlanınca içe aktarın</translation>
-    </message>
-    <message>
-        <source>whose file this is cannot be told from it; name the provider, one of: %1</source>
-        <translation>kimin dosyası olduğu içinden anlaşılmıyor; sağlayıcıyı seçin: %1</translation>
-    </message>
-    <message>
-        <source>its lines are payments of another provider than %1</source>
-        <translation>satırları %1 dışında bir sağlayıcının ödemeleri</translation>
-    </message>
-    <message>
-        <source>none of its %1 charges is a payment of %2; is it another provider&apos;s file?</source>
-        <translation>%1 tahsilatından hiçbiri %2 ödemesi değil; başka bir sağlayıcının dosyası mı?</translation>
-    </message>
-    <message>
-        <source>%1 tells the same and waits for two people; have that one decided first</source>
-        <translation>%1 aynısını söylüyor ve iki kişinin kararını bekliyor; önce onun hakkında karar verilsin</translation>
-    </message>
-    <message>
-        <source>line %1: %2</source>
-        <translation>satır %1: %2</translation>
     </message>
     <message>
         <source>%1 (%2 rows cannot be read)</source>
@@ -5481,50 +5255,6 @@
     <message>
         <source>%1; import the original file, or map the columns and choose the format</source>
         <translation>%1; özgün dosyayı içe aktarın veya sütunları eşleyip biçimi seçin</translation>
-    </message>
-    <message>
-        <source>column &quot;%1&quot; is not in the profile and may carry the %2 (value &quot;%3&quot;); map it or ignore it</source>
-        <translation>&quot;%1&quot; sütunu profilde yok ve %2 bilgisi içeriyor olabilir (değer: &quot;%3&quot;); sütunu eşleyin ya da yok sayın</translation>
-    </message>
-    <message>
-        <source>preamble value &quot;%1&quot; may carry the %2; map it or ignore it</source>
-        <translation>başlığın üstündeki &quot;%1&quot; değeri %2 bilgisi içeriyor olabilir; eşleyin ya da yok sayın</translation>
-    </message>
-    <message>
-        <source>column &quot;%1&quot;: %2</source>
-        <translation>&quot;%1&quot; sütunu: %2</translation>
-    </message>
-    <message>
-        <source>a total cannot be read: %1</source>
-        <translation>bir toplam okunamıyor: %1</translation>
-    </message>
-    <message>
-        <source>none of the sheets %1 can be read; %2</source>
-        <translation>%1 sayfalarının hiçbiri okunamıyor; %2</translation>
-    </message>
-    <message>
-        <source>no profile recognizes this file. If it is a table, map its columns in the console</source>
-        <translation>bu dosyayı tanıyan bir profil yok. Dosya bir tabloysa sütunlarını eşleyin</translation>
-    </message>
-    <message>
-        <source>no profile recognizes this file; the closest is %1, which also needs %2. If it is a table, map its columns in the console</source>
-        <translation>bu dosyayı tanıyan bir profil yok; en yakını olan %1 için %2 sütunu da gerekli. Dosya bir tabloysa sütunlarını eşleyin</translation>
-    </message>
-    <message>
-        <source>more than one profile fits its header (%1): name one</source>
-        <translation>başlığa birden çok profil uyuyor (%1): birini seçin</translation>
-    </message>
-    <message>
-        <source>no header of the profile %1 was found; missing columns: %2</source>
-        <translation>%1 profilinin başlık satırı bulunamadı; eksik sütunlar: %2</translation>
-    </message>
-    <message>
-        <source>no column identifies the charges; export the file again with one of the columns %1</source>
-        <translation>tahsilatları tanımlayan bir sütun yok; dosyayı şu sütunlardan biriyle yeniden dışa aktarın: %1</translation>
-    </message>
-    <message>
-        <source>the file has no rows to import and no total</source>
-        <translation>dosyada içe aktarılacak satır ya da toplam yok</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid amount: %2</source>
@@ -5547,156 +5277,8 @@
         <translation>beklenmeyen bir karakter veya ayırıcı içeriyor</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; is not a valid date in the format %2</source>
-        <translation>&quot;%1&quot;, %2 biçiminde geçerli bir tarih değil</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is not a valid date</source>
         <translation>&quot;%1&quot; geçerli bir tarih değil</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a known currency</source>
-        <translation>&quot;%1&quot; bilinen bir para birimi değil</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not the currency in the header of the amount column</source>
-        <translation>&quot;%1&quot;, tutar sütununun başlığındaki para birimi değil</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is in %2, but the row&apos;s currency is %3</source>
-        <translation>&quot;%1&quot; %2 cinsinden, ancak satırın para birimi %3</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number of instalments</source>
-        <translation>&quot;%1&quot; geçerli bir taksit sayısı değil</translation>
-    </message>
-    <message>
-        <source>there is no instalment %1 of %2</source>
-        <translation>%2 taksitli işlemde %1. taksit olamaz</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is a credit in a row that also has a debit</source>
-        <translation>&quot;%1&quot; alacak tutarı, borç tutarı da olan bir satırda</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is negative, but the row is a %2</source>
-        <translation>&quot;%1&quot; negatif, ancak satırın türü %2</translation>
-    </message>
-    <message>
-        <source>the date &quot;%1&quot; is ambiguous: it could be %2 (day first) or %3 (month first)</source>
-        <translation>&quot;%1&quot; tarihi belirsiz: %2 (önce gün) ya da %3 (önce ay) olabilir</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is ambiguous: %2</source>
-        <translation>&quot;%1&quot; belirsiz: %2</translation>
-    </message>
-    <message>
-        <source>a credit cannot be negative</source>
-        <translation>alacak tutarı negatif olamaz</translation>
-    </message>
-    <message>
-        <source>some debits have a minus and others do not</source>
-        <translation>borç tutarlarının bazısı eksi işaretli, bazısı değil</translation>
-    </message>
-    <message>
-        <source>its day and month are not in the order of the dates above it</source>
-        <translation>gün ve ay sırası önceki tarihlerden farklı</translation>
-    </message>
-    <message>
-        <source>it could be %1 or %2, and no other amount shows the decimal separator</source>
-        <translation>%1 ya da %2 olabilir; ondalık ayırıcıyı gösteren başka bir tutar yok</translation>
-    </message>
-    <message>
-        <source>it seems to have a comma as its decimal separator, where a point is expected</source>
-        <translation>ondalık ayırıcı nokta olmalı, ancak virgül kullanılmış</translation>
-    </message>
-    <message>
-        <source>it seems to have a point as its decimal separator, where a comma is expected</source>
-        <translation>ondalık ayırıcı virgül olmalı, ancak nokta kullanılmış</translation>
-    </message>
-    <message>
-        <source>the amount is missing</source>
-        <translation>tutar eksik</translation>
-    </message>
-    <message>
-        <source>the currency is missing</source>
-        <translation>para birimi eksik</translation>
-    </message>
-    <message>
-        <source>the date is missing</source>
-        <translation>tarih eksik</translation>
-    </message>
-    <message>
-        <source>the status &quot;%1&quot; is not in the profile</source>
-        <translation>&quot;%1&quot; durumu profilde yok</translation>
-    </message>
-    <message>
-        <source>the type &quot;%1&quot; is not in the profile</source>
-        <translation>&quot;%1&quot; işlem türü profilde yok</translation>
-    </message>
-    <message>
-        <source>the type &quot;%1&quot; contradicts &quot;%2&quot;</source>
-        <translation>&quot;%1&quot; işlem türü &quot;%2&quot; ile çelişiyor</translation>
-    </message>
-    <message>
-        <source>the time zone &quot;%1&quot; is not in the profile</source>
-        <translation>&quot;%1&quot; saat dilimi profilde yok</translation>
-    </message>
-    <message>
-        <source>the record type &quot;%1&quot; is not in the profile</source>
-        <translation>&quot;%1&quot; kayıt türü profilde yok</translation>
-    </message>
-    <message>
-        <source>the reference &quot;%1&quot; was damaged by a spreadsheet; import the original file</source>
-        <translation>&quot;%1&quot; referansı tablo programında bozulmuş; özgün dosyayı içe aktarın</translation>
-    </message>
-    <message>
-        <source>the reference is longer than 512 characters</source>
-        <translation>referans 512 karakterden uzun</translation>
-    </message>
-    <message>
-        <source>the row has %1 cells, but the header has %2</source>
-        <translation>satırda %1, başlıkta %2 hücre var</translation>
-    </message>
-    <message>
-        <source>a data row stands before the header</source>
-        <translation>başlıktan önce bir veri satırı var</translation>
-    </message>
-    <message>
-        <source>text stands after a closing quotation mark</source>
-        <translation>kapanan tırnaktan sonra metin var</translation>
-    </message>
-    <message>
-        <source>the sheet is empty</source>
-        <translation>sayfa boş</translation>
-    </message>
-    <message>
-        <source>the sheet &quot;%1&quot; is not part of this import</source>
-        <translation>&quot;%1&quot; sayfası bu içe aktarmaya dahil değil</translation>
-    </message>
-    <message>
-        <source>several sheets can be imported: %1; choose one at a time (--sheet NAME)</source>
-        <translation>birden çok sayfa içe aktarılabilir: %1; her seferinde birini seçin</translation>
-    </message>
-    <message>
-        <source>the workbook is protected by a password; save a copy without one</source>
-        <translation>çalışma kitabı parola korumalı; parolasız bir kopyasını kaydedin</translation>
-    </message>
-    <message>
-        <source>it is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV</source>
-        <translation>dosya Excel 97-2003 (.xls) biçiminde; .xlsx ya da CSV olarak kaydedin</translation>
-    </message>
-    <message>
-        <source>it is an OpenDocument file (.ods); save it as .xlsx or CSV</source>
-        <translation>dosya OpenDocument (.ods) biçiminde; .xlsx ya da CSV olarak kaydedin</translation>
-    </message>
-    <message>
-        <source>the file is not a table; only CSV files and workbooks have columns to map</source>
-        <translation>dosya bir tablo değil; yalnızca CSV dosyalarının ve çalışma kitaplarının sütunları eşlenebilir</translation>
-    </message>
-    <message>
-        <source>the table has more than %1 columns</source>
-        <translation>tabloda en çok %1 sütun olabilir</translation>
     </message>
     <message>
         <source>the only balance in the file</source>
@@ -5715,14 +5297,6 @@
         <translation>bu satırdan itibaren hiçbir toplamın kapsamadığı %1 satırları</translation>
     </message>
     <message>
-        <source>&quot;%1&quot; in the total row, column &quot;%2&quot;</source>
-        <translation>toplam satırının &quot;%2&quot; sütunundaki &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>running balance</source>
-        <translation>yürüyen bakiye</translation>
-    </message>
-    <message>
         <source>status</source>
         <translation>durum</translation>
     </message>
@@ -5737,6 +5311,1138 @@
     <message>
         <source>currency</source>
         <translation>para birimi</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Satır %1: %2</translation>
+    </message>
+    <message>
+        <source>Column %1: %2</source>
+        <translation>%1 sütunu: %2</translation>
+    </message>
+    <message>
+        <source>Sheet &quot;%1&quot;: %2</source>
+        <translation>&quot;%1&quot; sayfası: %2</translation>
+    </message>
+    <message>
+        <source>Cell %1 %2</source>
+        <translation>%1 hücresi %2</translation>
+    </message>
+    <message>
+        <source>In a transaction detail: %1</source>
+        <translation>İşlem ayrıntısında: %1</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 veya %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>Cannot read the file: %1</source>
+        <translation>Dosya okunamıyor: %1</translation>
+    </message>
+    <message>
+        <source>Cannot read the gzip file: out of memory</source>
+        <translation>gzip dosyası okunamıyor: bellek yetersiz</translation>
+    </message>
+    <message>
+        <source>The gzip file is truncated</source>
+        <translation>gzip dosyası eksik</translation>
+    </message>
+    <message>
+        <source>The gzip file is damaged: %1</source>
+        <translation>gzip dosyası bozuk: %1</translation>
+    </message>
+    <message>
+        <source>The zip archive is damaged</source>
+        <translation>Zip arşivi bozuk</translation>
+    </message>
+    <message>
+        <source>The zip archive has no files</source>
+        <translation>Zip arşivinde dosya yok</translation>
+    </message>
+    <message>
+        <source>The zip archive has %1 entries; the limit is %2</source>
+        <translation>Zip arşivinde %1 öğe var; sınır %2</translation>
+    </message>
+    <message>
+        <source>The zip archive has a path that points outside it</source>
+        <translation>Zip arşivinde arşiv dışını gösteren bir yol var</translation>
+    </message>
+    <message>
+        <source>The zip archive has a password</source>
+        <translation>Zip arşivi parola korumalı</translation>
+    </message>
+    <message>
+        <source>A file in the zip archive cannot be unpacked</source>
+        <translation>Zip arşivindeki bir dosya açılamıyor</translation>
+    </message>
+    <message>
+        <source>This is not a regular file</source>
+        <translation>Bu normal bir dosya değil</translation>
+    </message>
+    <message>
+        <source>The file is empty</source>
+        <translation>Dosya boş</translation>
+    </message>
+    <message>
+        <source>The file is larger than %1 bytes</source>
+        <translation>Dosya %1 bayt sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>The unpacked content is larger than %1 bytes</source>
+        <translation>Açılan içerik %1 bayt sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>The file unpacks to more than %1 times its size</source>
+        <translation>Dosya açıldığında boyutunun %1 katını aşıyor</translation>
+    </message>
+    <message>
+        <source>A workbook or archive inside an archive cannot be read; unpack it first</source>
+        <translation>Arşiv içindeki çalışma kitabı veya arşiv okunamaz; önce arşivden çıkarın</translation>
+    </message>
+    <message>
+        <source>The archive&apos;s files need different profiles: %1 (%2) and %3 (%4); import them separately</source>
+        <translation>Arşivdeki dosyalar farklı profiller gerektiriyor: %1 (%2) ve %3 (%4); ayrı ayrı içe aktarın</translation>
+    </message>
+    <message>
+        <source>The archive&apos;s %1 total is too large</source>
+        <translation>Arşivin %1 toplamı çok büyük</translation>
+    </message>
+    <message>
+        <source>The line is longer than 1 MiB</source>
+        <translation>Satır 1 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>The text is not valid %1</source>
+        <translation>Metin geçerli %1 kodlamasında değil</translation>
+    </message>
+    <message>
+        <source>The workbook is protected by a password; save a copy without one</source>
+        <translation>Çalışma kitabı parola korumalı; parolasız bir kopyasını kaydedin</translation>
+    </message>
+    <message>
+        <source>The file is an Excel 97-2003 workbook (.xls); save it as .xlsx or CSV</source>
+        <translation>Dosya Excel 97-2003 (.xls) biçiminde; .xlsx veya CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>The file is an OpenDocument file (.ods); save it as .xlsx or CSV</source>
+        <translation>Dosya OpenDocument (.ods) biçiminde; .xlsx veya CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>The file is a binary workbook (.xlsb); save it as .xlsx or CSV</source>
+        <translation>Dosya ikili çalışma kitabı (.xlsb) biçiminde; .xlsx veya CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>The file is not an .xlsx workbook: it has no main document</source>
+        <translation>Dosya bir .xlsx çalışma kitabı değil: ana belgesi yok</translation>
+    </message>
+    <message>
+        <source>The file is not a complete .xlsx workbook: %1 is missing</source>
+        <translation>.xlsx çalışma kitabı eksik: %1 bulunamadı</translation>
+    </message>
+    <message>
+        <source>The file is an office document, but not an .xlsx workbook</source>
+        <translation>Dosya bir ofis belgesi, ancak .xlsx çalışma kitabı değil</translation>
+    </message>
+    <message>
+        <source>The workbook has more than %1 parts</source>
+        <translation>Çalışma kitabında en çok %1 bölüm olabilir</translation>
+    </message>
+    <message>
+        <source>The workbook has more than %1 sheets</source>
+        <translation>Çalışma kitabında en çok %1 sayfa olabilir</translation>
+    </message>
+    <message>
+        <source>The workbook has more than %1 cell styles</source>
+        <translation>Çalışma kitabında en çok %1 hücre stili olabilir</translation>
+    </message>
+    <message>
+        <source>The workbook has a cell of more than %1 bytes</source>
+        <translation>Çalışma kitabında %1 bayt sınırını aşan bir hücre var</translation>
+    </message>
+    <message>
+        <source>The workbook&apos;s shared strings are larger than %1 bytes; export a shorter period, or save the sheet as CSV</source>
+        <translation>Çalışma kitabındaki metinler %1 bayt sınırını aşıyor; daha kısa bir dönemi dışa aktarın veya sayfayı CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>The workbook has no visible worksheet</source>
+        <translation>Çalışma kitabında görünür sayfa yok</translation>
+    </message>
+    <message>
+        <source>The workbook has a DTD in %1, which is not allowed</source>
+        <translation>Çalışma kitabının %1 bölümünde izin verilmeyen bir DTD var</translation>
+    </message>
+    <message>
+        <source>The workbook is damaged (%1): %2</source>
+        <translation>Çalışma kitabı bozuk (%1): %2</translation>
+    </message>
+    <message>
+        <source>A name is longer than %1 bytes</source>
+        <translation>Bir ad %1 bayt sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>A sheet has no content</source>
+        <translation>Bir sayfanın içeriği yok</translation>
+    </message>
+    <message>
+        <source>A sheet has no unique name</source>
+        <translation>Bir sayfanın adı boş veya mükerrer</translation>
+    </message>
+    <message>
+        <source>The workbook has no visible sheet &quot;%1&quot;; its sheets are %2</source>
+        <translation>Çalışma kitabında &quot;%1&quot; adlı görünür sayfa yok; mevcut sayfalar: %2</translation>
+    </message>
+    <message>
+        <source>The sheet is empty</source>
+        <translation>Sayfa boş</translation>
+    </message>
+    <message>
+        <source>The workbook&apos;s visible sheets are empty</source>
+        <translation>Çalışma kitabının görünür sayfaları boş</translation>
+    </message>
+    <message>
+        <source>The sheet &quot;%1&quot; is not part of this import</source>
+        <translation>&quot;%1&quot; sayfası bu içe aktarmaya dahil değil</translation>
+    </message>
+    <message>
+        <source>A sheet was named, but the file is not an .xlsx workbook</source>
+        <translation>Sayfa adı verildi, ancak dosya .xlsx çalışma kitabı değil</translation>
+    </message>
+    <message>
+        <source>The profile %1 reads only the sheet &quot;%2&quot;; name this sheet to import it</source>
+        <translation>%1 profili yalnızca &quot;%2&quot; sayfasını okur; bu sayfayı aktarmak için adını seçin</translation>
+    </message>
+    <message>
+        <source>Several sheets can be imported: %1; select one at a time</source>
+        <translation>Birden çok sayfa içe aktarılabilir: %1; her seferinde birini seçin</translation>
+    </message>
+    <message>
+        <source>None of the sheets %1 can be read. %2</source>
+        <translation>%1 sayfalarının hiçbiri okunamıyor. %2</translation>
+    </message>
+    <message>
+        <source>The sheet has more than %1 rows</source>
+        <translation>Sayfada en çok %1 satır olabilir</translation>
+    </message>
+    <message>
+        <source>The row after row %1 is out of order</source>
+        <translation>%1. satırdan sonraki satırın sırası hatalı</translation>
+    </message>
+    <message>
+        <source>The cells of row %1 are out of order</source>
+        <translation>%1. satırdaki hücrelerin sırası hatalı</translation>
+    </message>
+    <message>
+        <source>is beyond the limit of %1 columns</source>
+        <translation>%1 sütunluk sınırın dışında</translation>
+    </message>
+    <message>
+        <source>makes its row larger than 1 MiB</source>
+        <translation>ile satır 1 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>has more than %1 bytes</source>
+        <translation>%1 bayt sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>has a formula without a saved result; open the workbook in a spreadsheet program and save it</source>
+        <translation>sonucu kaydedilmemiş bir formül içeriyor; dosyayı bir tablo programında açıp kaydedin</translation>
+    </message>
+    <message>
+        <source>refers to a text that the workbook does not contain</source>
+        <translation>çalışma kitabında bulunmayan bir metne başvuruyor</translation>
+    </message>
+    <message>
+        <source>is a number cell, but does not contain a number</source>
+        <translation>sayı türünde, ancak sayı içermiyor</translation>
+    </message>
+    <message>
+        <source>Invalid XML: %1</source>
+        <translation>Geçersiz XML: %1</translation>
+    </message>
+    <message>
+        <source>A tag or text is larger than 1 MiB</source>
+        <translation>Bir etiket veya metin 1 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>Elements are nested more than %1 deep</source>
+        <translation>Öğeler %1 düzeyden fazla iç içe</translation>
+    </message>
+    <message>
+        <source>The document has a DTD, which is not allowed</source>
+        <translation>Belgede izin verilmeyen bir DTD var</translation>
+    </message>
+    <message>
+        <source>The document has an entity reference, which is not allowed</source>
+        <translation>Belgede izin verilmeyen bir varlık başvurusu var</translation>
+    </message>
+    <message>
+        <source>The encoding &quot;%1&quot; is not supported</source>
+        <translation>&quot;%1&quot; karakter kodlaması desteklenmiyor</translation>
+    </message>
+    <message>
+        <source>A text is larger than 64 KiB</source>
+        <translation>Bir metin 64 KiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>The document is truncated</source>
+        <translation>Belge eksik</translation>
+    </message>
+    <message>
+        <source>No profile recognizes this file. If it is a table, map its columns</source>
+        <translation>Bu dosyayı tanıyan bir profil yok. Dosya bir tabloysa sütunlarını eşleyin</translation>
+    </message>
+    <message>
+        <source>No profile recognizes this file; the closest is %1, which also needs %2. If it is a table, map its columns</source>
+        <translation>Bu dosyayı tanıyan bir profil yok; en yakını olan %1 için %2 sütunu da gerekli. Dosya bir tabloysa sütunlarını eşleyin</translation>
+    </message>
+    <message>
+        <source>No profile recognizes this file (%1). If it is a table, map its columns</source>
+        <translation>Bu dosyayı tanıyan bir profil yok (%1). Dosya bir tabloysa sütunlarını eşleyin</translation>
+    </message>
+    <message>
+        <source>More than one profile fits the header (%1, %2); choose one</source>
+        <translation>Başlığa birden çok profil uyuyor (%1, %2); birini seçin</translation>
+    </message>
+    <message>
+        <source>There is no profile for %1</source>
+        <translation>%1 biçimi için profil yok</translation>
+    </message>
+    <message>
+        <source>There is no profile &quot;%1&quot;; use a .toml file or one of %2</source>
+        <translation>&quot;%1&quot; adlı profil yok; bir .toml dosyası veya şunlardan birini kullanın: %2</translation>
+    </message>
+    <message>
+        <source>The profile %1 cannot be read</source>
+        <translation>%1 profili okunamıyor</translation>
+    </message>
+    <message>
+        <source>The profile %1 does not read tables</source>
+        <translation>%1 profili tablo okumaz</translation>
+    </message>
+    <message>
+        <source>The file is not a table; only CSV files and workbooks have columns to map</source>
+        <translation>Dosya bir tablo değil; yalnızca CSV dosyalarının ve çalışma kitaplarının sütunları eşlenebilir</translation>
+    </message>
+    <message>
+        <source>The table has more than %1 columns</source>
+        <translation>Tabloda en çok %1 sütun olabilir</translation>
+    </message>
+    <message>
+        <source>Invalid TOML: %1</source>
+        <translation>Geçersiz TOML: %1</translation>
+    </message>
+    <message>
+        <source>%1 has the wrong type</source>
+        <translation>%1 değerinin türü hatalı</translation>
+    </message>
+    <message>
+        <source>%1 is out of range</source>
+        <translation>%1 izin verilen aralığın dışında</translation>
+    </message>
+    <message>
+        <source>%1 must be a string or a list of strings</source>
+        <translation>%1 bir metin veya metin listesi olmalıdır</translation>
+    </message>
+    <message>
+        <source>%1 must be a table</source>
+        <translation>%1 bir tablo olmalıdır</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a known setting</source>
+        <translation>&quot;%1&quot; bilinen bir ayar değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid %2</source>
+        <translation>&quot;%1&quot;, %2 için geçerli bir değer değil</translation>
+    </message>
+    <message>
+        <source>decimal must be &quot;.&quot; or &quot;,&quot;</source>
+        <translation>decimal, &quot;.&quot; veya &quot;,&quot; olmalıdır</translation>
+    </message>
+    <message>
+        <source>grouping and decimal must differ</source>
+        <translation>grouping ve decimal farklı olmalıdır</translation>
+    </message>
+    <message>
+        <source>%1: there is no column &quot;%2&quot;</source>
+        <translation>%1: &quot;%2&quot; adlı sütun yok</translation>
+    </message>
+    <message>
+        <source>key: &quot;%1&quot; is not a mapped reference column</source>
+        <translation>key: &quot;%1&quot; eşlenmiş bir referans sütunu değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a line kind</source>
+        <translation>&quot;%1&quot; geçerli bir satır türü değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is listed under two kinds</source>
+        <translation>&quot;%1&quot; iki ayrı türde tanımlanmış</translation>
+    </message>
+    <message>
+        <source>reversed_kinds needs a line kind on both sides</source>
+        <translation>reversed_kinds için iki tarafta da bir satır türü gerekir</translation>
+    </message>
+    <message>
+        <source>A control needs equals or prefix</source>
+        <translation>Her control için equals veya prefix gerekir</translation>
+    </message>
+    <message>
+        <source>%1 must be a cell number or a column name</source>
+        <translation>%1 bir hücre numarası veya sütun adı olmalıdır</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; must map to a currency code</source>
+        <translation>&quot;%1&quot; bir para birimi koduna eşlenmelidir</translation>
+    </message>
+    <message>
+        <source>A zone must be an offset in seconds</source>
+        <translation>Saat dilimi, saniye cinsinden fark olarak yazılmalıdır</translation>
+    </message>
+    <message>
+        <source>Controls are written as [[control]]</source>
+        <translation>Kontrol kayıtları [[control]] biçiminde yazılır</translation>
+    </message>
+    <message>
+        <source>The charset &quot;%1&quot; is not supported</source>
+        <translation>&quot;%1&quot; karakter kodlaması desteklenmiyor</translation>
+    </message>
+    <message>
+        <source>cut_off must be a time of day such as &quot;23:00&quot;</source>
+        <translation>cut_off, &quot;23:00&quot; gibi bir saat olmalıdır</translation>
+    </message>
+    <message>
+        <source>separator must be a comma, a semicolon, a vertical bar or a tab</source>
+        <translation>separator virgül, noktalı virgül, dikey çizgi veya sekme olmalıdır</translation>
+    </message>
+    <message>
+        <source>rounding_minor must be 0 or 1</source>
+        <translation>rounding_minor 0 veya 1 olmalıdır</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a currency</source>
+        <translation>&quot;%1&quot; geçerli bir para birimi değil</translation>
+    </message>
+    <message>
+        <source>columns.required must list the columns that identify the header</source>
+        <translation>columns.required, başlığı tanımlayan sütunları listelemelidir</translation>
+    </message>
+    <message>
+        <source>columns.required names %1, which has no column</source>
+        <translation>columns.required içindeki %1 için sütun tanımlanmamış</translation>
+    </message>
+    <message>
+        <source>Set currency, or map a currency column</source>
+        <translation>Para birimini (currency) belirtin veya bir para birimi sütunu eşleyin</translation>
+    </message>
+    <message>
+        <source>Without a type column, kinds.other must give the line kind</source>
+        <translation>İşlem türü sütunu yoksa satır türü kinds.other ile belirtilmelidir</translation>
+    </message>
+    <message>
+        <source>original_gross and original_currency must be set together</source>
+        <translation>original_gross ve original_currency birlikte tanımlanmalıdır</translation>
+    </message>
+    <message>
+        <source>The columns for the sign rule are missing</source>
+        <translation>İşaret kuralının gerektirdiği sütunlar eksik</translation>
+    </message>
+    <message>
+        <source>sign = &quot;letter&quot; needs a direction column</source>
+        <translation>sign = &quot;letter&quot; için direction sütunu gerekir</translation>
+    </message>
+    <message>
+        <source>The profile has no date format</source>
+        <translation>Profilde tarih biçimi yok</translation>
+    </message>
+    <message>
+        <source>no digit follows the decimal separator</source>
+        <translation>ondalık ayırıcıdan sonra rakam yok</translation>
+    </message>
+    <message>
+        <source>its exponent is not valid</source>
+        <translation>üs değeri geçersiz</translation>
+    </message>
+    <message>
+        <source>The amount is too large</source>
+        <translation>Tutar çok büyük</translation>
+    </message>
+    <message>
+        <source>%1; the cell&apos;s format may hide them, so round it in the workbook</source>
+        <translation>%1; hücre biçimi basamakları gizliyor olabilir, tutarı çalışma kitabında yuvarlayın</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: it could be %2 or %3, and no other amount shows the decimal separator</source>
+        <translation>%1 belirsiz: %2 veya %3 olabilir; ondalık ayırıcıyı gösteren başka bir tutar yok</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: it seems to have %2 as its decimal separator, where %3 is expected</source>
+        <translation>%1 belirsiz: ondalık ayırıcı olarak %2 kullanılmış, ancak %3 bekleniyor</translation>
+    </message>
+    <message>
+        <source>a comma</source>
+        <translation>virgül</translation>
+    </message>
+    <message>
+        <source>a point</source>
+        <translation>nokta</translation>
+    </message>
+    <message>
+        <source>The amount is missing</source>
+        <translation>Tutar eksik</translation>
+    </message>
+    <message>
+        <source>The amount is negative</source>
+        <translation>Tutar negatif</translation>
+    </message>
+    <message>
+        <source>%1 is negative, but the row is a %2</source>
+        <translation>%1 negatif, ancak satırın türü %2</translation>
+    </message>
+    <message>
+        <source>%1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>%1 is neither debit nor credit in this profile</source>
+        <translation>%1 bu profilde borç veya alacak olarak tanımlı değil</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: a credit cannot be negative</source>
+        <translation>%1 belirsiz: alacak tutarı negatif olamaz</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: some debits have a minus and others do not</source>
+        <translation>%1 belirsiz: borç tutarlarının bazısı eksi işaretli, bazısı değil</translation>
+    </message>
+    <message>
+        <source>%1 is a credit in a row that also has a debit</source>
+        <translation>Satırda hem borç hem alacak (%1) var</translation>
+    </message>
+    <message>
+        <source>Gross %1 less fee %2 is not net %3</source>
+        <translation>Brüt (%1) ile komisyonun (%2) farkı net tutarı (%3) vermiyor</translation>
+    </message>
+    <message>
+        <source>Not an ISO 4217 currency code in upper case</source>
+        <translation>Büyük harfli bir ISO 4217 para birimi kodu değil</translation>
+    </message>
+    <message>
+        <source>The amounts are in different currencies</source>
+        <translation>Tutarların para birimleri farklı</translation>
+    </message>
+    <message>
+        <source>%1 is not a known currency</source>
+        <translation>%1 bilinen bir para birimi değil</translation>
+    </message>
+    <message>
+        <source>%1 is in %2, but the row&apos;s currency is %3</source>
+        <translation>%1 %2 cinsinden, ancak satırın para birimi %3</translation>
+    </message>
+    <message>
+        <source>%1 is not the currency in the header of the amount column</source>
+        <translation>%1, tutar sütununun başlığındaki para birimi değil</translation>
+    </message>
+    <message>
+        <source>The currency is missing</source>
+        <translation>Para birimi eksik</translation>
+    </message>
+    <message>
+        <source>%1 in the format %2</source>
+        <translation>%1 (beklenen biçim: %2)</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: there is no such day</source>
+        <translation>&quot;%1&quot;: takvimde böyle bir gün yok</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot;: there is no such time</source>
+        <translation>&quot;%1&quot;: saat geçersiz</translation>
+    </message>
+    <message>
+        <source>The date is missing</source>
+        <translation>Tarih eksik</translation>
+    </message>
+    <message>
+        <source>%1 is ambiguous: its day and month are not in the order of the dates above it</source>
+        <translation>%1 belirsiz: gün ve ay sırası önceki tarihlerden farklı</translation>
+    </message>
+    <message>
+        <source>The date %1 is ambiguous: it could be %2 (day first) or %3 (month first)</source>
+        <translation>%1 tarihi belirsiz: %2 (önce gün) veya %3 (önce ay) olabilir</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a time zone</source>
+        <translation>&quot;%1&quot; geçerli bir saat dilimi değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither a day nor an interval</source>
+        <translation>&quot;%1&quot; geçerli bir gün veya dönem değil</translation>
+    </message>
+    <message>
+        <source>The period ends before it begins</source>
+        <translation>Dönemin bitişi başlangıcından önce</translation>
+    </message>
+    <message>
+        <source>This header lacks %1</source>
+        <translation>Başlıkta eksik sütunlar: %1</translation>
+    </message>
+    <message>
+        <source>No header of the profile %1 was found; missing columns: %2</source>
+        <translation>%1 profilinin başlık satırı bulunamadı; eksik sütunlar: %2</translation>
+    </message>
+    <message>
+        <source>A data row comes before the header</source>
+        <translation>Başlıktan önce bir veri satırı var</translation>
+    </message>
+    <message>
+        <source>The row has %1 cells, but the header has %2</source>
+        <translation>Satırda %1, başlıkta %2 hücre var</translation>
+    </message>
+    <message>
+        <source>The row has more than 1000 cells</source>
+        <translation>Satırda en çok 1000 hücre olabilir</translation>
+    </message>
+    <message>
+        <source>The row contains a NUL character</source>
+        <translation>Satırda NUL karakteri var</translation>
+    </message>
+    <message>
+        <source>A line follows the end-of-file record</source>
+        <translation>Dosya sonu kaydından sonra satır var</translation>
+    </message>
+    <message>
+        <source>An unquoted cell contains a quotation mark</source>
+        <translation>Tırnaksız bir hücrede tırnak işareti var</translation>
+    </message>
+    <message>
+        <source>Text follows a closing quotation mark</source>
+        <translation>Kapanan tırnaktan sonra metin var</translation>
+    </message>
+    <message>
+        <source>A record is larger than 1 MiB; check for an unclosed quotation mark</source>
+        <translation>Bir kayıt 1 MiB sınırını aşıyor; kapanmamış tırnak işareti olabilir</translation>
+    </message>
+    <message>
+        <source>A quotation mark is not closed before the end of the file</source>
+        <translation>Dosya, tırnak işareti kapanmadan bitiyor</translation>
+    </message>
+    <message>
+        <source>The record type %1 is not in the profile</source>
+        <translation>%1 kayıt türü profilde yok</translation>
+    </message>
+    <message>
+        <source>The status %1 is not in the profile</source>
+        <translation>%1 durumu profilde yok</translation>
+    </message>
+    <message>
+        <source>The type %1 is not in the profile</source>
+        <translation>%1 işlem türü profilde yok</translation>
+    </message>
+    <message>
+        <source>The type %1 contradicts %2</source>
+        <translation>%1 işlem türü %2 ile çelişiyor</translation>
+    </message>
+    <message>
+        <source>The time zone %1 is not in the profile</source>
+        <translation>%1 saat dilimi profilde yok</translation>
+    </message>
+    <message>
+        <source>%1 is not a number of instalments</source>
+        <translation>%1 geçerli bir taksit sayısı değil</translation>
+    </message>
+    <message>
+        <source>There is no instalment %1 of %2</source>
+        <translation>%2 taksitli işlemde %1. taksit olamaz</translation>
+    </message>
+    <message>
+        <source>The reference %1 was damaged by a spreadsheet; import the original file</source>
+        <translation>%1 referansı tablo programında bozulmuş; özgün dosyayı içe aktarın</translation>
+    </message>
+    <message>
+        <source>The reference is longer than 512 characters</source>
+        <translation>Referans 512 karakterden uzun</translation>
+    </message>
+    <message>
+        <source>No column identifies the charges; export the file again with one of the columns %1</source>
+        <translation>Tahsilatları tanımlayan bir sütun yok; dosyayı şu sütunlardan biriyle yeniden dışa aktarın: %1</translation>
+    </message>
+    <message>
+        <source>Unknown column, not read: %1</source>
+        <translation>Bilinmeyen sütun, okunmadı: %1</translation>
+    </message>
+    <message>
+        <source>Column %1 is not in the profile and may carry the %2 (value %3); map it or ignore it</source>
+        <translation>%1 sütunu profilde yok ve %2 bilgisi içeriyor olabilir (değer: %3); sütunu eşleyin veya yok sayın</translation>
+    </message>
+    <message>
+        <source>Preamble value %1 may carry the %2; map it or ignore it</source>
+        <translation>Başlığın üstündeki %1 değeri %2 bilgisi içeriyor olabilir; eşleyin veya yok sayın</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Satır sayısı</translation>
+    </message>
+    <message>
+        <source>Lines, %1</source>
+        <translation>Satır sayısı, %1</translation>
+    </message>
+    <message>
+        <source>Gross</source>
+        <translation>Brüt</translation>
+    </message>
+    <message>
+        <source>Gross credits</source>
+        <translation>Brüt alacak</translation>
+    </message>
+    <message>
+        <source>Gross debits</source>
+        <translation>Brüt borç</translation>
+    </message>
+    <message>
+        <source>Fee</source>
+        <translation>Komisyon</translation>
+    </message>
+    <message>
+        <source>Fee credits</source>
+        <translation>Komisyon alacağı</translation>
+    </message>
+    <message>
+        <source>Fee debits</source>
+        <translation>Komisyon borcu</translation>
+    </message>
+    <message>
+        <source>Net</source>
+        <translation>Net</translation>
+    </message>
+    <message>
+        <source>Net credits</source>
+        <translation>Net alacak</translation>
+    </message>
+    <message>
+        <source>Net debits</source>
+        <translation>Net borç</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Toplam</translation>
+    </message>
+    <message>
+        <source>Total (%1)</source>
+        <translation>Toplam (%1)</translation>
+    </message>
+    <message>
+        <source>Gross %1, which no total covers</source>
+        <translation>Toplamı beyan edilmeyen %1 brüt tutarı</translation>
+    </message>
+    <message>
+        <source>Payout %1</source>
+        <translation>Hakediş %1</translation>
+    </message>
+    <message>
+        <source>Closing balance of %1</source>
+        <translation>Kapanış bakiyesi, %1</translation>
+    </message>
+    <message>
+        <source>Balance carried forward of %1</source>
+        <translation>Devreden bakiye, %1</translation>
+    </message>
+    <message>
+        <source>Running balance</source>
+        <translation>Yürüyen bakiye</translation>
+    </message>
+    <message>
+        <source>Count of %1</source>
+        <translation>%1 adedi</translation>
+    </message>
+    <message>
+        <source>Sum of %1</source>
+        <translation>%1 toplamı</translation>
+    </message>
+    <message>
+        <source>entries</source>
+        <translation>Hareket</translation>
+    </message>
+    <message>
+        <source>credits</source>
+        <translation>Alacak</translation>
+    </message>
+    <message>
+        <source>debits</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Control total of the %1</source>
+        <translation>Kontrol toplamı (%1)</translation>
+    </message>
+    <message>
+        <source>Records of the %1</source>
+        <translation>Kayıt sayısı (%1)</translation>
+    </message>
+    <message>
+        <source>Parts of the %1</source>
+        <translation>Alt bölüm sayısı (%1)</translation>
+    </message>
+    <message>
+        <source>file</source>
+        <translation>dosya</translation>
+    </message>
+    <message>
+        <source>group</source>
+        <translation>grup</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>hesap</translation>
+    </message>
+    <message>
+        <source>%1: declared %2, calculated %3</source>
+        <translation>%1: beyan edilen %2, hesaplanan %3</translation>
+    </message>
+    <message>
+        <source>%1 rows cannot be read</source>
+        <translation>%1 satır okunamıyor</translation>
+    </message>
+    <message>
+        <source>The file has no rows to import and no total</source>
+        <translation>Dosyada içe aktarılacak satır veya toplam yok</translation>
+    </message>
+    <message>
+        <source>The file has no end record; it may be truncated</source>
+        <translation>Dosya sonu kaydı yok; dosya eksik olabilir</translation>
+    </message>
+    <message>
+        <source>The file declares two different periods</source>
+        <translation>Dosyada iki farklı dönem belirtilmiş</translation>
+    </message>
+    <message>
+        <source>A line is outside the file&apos;s period</source>
+        <translation>Dosyanın dönemi dışında kalan bir satır var</translation>
+    </message>
+    <message>
+        <source>The file has too many payouts to validate</source>
+        <translation>Dosyada doğrulanamayacak kadar çok hakediş var</translation>
+    </message>
+    <message>
+        <source>The file has more than 1000 payouts</source>
+        <translation>Dosyada en çok 1000 hakediş olabilir</translation>
+    </message>
+    <message>
+        <source>%1 differs from this payout&apos;s amount in line %2</source>
+        <translation>%1, bu hakedişin %2. satırdaki tutarından farklı</translation>
+    </message>
+    <message>
+        <source>A total is too large</source>
+        <translation>Bir toplam çok büyük</translation>
+    </message>
+    <message>
+        <source>%1 is not a count</source>
+        <translation>%1 geçerli bir adet değil</translation>
+    </message>
+    <message>
+        <source>A total cannot be read: %1</source>
+        <translation>Bir toplam okunamıyor: %1</translation>
+    </message>
+    <message>
+        <source>The running balance mixes two currencies</source>
+        <translation>Yürüyen bakiyede iki farklı para birimi var</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Kontrol edilmedi: %1</translation>
+    </message>
+    <message>
+        <source>%1 in the total row, column %2</source>
+        <translation>toplam satırının %2 sütunundaki %1</translation>
+    </message>
+    <message>
+        <source>the figures of record %1</source>
+        <translation>%1 kaydındaki rakamlar</translation>
+    </message>
+    <message>
+        <source>the other figures of record %1</source>
+        <translation>%1 kaydındaki diğer rakamlar</translation>
+    </message>
+    <message>
+        <source>%1 above the header</source>
+        <translation>başlığın üstündeki %1</translation>
+    </message>
+    <message>
+        <source>the sum of %1, which has no currency</source>
+        <translation>%1 toplamı (para birimi belirtilmemiş)</translation>
+    </message>
+    <message>
+        <source>The statement has entries that cannot be read</source>
+        <translation>Ekstrede okunamayan hareketler var</translation>
+    </message>
+    <message>
+        <source>A balance cannot be read: %1</source>
+        <translation>Bir bakiye okunamıyor: %1</translation>
+    </message>
+    <message>
+        <source>Two %1 balances in the same currency differ</source>
+        <translation>Aynı para birimindeki iki %1 bakiyesi farklı</translation>
+    </message>
+    <message>
+        <source>The closing balance of %1 is not in the currency of the opening balance</source>
+        <translation>%1 hesabının kapanış ve açılış bakiyeleri farklı para birimlerinde</translation>
+    </message>
+    <message>
+        <source>%1 has no %2 balance</source>
+        <translation>%1 için %2 bakiyesi yok</translation>
+    </message>
+    <message>
+        <source>The statement has no %1 balance</source>
+        <translation>Ekstrede %1 bakiyesi yok</translation>
+    </message>
+    <message>
+        <source>opening</source>
+        <translation>açılış</translation>
+    </message>
+    <message>
+        <source>closing</source>
+        <translation>kapanış</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is neither CRDT nor DBIT</source>
+        <translation>&quot;%1&quot; geçersiz; CRDT veya DBIT olmalıdır</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid entry status</source>
+        <translation>&quot;%1&quot; geçerli bir hareket durumu değil</translation>
+    </message>
+    <message>
+        <source>An entry of %1 has details that total %2</source>
+        <translation>%1 tutarlı hareketin ayrıntı toplamı %2</translation>
+    </message>
+    <message>
+        <source>No message starts in the first MiB</source>
+        <translation>İlk 1 MiB içinde mesaj bulunamadı</translation>
+    </message>
+    <message>
+        <source>An entry is larger than 64 MiB</source>
+        <translation>Bir hareket 64 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>An entry has too many details</source>
+        <translation>Bir harekette çok fazla ayrıntı var</translation>
+    </message>
+    <message>
+        <source>The message &quot;%1&quot; is not supported; use camt.052, .053 or .054</source>
+        <translation>&quot;%1&quot; mesajı desteklenmiyor; camt.052, .053 veya .054 kullanın</translation>
+    </message>
+    <message>
+        <source>The namespace is %1, but the message is %2</source>
+        <translation>Ad alanı %1, ancak mesaj türü %2</translation>
+    </message>
+    <message>
+        <source>The message is one page of several</source>
+        <translation>Mesaj, çok sayfalı bir ekstrenin yalnızca bir sayfası</translation>
+    </message>
+    <message>
+        <source>This is not an ISO 20022 document</source>
+        <translation>Dosya bir ISO 20022 belgesi değil</translation>
+    </message>
+    <message>
+        <source>The message has no %1</source>
+        <translation>Mesajda %1 öğesi yok</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid entry date</source>
+        <translation>&quot;%1&quot; geçerli bir kayıt tarihi değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid balance</source>
+        <translation>&quot;%1&quot; geçerli bir bakiye değil</translation>
+    </message>
+    <message>
+        <source>A balance amount must not have a sign</source>
+        <translation>Bakiye tutarı işaret içeremez</translation>
+    </message>
+    <message>
+        <source>C, D, RC or RD must follow the dates</source>
+        <translation>Tarihlerden sonra C, D, RC veya RD gelmelidir</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid transaction type</source>
+        <translation>&quot;%1&quot; geçerli bir işlem türü değil</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid count and sum</source>
+        <translation>&quot;%1&quot; geçerli bir adet ve toplam değil</translation>
+    </message>
+    <message>
+        <source>A field is larger than 1 MiB</source>
+        <translation>Bir alan 1 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>:%1: is outside a message; :20: must come first</source>
+        <translation>:%1: alanı mesaj dışında; önce :20: gelmelidir</translation>
+    </message>
+    <message>
+        <source>:%1: cannot be read: %2</source>
+        <translation>:%1: alanı okunamıyor: %2</translation>
+    </message>
+    <message>
+        <source>A second :%1: in one message</source>
+        <translation>Aynı mesajda ikinci bir :%1: alanı var</translation>
+    </message>
+    <message>
+        <source>The file has too many accounts</source>
+        <translation>Dosyada çok fazla hesap var</translation>
+    </message>
+    <message>
+        <source>No earlier :60F: or :34F: gives the currency</source>
+        <translation>Para birimini belirten :60F: veya :34F: alanı yok</translation>
+    </message>
+    <message>
+        <source>The file ends without a message: there is no :20:</source>
+        <translation>Dosyada mesaj yok: :20: alanı bulunamadı</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a BAI2 record code</source>
+        <translation>&quot;%1&quot; geçerli bir BAI2 kayıt kodu değil</translation>
+    </message>
+    <message>
+        <source>A record follows the file trailer</source>
+        <translation>Dosya sonu kaydından sonra kayıt var</translation>
+    </message>
+    <message>
+        <source>A continuation record has no record to continue</source>
+        <translation>Devam kaydından önce ana kayıt yok</translation>
+    </message>
+    <message>
+        <source>A record is larger than 1 MiB</source>
+        <translation>Bir kayıt 1 MiB sınırını aşıyor</translation>
+    </message>
+    <message>
+        <source>A second file begins before the first one ends</source>
+        <translation>İlk dosya bitmeden ikinci bir dosya başlıyor</translation>
+    </message>
+    <message>
+        <source>Record %1 comes before the file header 01</source>
+        <translation>%1 kaydı, 01 dosya başlığından önce geliyor</translation>
+    </message>
+    <message>
+        <source>The file ends inside a group</source>
+        <translation>Dosya, grup kapanmadan bitiyor</translation>
+    </message>
+    <message>
+        <source>Record %1 is outside a group</source>
+        <translation>%1 kaydı bir grubun dışında</translation>
+    </message>
+    <message>
+        <source>A group ends inside an account</source>
+        <translation>Grup, hesap kapanmadan bitiyor</translation>
+    </message>
+    <message>
+        <source>Record %1 is outside an account</source>
+        <translation>%1 kaydı bir hesabın dışında</translation>
+    </message>
+    <message>
+        <source>A group begins inside another one</source>
+        <translation>Önceki grup kapanmadan yeni bir grup başlıyor</translation>
+    </message>
+    <message>
+        <source>An account begins inside another one</source>
+        <translation>Önceki hesap kapanmadan yeni bir hesap başlıyor</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid funds type</source>
+        <translation>&quot;%1&quot; geçerli bir fon türü değil</translation>
+    </message>
+    <message>
+        <source>The type code &quot;%1&quot; is neither a debit nor a credit</source>
+        <translation>&quot;%1&quot; işlem kodu borç veya alacak belirtmiyor</translation>
+    </message>
+    <message>
+        <source>The %1 trailer is truncated</source>
+        <translation>Kapanış kaydı (%1) eksik</translation>
+    </message>
+    <message>
+        <source>The %1 trailer cannot be read</source>
+        <translation>Kapanış kaydı (%1) okunamıyor</translation>
+    </message>
+    <message>
+        <source>The file ends without a header 01</source>
+        <translation>Dosyada 01 başlık kaydı yok</translation>
+    </message>
+    <message>
+        <source>The file has no trailer 99; it is truncated</source>
+        <translation>Dosyada 99 kapanış kaydı yok; dosya eksik</translation>
+    </message>
+    <message>
+        <source>The file&apos;s payments belong to a provider other than %1</source>
+        <translation>Dosyadaki ödemeler %1 dışında bir sağlayıcıya ait</translation>
+    </message>
+    <message>
+        <source>There is no provider &quot;%1&quot;</source>
+        <translation>&quot;%1&quot; adlı sağlayıcı yok</translation>
+    </message>
+    <message>
+        <source>There are no providers yet; add one first</source>
+        <translation>Henüz sağlayıcı tanımlanmamış; önce bir sağlayıcı ekleyin</translation>
+    </message>
+    <message>
+        <source>Cannot detect the file&apos;s provider; select one of: %1</source>
+        <translation>Dosyanın sağlayıcısı belirlenemedi; şunlardan birini seçin: %1</translation>
+    </message>
+    <message>
+        <source>%1 has the same lines and is pending approval; approve or reject that file first</source>
+        <translation>%1 aynı satırları içeriyor ve onay bekliyor; önce o dosyayı onaylayın veya reddedin</translation>
+    </message>
+    <message>
+        <source>The file changed while it was read; import it again once it is complete</source>
+        <translation>Dosya okunurken değişti; tamamlandıktan sonra yeniden içe aktarın</translation>
+    </message>
+    <message>
+        <source>The file has %1 lines, but %2 were stored and %3 were duplicates</source>
+        <translation>Dosyada %1 satır var, ancak %2 satır kaydedildi ve %3 satır mükerrer çıktı</translation>
+    </message>
+    <message>
+        <source>None of its %1 charges matches a payment of %2; is it another provider&apos;s file?</source>
+        <translation>Dosyadaki %1 tahsilatın hiçbiri %2 ödemeleriyle eşleşmiyor; dosya başka bir sağlayıcıya ait olabilir</translation>
+    </message>
+    <message>
+        <source>The file has more than %1 lines; ask the provider for shorter periods</source>
+        <translation>Dosya %1 satır sınırını aşıyor; sağlayıcıdan daha kısa dönemli dosyalar isteyin</translation>
+    </message>
+    <message>
+        <source>The database connection was lost during the commit; import the file again, which is safe</source>
+        <translation>Kayıt sırasında veritabanı bağlantısı kesildi; dosyayı yeniden içe aktarın, mükerrer kayıt oluşmaz</translation>
+    </message>
+    <message>
+        <source>The database connection was lost before the commit; nothing was stored</source>
+        <translation>Kayıttan önce veritabanı bağlantısı kesildi; hiçbir satır kaydedilmedi</translation>
+    </message>
+    <message>
+        <source>The upload is no longer stored; upload the file again</source>
+        <translation>Yüklenen dosya artık saklanmıyor; dosyayı yeniden yükleyin</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>%1 yazılamıyor: %2</translation>
+    </message>
+    <message>
+        <source>Cannot write a temporary file: %1</source>
+        <translation>Geçici dosya yazılamıyor: %1</translation>
+    </message>
+    <message>
+        <source>Cannot set the time of a temporary file: %1</source>
+        <translation>Geçici dosyanın zamanı ayarlanamıyor: %1</translation>
+    </message>
+    <message>
+        <source>No engine finished the job in %1 attempts</source>
+        <translation>İş %1 denemede tamamlanamadı</translation>
     </message>
 </context>
 <context>

@@ -13,6 +13,10 @@ tekil_room(tekil_payments core/payments tekil_db tekil_http)
 UI = "tekil_room(tekil_widgets ui/widgets tekil_base)\ntekil_room(tekil_shell ui/shell tekil_widgets)\n"
 BEASTS = {"core/http/b%d.cpp" % i: "#include <boost/beast/http.hpp>\n" for i in range(7)}
 
+CATALOG, SENTENCES = "core/reconciliation/reason_catalog.h", "ui/reconciliation/files/reason_sentences.cpp"
+TURKISH = "resources/translations/tekil_tr.ts"
+MESSAGE = "<TS><message><source>%s</source><translation%s>%s</translation></message></TS>"
+
 # script, rule, the breach as {path: text}
 BREACHES = [
     ("layers", "arrows", {"core/db/a.h": '#include "core/http/b.h"\n'}),
@@ -46,6 +50,13 @@ BREACHES = [
     ("paths", "paths", {"README.md": "See core/base/nowhere.h.\n"}),
     ("paths", "paths", {"core/db/a.cpp": "// As ui/shell/nowhere says.\n"}),
     ("paths", "paths", {"core/db/README.md": "`nowhere.h` waits.\n"}),
+    ("wording", "reason-codes", {CATALOG: '{"file_empty", "the file is empty"},\n'}),
+    ("wording", "reason-codes", {CATALOG: '{"at_line", "line %1: %2"},\n',
+                                 SENTENCES: '{"at_line", QT_TRANSLATE_NOOP("Reasons", "Line %1")},\n'}),
+    ("wording", "translation", {TURKISH: MESSAGE % ("Save", ' type="unfinished"', "")}),
+    ("wording", "translation", {TURKISH: MESSAGE % ("Save %1", "", "Kaydet")}),
+    ("wording", "glossary", {TURKISH: MESSAGE % ("Give back", "", "Bırak")}),
+    ("wording", "glossary", {TURKISH: MESSAGE % ("Filter", "", "Süzgeç")}),
 ]
 # What looks like a breach and is none.
 INNOCENT = {
@@ -75,7 +86,7 @@ for name, rule, breach in BREACHES:
     if "[%s]" % rule not in said:
         failed += 1
         print("%s does not see %s in %s: %r" % (name, rule, breach, said))
-for name in ("layers", "sources", "paths"):
+for name in ("layers", "sources", "paths", "wording"):
     if said := run(name, INNOCENT):
         failed += 1
         print("%s finds what is none: %s" % (name, said))

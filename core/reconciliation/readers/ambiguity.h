@@ -1,6 +1,8 @@
 // A cell with two readings, kept until the end of the file in case another cell decides between them.
 #pragma once
 
+#include "core/base/reason.h"
+
 #include <cstdint>
 #include <string>
 
@@ -13,7 +15,7 @@ struct CellPlace {
 
 struct Ambiguity {
     CellPlace place;
-    std::string why;
+    Reason why;
 };
 
 } // namespace tekil::reconciliation

@@ -2,6 +2,7 @@
 #include "core/reconciliation/date_rules.h"
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/reader.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/text_lines.h"
 
 #include <algorithm>
@@ -17,9 +18,9 @@ constexpr std::size_t kMostNarrative = 4'096;
 
 using Fields = std::vector<std::string>;
 
-Error wrong(std::string what)
+Error wrong(Reason what)
 {
-    return Error{ErrorCode::RequestInvalid, std::move(what)};
+    return failure(ErrorCode::RequestInvalid, std::move(what));
 }
 
 // A whole number with a sign; empty is nothing.
@@ -33,7 +34,7 @@ Result<std::int64_t> readWhole(std::string_view text)
         return decimal.error();
     auto whole = minorFromDecimal(*decimal, 0);
     if (whole && *whole == INT64_MIN)
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return failure(ErrorCode::AmountOverflow, reason("amount_overflow"));
     return whole;
 }
 
@@ -126,7 +127,7 @@ private:
     Result<void> readSummaries(const Logical& record);
     Result<SettlementLine> readDetail(const Logical& record);
     void takeDetail(const Logical& record);
-    Result<void> close(const Logical& record, Level& level, const char* what, bool hasParts);
+    Result<void> close(const Logical& record, Level& level, const Reason& what, bool hasParts);
     Result<void> closeAccount(const Logical& record);
     void add(std::int64_t& target, std::int64_t value)
     {
@@ -168,13 +169,13 @@ Result<void> Bai2Reader::takePhysical(std::string_view text, std::string_view ra
 {
     const std::string_view code = text.substr(0, 2);
     if (text.size() < 3 || text[2] != ',' || std::find(kCodes.begin(), kCodes.end(), code) == kCodes.end())
-        return refusedAt(number, "\"" + std::string(text.substr(0, 3)) + "\" begins no record of BAI2");
+        return refusedAt(number, reason("bai2_record_code", text.substr(0, 3)));
     if (m_ended)
-        return refusedAt(number, "a record after the file's trailer");
+        return refusedAt(number, reason("bai2_after_trailer"));
     if (text.ends_with('/'))
         text.remove_suffix(1);
     if (code == "88" && !m_record)
-        return refusedAt(number, "a continuation of nothing");
+        return refusedAt(number, reason("bai2_continuation"));
     if (code != "88") {
         if (auto ended = endRecord(); !ended)
             return ended;
@@ -184,7 +185,7 @@ Result<void> Bai2Reader::takePhysical(std::string_view text, std::string_view ra
     }
     m_record->raw += raw;
     if (m_record->raw.size() > kMostRecordBytes)
-        return refusedAt(m_record->physicalLine, "a record of more than 1 MiB");
+        return refusedAt(m_record->physicalLine, reason("bai2_record_too_large"));
     text.remove_prefix(3);
     for (std::size_t comma = 0; comma != std::string_view::npos && m_record->fields.size() < kMostFields;) {
         comma = text.find(',');
@@ -214,34 +215,34 @@ Result<void> Bai2Reader::takeRecord(const Logical& record)
     const std::string& code = record.code;
     if (code == "01") {
         if (m_file.open)
-            return refusedAt(record.physicalLine, "a second file begins before the first one ends");
+            return refusedAt(record.physicalLine, reason("bai2_second_file"));
         m_file = Level{.records = record.lines, .open = true, .physicalLine = record.physicalLine};
         return {};
     }
     if (!m_file.open)
-        return refusedAt(record.physicalLine, "a record " + code + " before the file's header 01");
+        return refusedAt(record.physicalLine, reason("bai2_before_header", code));
     if (code == "02")
         return openGroup(record);
     if (code == "99") {
         m_ended = true;
         if (m_group.open)
-            return refusedAt(record.physicalLine, "the file ends inside a group");
+            return refusedAt(record.physicalLine, reason("bai2_group_not_closed"));
         m_file.open = false;
-        return close(record, m_file, "file", true);
+        return close(record, m_file, reason("level_file"), true);
     }
     if (!m_group.open)
-        return refusedAt(record.physicalLine, "a record " + code + " outside of a group");
+        return refusedAt(record.physicalLine, reason("bai2_outside_group", code));
     if (code == "98") {
         if (m_account.open)
-            return refusedAt(record.physicalLine, "a group ends inside an account");
+            return refusedAt(record.physicalLine, reason("bai2_account_not_closed"));
         m_group.open = false;
         ++m_file.parts;
-        return close(record, m_group, "group", true);
+        return close(record, m_group, reason("level_group"), true);
     }
     if (code == "03")
         return openAccount(record);
     if (!m_account.open)
-        return refusedAt(record.physicalLine, "a record " + code + " outside of an account");
+        return refusedAt(record.physicalLine, reason("bai2_outside_account", code));
     if (code == "49")
         return closeAccount(record);
     takeDetail(record);
@@ -251,7 +252,7 @@ Result<void> Bai2Reader::takeRecord(const Logical& record)
 Result<void> Bai2Reader::openGroup(const Logical& record)
 {
     if (m_group.open)
-        return refusedAt(record.physicalLine, "a group begins inside another one");
+        return refusedAt(record.physicalLine, reason("bai2_nested_group"));
     m_group = Level{.records = record.lines, .open = true, .physicalLine = record.physicalLine};
     m_groupDate.clear();
     m_groupCurrency.reset();
@@ -259,13 +260,13 @@ Result<void> Bai2Reader::openGroup(const Logical& record)
     if (record.fields.size() > kDate && !trimmed(record.fields[kDate]).empty()) {
         const auto date = readTime(record.fields[kDate], std::string("yyMMdd"));
         if (!date)
-            return refusedAt(record.physicalLine, date.error().detail);
+            return refusedAt(record.physicalLine, reasonOf(date.error()));
         m_groupDate = date->date.text();
     }
     if (record.fields.size() > kCurrency && !trimmed(record.fields[kCurrency]).empty()) {
         const auto currency = Currency::fromCode(trimmed(record.fields[kCurrency]));
         if (!currency)
-            return refusedAt(record.physicalLine, currency.error().detail);
+            return refusedAt(record.physicalLine, reasonOf(currency.error()));
         m_groupCurrency = *currency;
     }
     return {};
@@ -274,7 +275,7 @@ Result<void> Bai2Reader::openGroup(const Logical& record)
 Result<void> Bai2Reader::openAccount(const Logical& record)
 {
     if (m_account.open)
-        return refusedAt(record.physicalLine, "an account begins inside another one");
+        return refusedAt(record.physicalLine, reason("bai2_nested_account"));
     m_account = Level{.records = record.lines, .open = true, .physicalLine = record.physicalLine};
     m_accountName = record.fields.empty() ? "" : std::string(trimmed(record.fields[0]));
     const std::string_view code = record.fields.size() > 1 ? trimmed(record.fields[1]) : std::string_view();
@@ -285,7 +286,7 @@ Result<void> Bai2Reader::openAccount(const Logical& record)
     if (!code.empty()) {
         const auto currency = Currency::fromCode(code);
         if (!currency)
-            return refusedAt(record.physicalLine, currency.error().detail);
+            return refusedAt(record.physicalLine, reasonOf(currency.error()));
         m_currency = *currency;
     }
     m_opening = m_closing = m_credits = m_debits = std::nullopt;
@@ -300,10 +301,10 @@ Result<void> Bai2Reader::readSummaries(const Logical& record)
         const std::string_view type = trimmed(record.fields[at]);
         const auto amount = readWhole(at + 1 < record.fields.size() ? std::string_view(record.fields[at + 1]) : "");
         if (!amount)
-            return refusedAt(record.physicalLine, amount.error().detail);
+            return refusedAt(record.physicalLine, reasonOf(amount.error()));
         const auto extra = extraFields(record.fields, at + 3);
         if (!extra)
-            return refusedAt(record.physicalLine, "\"" + record.fields[at + 3] + "\" is no funds type");
+            return refusedAt(record.physicalLine, reason("bai2_funds_type", record.fields[at + 3]));
         add(m_account.sum, *amount);
         if (type == "010")
             m_opening = *amount;
@@ -322,7 +323,7 @@ Result<SettlementLine> Bai2Reader::readDetail(const Logical& record)
 {
     const Fields& fields = record.fields;
     if (fields.size() < 2)
-        return wrong("a detail without an amount");
+        return wrong(reason("amount_missing"));
     const auto amount = readWhole(fields[1]);
     if (!amount)
         return amount.error();
@@ -331,12 +332,12 @@ Result<SettlementLine> Bai2Reader::readDetail(const Logical& record)
     line.providerType = std::string(trimmed(fields[0]));
     const int sign = signOfType(line.providerType);
     if (sign == 0)
-        return wrong("the type code \"" + line.providerType + "\" tells no direction");
+        return wrong(reason("bai2_type_code", line.providerType));
     if (*amount < 0)
-        return wrong("an amount below zero in a detail");
+        return wrong(reason("amount_negative"));
     const auto extra = extraFields(fields, 2);
     if (!extra)
-        return wrong("\"" + fields[2] + "\" is no funds type");
+        return wrong(reason("bai2_funds_type", fields[2]));
     line.bookingDate = m_groupDate;
     if (fields.size() > 3 && trimmed(fields[2]) == "V" && !trimmed(fields[3]).empty()) {
         const auto value = readTime(fields[3], std::string("yyMMdd"));
@@ -363,7 +364,7 @@ void Bai2Reader::takeDetail(const Logical& record)
         // The control totals include a detail's amount even if it is rejected, so they do not show that it is missing.
         if (const auto amount = readWhole(record.fields.size() > 1 ? record.fields[1] : ""); !amount || *amount != 0)
             m_proof.lost();
-        m_sink.rejected({m_details, record.physicalLine, record.raw, line.error().detail});
+        m_sink.rejected({m_details, record.physicalLine, record.raw, reasonOf(line.error())});
         return;
     }
     line->record = m_details;
@@ -374,21 +375,20 @@ void Bai2Reader::takeDetail(const Logical& record)
     m_sink.line(std::move(*line));
 }
 
-Result<void> Bai2Reader::close(const Logical& record, Level& level, const char* what, bool hasParts)
+Result<void> Bai2Reader::close(const Logical& record, Level& level, const Reason& what, bool hasParts)
 {
     const std::size_t counts = hasParts ? 2 : 1;
     if (record.fields.size() <= counts)
-        return refusedAt(record.physicalLine, std::string("the trailer of the ") + what + " is cut");
+        return refusedAt(record.physicalLine, reason("bai2_trailer_truncated", what));
     const auto total = readWhole(record.fields[0]);
     const auto records = readCount(record.fields[counts]);
     const auto parts = hasParts ? readCount(record.fields[1]) : std::optional<std::int64_t>(level.parts);
     if (!total || !records || !parts)
-        return refusedAt(record.physicalLine, std::string("the trailer of the ") + what + " cannot be read");
-    const std::string of = std::string(" of the ") + what;
-    m_proof.checkMinor(record.physicalLine, "control total" + of, *total, level.sum, 0);
-    m_proof.checkMinor(record.physicalLine, "records" + of, *records, level.records, 0);
+        return refusedAt(record.physicalLine, reason("bai2_trailer_unreadable", what));
+    m_proof.checkMinor(record.physicalLine, reason("trailer_total", what), *total, level.sum, 0);
+    m_proof.checkMinor(record.physicalLine, reason("trailer_records", what), *records, level.records, 0);
     if (hasParts)
-        m_proof.checkMinor(record.physicalLine, "parts" + of, *parts, level.parts, 0);
+        m_proof.checkMinor(record.physicalLine, reason("trailer_parts", what), *parts, level.parts, 0);
     if (&level == &m_group)
         add(m_file.sum, level.sum);
     if (&level == &m_account)
@@ -404,10 +404,10 @@ Result<void> Bai2Reader::closeAccount(const Logical& record)
         std::int64_t expected = *m_opening;
         add(expected, *m_credits);
         add(expected, -*m_debits);
-        m_proof.checkMinor(m_account.physicalLine, "closing balance of " + m_accountName, *m_closing, expected,
+        m_proof.checkMinor(m_account.physicalLine, reason("closing_balance", m_accountName), *m_closing, expected,
                            m_currency->exponent());
     }
-    return close(record, m_account, "account", false);
+    return close(record, m_account, reason("level_account"), false);
 }
 
 Result<void> Bai2Reader::finish()
@@ -417,13 +417,13 @@ Result<void> Bai2Reader::finish()
     if (auto ended = endRecord(); !ended)
         return ended;
     if (!m_file.physicalLine)
-        return refusedAt(m_last, "the file ends without a header 01");
+        return refusedAt(m_last, reason("bai2_no_header"));
     if (!m_ended)
-        m_proof.partial(m_last, "the file has no trailer 99: it was cut");
+        m_proof.partial(m_last, reason("bai2_no_trailer"));
     else
         m_proof.ended();
     if (m_overflow)
-        m_proof.contradict(0, "a sum is beyond what an amount can hold");
+        m_proof.contradict(0, reason("sum_overflow"));
     m_proof.conclude(false);
     return {};
 }

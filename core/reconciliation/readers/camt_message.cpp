@@ -3,6 +3,7 @@
 #include "core/reconciliation/date_rules.h"
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/number_rules.h"
+#include "core/reconciliation/reasons.h"
 
 #include <array>
 #include <cstdlib>
@@ -24,15 +25,15 @@ const NumberRules& camtNumber()
     return rules;
 }
 
-Error wrong(std::string what)
+Error wrong(Reason what)
 {
-    return Error{ErrorCode::RequestInvalid, std::move(what)};
+    return failure(ErrorCode::RequestInvalid, std::move(what));
 }
 
 void addTo(std::int64_t& target, std::int64_t value, Proof& proof)
 {
     if (__builtin_add_overflow(target, value, &target))
-        proof.contradict(0, "a sum is beyond what an amount can hold");
+        proof.contradict(0, reason("sum_overflow"));
 }
 
 // None where the entry has no details, or one of them has no amount in its currency.
@@ -123,9 +124,9 @@ Result<Money> camtMoney(const CamtAmount& amount, const std::string& direction)
     if (!money)
         return money.error();
     if (money->minor() < 0)
-        return wrong("an amount below zero");
+        return wrong(reason("amount_negative"));
     if (direction != "CRDT" && direction != "DBIT")
-        return wrong("\"" + direction.substr(0, 40) + "\" is neither CRDT nor DBIT");
+        return wrong(reason("camt_direction", direction.substr(0, 40)));
     return direction == "DBIT" ? Money(-money->minor(), *currency) : *money;
 }
 
@@ -145,7 +146,7 @@ Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std:
         return line;
     }
     if (entry.status != "BOOK")
-        return wrong("\"" + entry.status.substr(0, 40) + "\" is no status of an entry");
+        return wrong(reason("camt_status", entry.status.substr(0, 40)));
     line.state = isProvisional ? MoneyState::Pending : MoneyState::Booked;
     for (const auto& [text, target] :
          {std::pair{&entry.bookingDate, &line.bookingDate}, std::pair{&entry.valueDate, &line.valueDate}}) {
@@ -160,7 +161,7 @@ Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std:
         if (amountOf.isThere()) {
             const auto money = camtMoney(amountOf, detail.direction.empty() ? entry.direction : detail.direction);
             if (!money)
-                return Error{money.error().code, "in a detail: " + money.error().detail};
+                return failure(money.error().code, reason("in_detail", money.error()));
             part.amount = *money;
         }
         addWords(line.narrative, detail);
@@ -184,12 +185,12 @@ void addCamtBalance(CamtStatement& statement, const CamtBalance& balance, Proof&
         return;
     const auto money = camtMoney(balance.amount, balance.direction);
     if (!money)
-        return proof.contradict(balance.physicalLine, "a balance that cannot be read: " + money.error().detail);
+        return proof.contradict(balance.physicalLine, reason("balance_unreadable", money.error()));
     CamtStatement::Sums& sums = statement.sums[std::string(money->currency().code())];
     std::optional<Money>& target = opens ? sums.opening : sums.closing;
     // OPBD and PRCD may both be there; then they say the same.
     if (target && !(*target == *money))
-        proof.contradict(balance.physicalLine, "two " + balance.code + " balances of one currency that differ");
+        proof.contradict(balance.physicalLine, reason("balances_differ", balance.code));
     target = *money;
 }
 
@@ -202,25 +203,24 @@ void addCamtLine(CamtStatement& statement, const SettlementLine& line, bool isDe
     ++statement.entries;
     ++(isDebit ? statement.debits : statement.credits);
     if (const auto parts = sumOfParts(line); parts && !(*parts == *line.gross))
-        proof.note(line.physicalLine,
-                   "an entry of " + line.gross->decimal() + " whose parts come to " + parts->decimal());
+        proof.note(line.physicalLine, reason("camt_details_differ", line.gross->decimal(), parts->decimal()));
 }
 
 void proveCamt(const CamtStatement& statement, bool hasBalances, Proof& proof)
 {
     if (statement.unread > 0)
-        proof.contradict(statement.physicalLine, "the statement has entries that cannot be read");
+        proof.contradict(statement.physicalLine, reason("entries_unreadable"));
     for (const auto& [code, sums] : statement.sums) {
         const std::string of = statement.account + " " + code;
         if (!sums.opening || !sums.closing) {
             if (hasBalances && (sums.opening || sums.closing))
-                proof.partial(statement.physicalLine,
-                              of + " has no " + (sums.opening ? "closing" : "opening") + " balance");
+                proof.partial(statement.physicalLine, reason("account_balance_missing", of,
+                                                             sums.opening ? reason("closing") : reason("opening")));
             continue;
         }
         std::int64_t expected = sums.opening->minor();
         addTo(expected, sums.moved, proof);
-        proof.checkMinor(statement.physicalLine, "closing balance of " + of, sums.closing->minor(), expected,
+        proof.checkMinor(statement.physicalLine, reason("closing_balance", of), sums.closing->minor(), expected,
                          sums.closing->currency().exponent());
     }
     // Sums of a summary have no currency: they are added up as decimals, so they are compared where there is one.
@@ -228,29 +228,28 @@ void proveCamt(const CamtStatement& statement, bool hasBalances, Proof& proof)
     const std::string code = single ? statement.sums.begin()->first : "";
     const CamtStatement::Sums sums = single ? statement.sums.begin()->second : CamtStatement::Sums{};
     struct Part {
-        const char* what;
+        Reason what;
         const CamtSummary& declared;
         std::int64_t count, sum;
     };
     std::int64_t both = sums.credits;
     addTo(both, sums.debits, proof);
-    for (const Part& part : {Part{"entries", statement.all, statement.entries, both},
-                             Part{"credits", statement.credit, statement.credits, sums.credits},
-                             Part{"debits", statement.debit, statement.debits, sums.debits}}) {
+    for (const Part& part : {Part{reason("entries"), statement.all, statement.entries, both},
+                             Part{reason("credits"), statement.credit, statement.credits, sums.credits},
+                             Part{reason("debits"), statement.debit, statement.debits, sums.debits}}) {
         if (const auto count = readCount(part.declared.count))
-            proof.checkMinor(statement.summaryLine, std::string("count of ") + part.what, *count, part.count, 0);
+            proof.checkMinor(statement.summaryLine, reason("count_of", part.what), *count, part.count, 0);
         if (part.declared.sum.empty())
             continue;
         if (!single) {
-            proof.unchecked(statement.summaryLine,
-                            std::string("the sum of ") + part.what + ", which names no currency");
+            proof.unchecked(statement.summaryLine, reason("sum_without_currency", part.what));
             continue;
         }
         const auto declared = camtMoney({part.declared.sum, code}, "CRDT");
         if (!declared)
-            proof.contradict(statement.summaryLine, "a sum that cannot be read: " + declared.error().detail);
+            proof.contradict(statement.summaryLine, reason("total_unreadable", declared.error()));
         else
-            proof.checkMinor(statement.summaryLine, std::string("sum of ") + part.what, declared->minor(), part.sum,
+            proof.checkMinor(statement.summaryLine, reason("sum_of", part.what), declared->minor(), part.sum,
                              declared->currency().exponent());
     }
 }

@@ -2,6 +2,7 @@
 #include "core/reconciliation/readers/camt_message.h"
 #include "core/reconciliation/readers/raw_span.h"
 #include "core/reconciliation/readers/reader.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/text_lines.h"
 
 #include <QXmlStreamReader>
@@ -76,9 +77,9 @@ Result<void> CamtReader::read(std::string_view bytes)
         if (auto drained = drain(m_unread > kMostUnread); !drained)
             return drained;
         if (m_unread > kMostUnread)
-            return refusedAt(line(), "a tag or a text of more than 1 MiB");
+            return refusedAt(line(), reason("xml_token_too_large"));
         if (m_before > kMostUnread)
-            return refusedAt(line(), "no message begins in its first MiB");
+            return refusedAt(line(), reason("camt_no_message"));
     }
     return {};
 }
@@ -95,25 +96,25 @@ Result<void> CamtReader::drain(bool pastRoot)
             return taken;
         m_raw.advance(m_xml.characterOffset());
         if (m_raw.held() > kMostEntryBytes)
-            return refusedAt(line(), "an entry of more than 64 MiB");
+            return refusedAt(line(), reason("camt_entry_too_large"));
     }
     if (m_xml.hasError() && m_xml.error() != QXmlStreamReader::PrematureEndOfDocumentError)
-        return refusedAt(line(), "no well-formed XML: " + m_xml.errorString().toStdString());
+        return refusedAt(line(), reason("xml_invalid", m_xml.errorString().toStdString()));
     return {};
 }
 
 Result<void> CamtReader::takeToken()
 {
     switch (m_xml.tokenType()) {
-    case QXmlStreamReader::DTD: return refusedAt(line(), "it has a DTD, which is never read");
-    case QXmlStreamReader::EntityReference: return refusedAt(line(), "it has an entity, which is never expanded");
+    case QXmlStreamReader::DTD: return refusedAt(line(), reason("xml_dtd"));
+    case QXmlStreamReader::EntityReference: return refusedAt(line(), reason("xml_entity"));
     case QXmlStreamReader::StartDocument: {
         const std::string encoding = m_xml.documentEncoding().toString().toLower().toStdString();
         const bool two = encoding == "utf-16" || encoding == "utf-16le" || encoding == "utf-16be";
         const bool wide = encoding.empty() || encoding == "utf-8" || encoding == "us-ascii";
         // Where its bytes are not counted as its characters, a line's bytes could not be told.
         if (!two && !wide && !charsetOf(encoding))
-            return refusedAt(line(), "its encoding \"" + encoding.substr(0, 40) + "\" is none that is read");
+            return refusedAt(line(), reason("xml_encoding", encoding.substr(0, 40)));
         m_raw.setWidth(two ? ByteWidth::Two : wide ? ByteWidth::Utf8 : ByteWidth::One);
         return {};
     }
@@ -122,7 +123,7 @@ Result<void> CamtReader::takeToken()
     case QXmlStreamReader::Characters: {
         const std::string text = m_xml.text().toString().toStdString();
         if (m_text.size() + text.size() > kMostText)
-            return refusedAt(line(), "a text of more than 64 KiB");
+            return refusedAt(line(), reason("xml_text_too_large"));
         m_text += text;
         return {};
     }
@@ -140,8 +141,7 @@ Result<void> CamtReader::startMessage(const std::string& name)
     else if (name == "BkToCstmrAcctRpt")
         m_container = "Rpt";
     else
-        return refusedAt(line(),
-                         "\"" + name.substr(0, 60) + "\" is no message that is read: camt.052, .053 and .054 are");
+        return refusedAt(line(), reason("camt_unsupported", name.substr(0, 60)));
     m_isProvisional = m_container == "Rpt";
     m_hasBalances = m_container == "Stmt";
     const std::string space = m_xml.namespaceUri().toString().toStdString();
@@ -149,7 +149,7 @@ Result<void> CamtReader::startMessage(const std::string& name)
     const std::string family = m_isProvisional ? "camt.052" : m_hasBalances ? "camt.053" : "camt.054";
     m_version = at == std::string::npos ? family + " without a namespace" : space.substr(at, 32);
     if (at != std::string::npos && !m_version.starts_with(family))
-        return refusedAt(line(), "the namespace is of " + m_version + " and the message of " + family);
+        return refusedAt(line(), reason("camt_namespace", m_version, family));
     return {};
 }
 
@@ -158,7 +158,7 @@ Result<void> CamtReader::startElement()
     const std::string name = m_xml.name().toString().toStdString();
     m_text.clear();
     if (m_path.size() >= kMostDepth)
-        return refusedAt(line(), "elements are nested deeper than 64");
+        return refusedAt(line(), reason("xml_too_deep", 64));
     m_path.push_back(name);
     // A Document may stand in an envelope, beside its application header.
     if (name == "Document" && m_documentDepth == 0)
@@ -296,7 +296,7 @@ void CamtReader::takePages(const std::string& name)
     if (m_path.size() < 2 || (m_path[m_path.size() - 2] != "MsgPgntn" && m_path[m_path.size() - 2] != "StmtPgntn"))
         return;
     if ((name == "LastPgInd" && m_text == "false") || (name == "PgNb" && m_text != "1"))
-        m_proof.partial(line(), "it is one page of several");
+        m_proof.partial(line(), reason("camt_one_page"));
 }
 
 void CamtReader::takeLeaf(const std::string& name)
@@ -323,7 +323,7 @@ Result<void> CamtReader::endElement()
     takeLeaf(name);
     if (m_detail && m_path.size() == m_detailDepth) {
         if (m_entry->details.size() >= kMostDetails || m_detailText > kMostDetailText)
-            return refusedAt(line(), "an entry with more details than can be held");
+            return refusedAt(line(), reason("camt_too_many_details"));
         m_entry->details.push_back(std::move(*m_detail));
         m_detail.reset();
     } else if (m_entry && m_path.size() == m_entryDepth) {
@@ -337,9 +337,9 @@ Result<void> CamtReader::endElement()
     }
     // Told at the last tag: where the reader stands after it depends on how the bytes came.
     if (m_path.size() == 1 && m_container.empty())
-        return refusedAt(line(), "it is no document of ISO 20022");
+        return refusedAt(line(), reason("camt_not_iso20022"));
     if (m_path.size() == 1 && m_statements == 0)
-        return refusedAt(line(), "the message has no " + m_container);
+        return refusedAt(line(), reason("camt_element_missing", m_container));
     if (!m_path.empty())
         m_path.pop_back();
     m_isRootClosed = m_path.empty();
@@ -359,7 +359,7 @@ Result<void> CamtReader::endEntry()
     auto line = camtLine(entry, m_isProvisional, skipped);
     if (!line) {
         ++m_statement->unread;
-        m_sink.rejected({m_records, entry.physicalLine, std::move(raw), line.error().detail});
+        m_sink.rejected({m_records, entry.physicalLine, std::move(raw), reasonOf(line.error())});
         return {};
     }
     if (!skipped.empty()) {
@@ -386,7 +386,7 @@ Result<void> CamtReader::finish()
     if (auto drained = drain(true); !drained)
         return drained;
     if (!m_done)
-        return refusedAt(line(), "the document is cut: it has no end");
+        return refusedAt(line(), reason("xml_truncated"));
     m_proof.ended();
     m_proof.conclude(false);
     return {};

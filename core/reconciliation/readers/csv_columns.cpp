@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/csv_columns.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/vocabulary.h"
 
 #include <algorithm>
@@ -71,16 +72,19 @@ std::string inQuotes(std::string_view text)
     return "\"" + shown + "\"";
 }
 
-std::string namesOf(const Profile& profile, const std::vector<Role>& roles)
+Reason namesOf(const Profile& profile, const std::vector<Role>& roles)
 {
     constexpr std::size_t kMostNames = 3;
-    std::string out;
+    Reason list;
     for (const Role role : roles) {
         const auto& labels = profile.labels[static_cast<std::size_t>(role)];
+        Reason names;
         for (std::size_t i = 0; i < std::min(labels.size(), kMostNames); ++i)
-            out += (i > 0 ? " or " : out.empty() ? "" : ", ") + inQuotes(labels[i]);
+            names = i == 0 ? reasonOf(inQuotes(labels[i])) : reason("either", names, inQuotes(labels[i]));
+        if (!names.empty())
+            list = list.empty() ? names : reason("list", list, names);
     }
-    return out;
+    return list;
 }
 
 int CsvColumns::indexOf(const std::string& foldedName) const

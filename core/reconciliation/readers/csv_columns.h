@@ -1,6 +1,7 @@
 // Which cell is which: a profile's columns found in a file's header.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/profile.h"
 
 #include <array>
@@ -59,6 +60,6 @@ bool isBlank(std::string_view cell);
 std::string inQuotes(std::string_view text);
 
 // The names that the profile knows for these roles: "gross", "source_id" or "charge_id".
-std::string namesOf(const Profile& profile, const std::vector<Role>& roles);
+Reason namesOf(const Profile& profile, const std::vector<Role>& roles);
 
 } // namespace tekil::reconciliation

@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/csv_mapping.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -67,7 +68,7 @@ Result<std::string> CsvMapping::readStatus(const CsvRecord& record, SettlementLi
             // Where both are listed, any other word may mean either.
             const bool isRefused = contains(m_profile.refusedWords, word);
             if (mustBeBooked && !isRefused && (!m_profile.refusedWords.empty() || m_profile.hasIgnoreList))
-                return m_cells.wrong(column, "the status " + inQuotes(status) + " is not in the profile");
+                return m_cells.wrong(column, reason("status_unknown", inQuotes(status)));
             if (mustBeBooked || (isRefused && !m_profile.asReleased))
                 return "its status is " + inQuotes(status);
         }
@@ -92,7 +93,7 @@ Result<void> CsvMapping::readKind(const CsvRecord& record, SettlementLine& line)
     const int first = m_columns.indexOf(Role::Type, record.cells);
     line.providerType = std::string(cellAt(record.cells, first));
     const auto unknown = [&](int column) {
-        return m_cells.wrong(column, "the type " + inQuotes(cellAt(record.cells, column)) + " is not in the profile");
+        return m_cells.wrong(column, reason("type_unknown", inQuotes(cellAt(record.cells, column))));
     };
     const auto kind = kindOf(line.providerType);
     if (!kind)
@@ -108,7 +109,7 @@ Result<void> CsvMapping::readKind(const CsvRecord& record, SettlementLine& line)
         if (*other == line.kind || *other == LineKind::Sale || other == m_profile.otherKind)
             continue;
         if (line.kind != LineKind::Sale && line.kind != m_profile.otherKind)
-            return m_cells.wrong(column, "the type " + inQuotes(type) + " contradicts " + inQuotes(line.providerType));
+            return m_cells.wrong(column, reason("type_contradicts", inQuotes(type), inQuotes(line.providerType)));
         line.kind = *other;
         line.providerType = std::string(type);
     }
@@ -154,7 +155,7 @@ Result<void> CsvMapping::readEvent(const CsvRecord& record, SettlementLine& line
         offset = known == m_profile.zones.end() ? readOffset(zone) : known->second;
         if (!offset)
             return m_cells.wrong(m_columns.indexOf(Role::EventZone, record.cells),
-                                 "the time zone " + inQuotes(zone) + " is not in the profile");
+                                 reason("zone_unknown", inQuotes(zone)));
     }
     line.eventUs = offset ? utcUs(*event, *offset) : m_zone.toUtcUs(*event);
     return {};
@@ -178,7 +179,7 @@ Result<void> CsvMapping::readDates(const CsvRecord& record, SettlementLine& line
     const bool isUndated = line.bookingDate.empty() && line.valueDate.empty() && !line.eventUs;
     if (isUndated && line.kind == LineKind::Entry && line.state == MoneyState::Booked
         && m_columns.has(Role::BookingDate) && !m_profile.asReleased)
-        return m_cells.wrong(m_columns.indexOf(Role::BookingDate, record.cells), "the date is missing");
+        return m_cells.wrong(m_columns.indexOf(Role::BookingDate, record.cells), reason("date_missing"));
     return {};
 }
 
@@ -199,11 +200,11 @@ Result<void> CsvMapping::readInstalment(const CsvRecord& record, SettlementLine&
             continue;
         const auto count = readCount(text);
         if (!count || *count > kMostInstalments)
-            return m_cells.wrong(column, inQuotes(text) + " is not a number of instalments");
+            return m_cells.wrong(column, reason("instalments_invalid", inQuotes(text)));
         *target = static_cast<int>(*count);
     }
     if (line.instalment > line.instalments && line.instalments > 0)
-        return m_cells.wrong(oneColumn, "there is no instalment " + std::string(one) + " of " + std::string(all));
+        return m_cells.wrong(oneColumn, reason("instalment_out_of_range", one, all));
     return {};
 }
 
@@ -226,12 +227,11 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
         const int column = m_columns.indexOf(role, record.cells);
         *target = std::string(cellAt(record.cells, column));
         if (isExponentForm(*target) && !m_profile.asReleased)
-            return m_cells.wrong(column, "the reference " + inQuotes(*target)
-                                             + " was damaged by a spreadsheet; import the original file");
+            return m_cells.wrong(column, reason("reference_damaged", inQuotes(*target)));
         const bool isLimited = role == Role::Operation || role == Role::Merchant || role == Role::Provider
                                || role == Role::Payout;
         if (isLimited && target->size() > kMostReference)
-            return m_cells.wrong(column, "the reference is longer than 512 characters");
+            return m_cells.wrong(column, reason("reference_too_long"));
     }
     readCard(m_columns.of(Role::Card, record.cells), refs);
     line.narrative = std::string(m_columns.of(Role::Narrative, record.cells).substr(0, kMostReference));
@@ -256,13 +256,13 @@ CsvMapping::Outcome CsvMapping::map(const CsvRecord& record)
     line.raw = record.raw;
     const auto skipped = readStatus(record, line);
     if (!skipped)
-        return {.line = {}, .skipped = {}, .rejected = skipped.error().detail};
+        return {.line = {}, .skipped = {}, .rejected = reasonOf(skipped.error())};
     if (!skipped->empty())
         return {.line = {}, .skipped = *skipped, .rejected = {}, .hasAmounts = readKindAndAmounts(record, line).ok()};
     for (const auto step : {&CsvMapping::readReferences, &CsvMapping::readKindAndAmounts, &CsvMapping::readEvent,
                             &CsvMapping::readDates, &CsvMapping::readInstalment})
         if (const auto done = (this->*step)(record, line); !done)
-            return {.line = {}, .skipped = {}, .rejected = done.error().detail};
+            return {.line = {}, .skipped = {}, .rejected = reasonOf(done.error())};
     return {.line = std::move(line), .skipped = {}, .rejected = {}, .hasAmounts = true};
 }
 

@@ -1,6 +1,7 @@
 // One CSV record → one settlement line, by a profile.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/readers/row_amounts.h"
 
 #include <optional>
@@ -14,7 +15,7 @@ public:
     struct Outcome {
         std::optional<SettlementLine> line;
         std::string skipped;  // why it is no line
-        std::string rejected; // why it cannot be read
+        Reason rejected; // why it cannot be read
         bool hasAmounts = false; // amounts() is this record's
     };
     Outcome map(const CsvRecord& record);

@@ -7,6 +7,7 @@
 #include "core/reconciliation/readers/table_totals.h"
 #include "core/reconciliation/readers/title_rows.h"
 #include "core/reconciliation/readers/unmapped_columns.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -49,7 +50,7 @@ private:
     {
         m_sink.skipped({record.number, record.physicalLine, std::move(why)});
     }
-    void reject(const CsvRecord& record, std::string why)
+    void reject(const CsvRecord& record, Reason why)
     {
         if (m_totals.hasFigures(record))
             m_proof.lost();
@@ -107,7 +108,8 @@ Result<void> Table::takeRecord(const CsvRecord& record)
 Result<void> Table::takeHeader(const CsvRecord& record)
 {
     if (!record.wrong.empty() || !m_columns.fits(m_profile, record.cells))
-        return refusedAt(record.physicalLine, "this header lacks " + namesOf(m_profile, m_columns.missing(m_profile)));
+        return refusedAt(record.physicalLine,
+                         reason("header_incomplete", namesOf(m_profile, m_columns.missing(m_profile))));
     m_unmapped.takeHeader(record.physicalLine);
     // A sheet's name is a title too. Whoever mapped the columns has seen it.
     if (m_profile.typedCells && m_profile.detectFormats)
@@ -123,7 +125,7 @@ void Table::takeTitle(const CsvRecord& record)
                                        : record.cells.size() == m_columns.width() && m_cells.hasDate(record)
                                              && m_mapping.map(record).line;
     if (isRow)
-        return reject(record, "a data row stands before the header");
+        return reject(record, reason("row_before_header"));
     m_titles.take(record);
     skip(record, "it stands before the header");
 }
@@ -149,7 +151,7 @@ void Table::takeBodyRecord(const CsvRecord& record)
         return skip(record, "it is the header again");
     if (isRecordTyped()) {
         if (folded(cellAt(record.cells, 0)) != folded(m_profile.bodyRecord))
-            return reject(record, "the record type " + inQuotes(cellAt(record.cells, 0)) + " is not in the profile");
+            return reject(record, reason("record_type_unknown", inQuotes(cellAt(record.cells, 0))));
         return takeLine(record);
     }
     if (!record.wrong.empty())
@@ -197,7 +199,7 @@ void Table::takeControl(const CsvRecord& record, const ControlRule& rule)
     }
     // Such as "Sayfa toplamı".
     if (!isRecordTyped() && namesTotal(*std::ranges::find_if(record.cells, isFilled)))
-        m_proof.unchecked(record.physicalLine, inQuotes(*std::ranges::find_if(record.cells, isFilled)));
+        m_proof.unchecked(record.physicalLine, reasonOf(inQuotes(*std::ranges::find_if(record.cells, isFilled))));
     skip(record, "it is a control record");
 }
 
@@ -246,13 +248,13 @@ void Table::takeBalance(const CsvRecord& record)
 {
     const auto balance = balanceOf(record);
     if (!balance)
-        return reject(record, balance.error().detail);
+        return reject(record, reasonOf(balance.error()));
     const auto amount = *balance ? **balance : m_mapping.amountOf(record);
     if (amount) {
         m_balance.add(record.physicalLine, 0, *amount);
         m_balanceWithPending.add(record.physicalLine, 0, *amount);
     } else {
-        m_proof.unchecked(record.physicalLine, "a balance outside the amount columns");
+        m_proof.unchecked(record.physicalLine, reason("balance_outside_columns"));
     }
     skip(record, "it is a balance");
 }
@@ -272,8 +274,7 @@ Result<void> Table::accept(const CsvRecord& record, const SettlementLine& line)
     m_unmapped.takeRow(record, line);
     if (line.kind == LineKind::Sale && !m_profile.oneOf.empty()
         && std::ranges::none_of(m_profile.oneOf, [&](Role role) { return m_columns.has(role); }))
-        m_proof.refuse(m_headerLine, "no column identifies the charges; export the file again with one of the columns "
-                                         + namesOf(m_profile, m_profile.oneOf));
+        m_proof.refuse(m_headerLine, reason("reference_column_missing", namesOf(m_profile, m_profile.oneOf)));
     return {};
 }
 
@@ -287,16 +288,15 @@ void Table::takeLine(const CsvRecord& record)
                                         isFilled);
     const bool mayBeShort = m_profile.paddedCells || m_profile.typedCells;
     if (isWider || (!mayBeShort && record.cells.size() < m_columns.namedWidth()))
-        return reject(record, "the row has " + std::to_string(record.cells.size()) + " cells, but the header has "
-                                  + std::to_string(width));
+        return reject(record, reason("row_width", record.cells.size(), width));
     if (m_hasEnd && m_profile.needsEnd)
-        m_proof.contradict(record.physicalLine, "a line after the end of the file");
+        m_proof.contradict(record.physicalLine, reason("row_after_end"));
     CsvMapping::Outcome outcome = m_mapping.map(record);
     if (!outcome.rejected.empty())
         return reject(record, outcome.rejected);
     if (outcome.line)
         if (const auto accepted = accept(record, *outcome.line); !accepted)
-            return reject(record, accepted.error().detail);
+            return reject(record, reasonOf(accepted.error()));
     if (outcome.hasAmounts)
         m_totals.addRow(record.physicalLine, m_mapping.amounts(),
                         outcome.line && outcome.line->state == MoneyState::Booked);
@@ -322,7 +322,7 @@ Result<void> Table::finish()
     balance.conclude(m_proof);
     m_totals.conclude();
     if (m_profile.needsEnd && !m_hasEnd)
-        m_proof.partial(m_last, "the file has no end: it was cut, or is a part of one");
+        m_proof.partial(m_last, reason("no_end_record"));
     else if (m_hasEnd)
         m_proof.ended();
     m_proof.conclude(m_profile.payoutsBalance);
@@ -357,9 +357,9 @@ private:
     Result<void> take(const TextLine& line);
     Error noHeader() const
     {
-        return refusedAt(std::max<std::int64_t>(m_search.headerLine(), 1),
-                         "no header of the profile " + m_profile.name + " was found; missing columns: "
-                             + namesOf(m_profile, m_search.columns().missing(m_profile)));
+        return refusedAt(
+            std::max<std::int64_t>(m_search.headerLine(), 1),
+            reason("header_not_found", m_profile.name, namesOf(m_profile, m_search.columns().missing(m_profile))));
     }
 
     const Profile& m_profile;

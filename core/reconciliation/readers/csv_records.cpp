@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/csv_records.h"
 
 #include "core/reconciliation/readers/reader.h"
+#include "core/reconciliation/reasons.h"
 
 namespace tekil::reconciliation {
 
@@ -16,7 +17,7 @@ void CsvRecords::endCell()
         m_record.cells.push_back(std::move(m_cell));
         m_record.quoted.push_back(m_in == In::AfterQuote);
     } else {
-        m_record.wrong = "it has more than 1000 cells";
+        m_record.wrong = reason("row_too_wide");
     }
     m_cell.clear();
     m_in = In::Start;
@@ -48,7 +49,7 @@ void CsvRecords::scan(std::string_view text)
                 break;
             }
             if (c == '"' && m_quotes)
-                m_record.wrong = "a quotation mark stands inside a cell that is not quoted";
+                m_record.wrong = reason("quote_in_unquoted_cell");
             m_cell += c;
             break;
         case In::Quoted:
@@ -64,7 +65,7 @@ void CsvRecords::scan(std::string_view text)
             } else if (c == m_separator) {
                 endCell();
             } else if (c != ' ' && c != '\t') {
-                m_record.wrong = "text stands after a closing quotation mark";
+                m_record.wrong = reason("text_after_quote");
             }
             break;
         }
@@ -82,7 +83,7 @@ Result<bool> CsvRecords::add(const TextLine& line)
     }
     m_record.raw += line.raw;
     if (m_record.raw.size() > kMostRecordBytes)
-        return refusedAt(m_record.physicalLine, "a record of more than 1 MiB: is a quotation mark not closed?");
+        return refusedAt(m_record.physicalLine, reason("quoted_record_too_large"));
     scan(line.text);
     m_open = m_in == In::Quoted;
     if (m_open) {
@@ -91,14 +92,14 @@ Result<bool> CsvRecords::add(const TextLine& line)
     }
     endCell();
     if (line.text.find('\0') != std::string::npos)
-        m_record.wrong = "it has a NUL character";
+        m_record.wrong = reason("row_has_nul");
     return true;
 }
 
 Result<void> CsvRecords::finish() const
 {
     if (m_open)
-        return refusedAt(m_record.physicalLine, "a quotation mark is not closed before the end of the file");
+        return refusedAt(m_record.physicalLine, reason("quote_not_closed"));
     return {};
 }
 

@@ -1,6 +1,7 @@
 // Physical lines → CSV records (RFC 4180): quotes may hold separators, doubled quotes and line breaks.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/base/result.h"
 #include "core/reconciliation/text_lines.h"
 
@@ -16,7 +17,7 @@ struct CsvRecord {
     std::string raw;
     std::vector<std::string> cells;
     std::vector<bool> quoted; // of each cell
-    std::string wrong; // why its cells cannot be told, else empty
+    Reason wrong; // why its cells cannot be told, else empty
 };
 
 class CsvRecords {

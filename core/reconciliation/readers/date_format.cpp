@@ -2,6 +2,7 @@
 
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_columns.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -72,8 +73,7 @@ Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellP
         auto time = readClock(text, isDayFirst ? m_dayFirst : m_monthFirst);
         if (time || !readClock(text, isDayFirst ? m_monthFirst : m_dayFirst))
             return time;
-        return Error{ErrorCode::RequestInvalid,
-                     inQuotes(text) + " is ambiguous: its day and month are not in the order of the dates above it"};
+        return failure(ErrorCode::RequestInvalid, reason("date_order_changed", inQuotes(text)));
     }
     auto dayFirst = readClock(text, m_dayFirst), monthFirst = readClock(text, m_monthFirst);
     if (!dayFirst) {
@@ -86,18 +86,17 @@ Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellP
     if (!monthFirst || isOwn)
         m_order = Order::DayFirst;
     else if (!m_ambiguity && !(dayFirst->date == monthFirst->date))
-        m_ambiguity = Ambiguity{place, "the date " + inQuotes(text) + " is ambiguous: it could be "
-                                           + dayFirst->date.text() + " (day first) or " + monthFirst->date.text()
-                                           + " (month first)"};
+        m_ambiguity = Ambiguity{
+            place, reason("date_ambiguous", inQuotes(text), dayFirst->date.text(), monthFirst->date.text())};
     return dayFirst;
 }
 
 Result<CivilTime> DateFormat::read(std::string_view text, const CellPlace& place)
 {
     auto time = !m_dayFirst.empty() && hasOpenOrder(text) ? readEitherOrder(text, place) : readClock(text, m_patterns);
-    if (time || !time.error().detail.ends_with("valid date") || m_profile.dates.empty())
+    if (time || reasonOf(time.error()).code != "date_invalid" || m_profile.dates.empty())
         return time;
-    return Error{time.error().code, time.error().detail + " in the format " + m_profile.dates.front()};
+    return failure(time.error().code, reason("date_format", time.error(), m_profile.dates.front()));
 }
 
 std::optional<int> readOffset(std::string_view zone)

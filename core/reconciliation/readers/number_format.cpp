@@ -2,6 +2,7 @@
 
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_columns.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/vocabulary.h"
 
 #include <algorithm>
@@ -10,9 +11,9 @@ namespace tekil::reconciliation {
 
 namespace {
 
-std::string nameOfDecimal(char mark)
+Reason nameOfDecimal(char mark)
 {
-    return mark == ',' ? "a comma" : "a point";
+    return mark == ',' ? reason("comma") : reason("point");
 }
 
 // "85,00 USD" without its currency, which must be the row's.
@@ -29,8 +30,8 @@ Result<std::string_view> withoutCurrency(std::string_view text, Currency currenc
     if (!named || (affix == "$" && !(*named == currency)))
         return text;
     if (!(*named == currency))
-        return Error{ErrorCode::CurrencyInvalid, inQuotes(text) + " is in " + std::string(named->code())
-                                                     + ", but the row's currency is " + std::string(currency.code())};
+        return failure(ErrorCode::CurrencyInvalid,
+                       reason("currency_contradicts_row", inQuotes(text), named->code(), currency.code()));
     return trimmed(first > 0 ? text.substr(first) : text.substr(0, last + 1));
 }
 
@@ -70,8 +71,7 @@ void NumberFormat::decide(std::string_view text, Currency currency, const CellPl
         const bool hasDecimals = own->find('.') != std::string::npos;
         const bool isOdd = m_checksAmbiguity && (hasDecimals ? m_groups && currency.exponent() < 3 : !m_groups);
         if (m_mayChange || isOdd)
-            m_ambiguity = Ambiguity{place, inQuotes(text) + " is ambiguous: it could be " + *own + " or " + *other
-                                               + ", and no other amount shows the decimal separator"};
+            m_ambiguity = Ambiguity{place, reason("amount_ambiguous", inQuotes(text), *own, *other)};
     }
 }
 
@@ -89,10 +89,9 @@ Result<Money> NumberFormat::read(std::string_view text, bool isTyped, Currency c
     }
     if (isTyped) {
         auto amount = by(m_typed);
-        if (amount || !amount.error().detail.ends_with("than the currency has"))
+        if (amount || !hasCode(reasonOf(amount.error()), "amount_too_precise"))
             return amount;
-        return Error{amount.error().code,
-                     amount.error().detail + "; the cell's format may hide them, so round it in the workbook"};
+        return failure(amount.error().code, reason("amount_hidden_decimals", amount.error()));
     }
     if (m_use == Use::Undecided && text.find_first_of(".,") != std::string_view::npos)
         decide(text, currency, place);
@@ -101,9 +100,8 @@ Result<Money> NumberFormat::read(std::string_view text, bool isTyped, Currency c
     auto amount = by(rules);
     if (amount || plainDecimal(text, rules) || !plainDecimal(text, rival))
         return amount;
-    return Error{ErrorCode::AmountInvalid, inQuotes(text) + " is ambiguous: it seems to have "
-                                               + nameOfDecimal(rival.decimal) + " as its decimal separator, where "
-                                               + nameOfDecimal(rules.decimal) + " is expected"};
+    return failure(ErrorCode::AmountInvalid, reason("amount_other_separator", inQuotes(text),
+                                                    nameOfDecimal(rival.decimal), nameOfDecimal(rules.decimal)));
 }
 
 } // namespace tekil::reconciliation

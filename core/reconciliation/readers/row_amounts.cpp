@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/row_amounts.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -55,7 +56,7 @@ Result<Currency> RowAmounts::currencyAt(Role role, const CsvRecord& record, Curr
     if (isBlank(text))
         return otherwise;
     auto currency = m_cells.currencyOf(text);
-    return currency ? currency : m_cells.wrong(column, currency.error().detail);
+    return currency ? currency : m_cells.wrong(column, reasonOf(currency.error()));
 }
 
 Result<int> RowAmounts::signOf(Role direction, const CsvRecord& record) const
@@ -67,7 +68,7 @@ Result<int> RowAmounts::signOf(Role direction, const CsvRecord& record) const
         return 1;
     if (std::ranges::find(m_profile.debitWords, word) != m_profile.debitWords.end())
         return -1;
-    return m_cells.wrong(column, inQuotes(text) + " is neither debit nor credit in this profile");
+    return m_cells.wrong(column, reason("direction_unknown", inQuotes(text)));
 }
 
 RowAmounts::Amount RowAmounts::readTwoColumns(const CsvRecord& record, Role debit, Role credit, Currency currency,
@@ -85,12 +86,12 @@ RowAmounts::Amount RowAmounts::readTwoColumns(const CsvRecord& record, Role debi
             return amount.error();
         const int written = amount->minor() < 0 ? -1 : 1;
         if (role == credit && written < 0)
-            return m_cells.wrong(column, inQuotes(text) + " is ambiguous: a credit cannot be negative");
+            return m_cells.wrong(column, reason("credit_negative", inQuotes(text)));
         // Some banks write every debit with a minus. Among unsigned debits, a minus could mean a reversal.
         if (role == debit && amount->minor() != 0 && std::exchange(m_debitSign, written) == -written)
-            return m_cells.wrong(column, inQuotes(text) + " is ambiguous: some debits have a minus and others do not");
+            return m_cells.wrong(column, reason("debit_signs_mixed", inQuotes(text)));
         if (sum && sum->minor() != 0 && amount->minor() != 0)
-            return m_cells.wrong(column, inQuotes(text) + " is a credit in a row that also has a debit");
+            return m_cells.wrong(column, reason("debit_and_credit", inQuotes(text)));
         const int sign = role == debit ? -written : 1;
         m_read.push_back({column, *amount, -amount->minor()});
         sum = Money((sum ? sum->minor() : 0) + sign * amount->minor(), currency);
@@ -122,8 +123,9 @@ Result<int> RowAmounts::signFor(const CsvRecord& record, Role role, std::int64_t
     if (direction < 0 || role == Role::Net || !hasDirection)
         return 1;
     const int column = m_columns.indexOf(role, record.cells);
-    return m_cells.wrong(column, inQuotes(cellAt(record.cells, column)) + " is negative, but the row is a "
-                                     + (m_profile.sign == SignRule::Kind ? std::string(nameOf(line.kind)) : "credit"));
+    return m_cells.wrong(column,
+                         reason("amount_sign_contradicts", inQuotes(cellAt(record.cells, column)),
+                                reason("line_kind", m_profile.sign == SignRule::Kind ? nameOf(line.kind) : "credit")));
 }
 
 RowAmounts::Amount RowAmounts::readOneColumn(const CsvRecord& record, Role role, Currency currency,
@@ -166,7 +168,7 @@ Result<void> RowAmounts::readFee(const CsvRecord& record, Currency currency, Set
         const Money part(sign * written->minor(), *of);
         const auto sum = line.fee ? line.fee->plus(part) : part;
         if (!sum)
-            return m_cells.wrong(column, sum.error().detail);
+            return m_cells.wrong(column, reasonOf(sum.error()));
         line.fee = *sum;
         m_read.push_back({column, *written, part.minor()});
     }
@@ -218,9 +220,8 @@ Result<void> RowAmounts::checkArithmetic(const CsvRecord& record, SettlementLine
         return {};
     }
     const Role net = m_columns.has(Role::Net) ? Role::Net : line.net->minor() < 0 ? Role::NetDebit : Role::NetCredit;
-    return m_cells.wrong(m_columns.indexOf(net, record.cells), "gross " + line.gross->decimal() + " less fee "
-                                                                   + line.fee->decimal() + " is not net "
-                                                                   + line.net->decimal());
+    return m_cells.wrong(m_columns.indexOf(net, record.cells),
+                         reason("net_mismatch", line.gross->decimal(), line.fee->decimal(), line.net->decimal()));
 }
 
 Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
@@ -245,7 +246,7 @@ Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
     line.net = *net;
     if (!line.gross && !line.net)
         return m_cells.wrong(m_columns.indexOf(hasTwo ? Role::GrossCredit : Role::Gross, record.cells),
-                             "the amount is missing");
+                             reason("amount_missing"));
     if (auto original = readOriginal(record, line); !original)
         return original;
     if (auto fee = readFee(record, *netCurrency, line); !fee)

@@ -1,5 +1,7 @@
 #include "core/reconciliation/readers/running_balance.h"
 
+#include "core/reconciliation/reasons.h"
+
 namespace tekil::reconciliation {
 
 void RunningBalance::add(std::int64_t physicalLine, std::int64_t amount, const std::optional<Money>& balance)
@@ -34,25 +36,25 @@ void RunningBalance::add(std::int64_t physicalLine, std::int64_t amount, const s
 void RunningBalance::conclude(Proof& proof) const
 {
     if (m_count == 1)
-        proof.unchecked(m_firstLine, "the only balance in the file");
+        proof.unchecked(m_firstLine, reason("only_balance"));
     if (m_count < 2)
         return;
     if (m_mixed)
-        return proof.contradict(0, "one running balance of two currencies");
+        return proof.contradict(0, reason("running_balance_currencies"));
     if (m_down && m_up) {
         // The order that held longer is the file's.
         const Break& broken = m_up->physicalLine > m_down->physicalLine ? *m_up : *m_down;
         return proof.check(Finding{.physicalLine = broken.physicalLine,
-                                   .what = "running balance",
+                                   .what = reason("running_balance"),
                                    .declared = broken.declared,
                                    .computed = broken.computed});
     }
-    proof.check(Finding{.what = "running balance",
+    proof.check(Finding{.what = reason("running_balance_holds"),
                         .declared = std::to_string(m_count) + " lines",
                         .computed = "each follows from its neighbour",
                         .holds = true});
     if (m_firstBetween > 0)
-        proof.uncovered(m_firstBetween, "the rows after the last balance");
+        proof.uncovered(m_firstBetween, reason("rows_after_balance"));
 }
 
 } // namespace tekil::reconciliation

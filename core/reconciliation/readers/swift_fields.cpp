@@ -3,6 +3,7 @@
 #include "core/reconciliation/date_rules.h"
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/number_rules.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -18,9 +19,9 @@ const NumberRules& swiftNumber()
     return rules;
 }
 
-Error wrong(std::string what)
+Error wrong(Reason what)
 {
-    return Error{ErrorCode::RequestInvalid, std::move(what)};
+    return failure(ErrorCode::RequestInvalid, std::move(what));
 }
 
 bool isDigit(char c)
@@ -67,7 +68,7 @@ Result<CivilDate> besideDay(std::string_view monthDay, const CivilDate& value)
             best = day->date;
     }
     if (!best)
-        return wrong("\"" + std::string(monthDay) + "\" is no entry date");
+        return wrong(reason("swift_entry_date", monthDay));
     return *best;
 }
 
@@ -96,7 +97,7 @@ Result<SwiftBalance> readSwiftBalance(std::string_view field)
     std::string_view text = trimmed(field);
     const std::string_view mark = take(text, 1);
     if (mark != "C" && mark != "D")
-        return wrong("\"" + std::string(field.substr(0, 40)) + "\" is no balance");
+        return wrong(reason("swift_balance", field.substr(0, 40)));
     const auto day = readDay(take(text, 6));
     if (!day)
         return day.error();
@@ -107,7 +108,7 @@ Result<SwiftBalance> readSwiftBalance(std::string_view field)
     if (!amount)
         return amount.error();
     if (amount->minor() < 0)
-        return wrong("a balance with a sign of its own");
+        return wrong(reason("swift_signed_balance"));
     return SwiftBalance{Money(mark == "D" ? -amount->minor() : amount->minor(), *currency), day->text()};
 }
 
@@ -131,7 +132,7 @@ Result<SettlementLine> readSwiftEntry(std::string_view field, Currency currency,
     bool reversal = false;
     const int sign = takeMark(text, reversal);
     if (sign == 0)
-        return wrong("neither C, D, RC nor RD stands after the dates");
+        return wrong(reason("swift_direction"));
     // The funds code is the third letter of the currency, and no part of the amount.
     if (!text.empty() && text.front() >= 'A' && text.front() <= 'Z')
         text.remove_prefix(1);
@@ -149,7 +150,7 @@ Result<SettlementLine> readSwiftEntry(std::string_view field, Currency currency,
                         && std::all_of(type.begin(), type.end(),
                                        [](char c) { return isDigit(c) || c == ' ' || (c >= 'A' && c <= 'Z'); });
     if (!hasNoType && (!isType || (type.size() < 4 && trimmed(type).size() > 1)))
-        return wrong("\"" + std::string(type) + "\" is no type of transaction");
+        return wrong(reason("swift_transaction_type", type));
     line.providerType = std::string(reversal ? "R" : "") + std::string(type);
     const std::size_t bank = text.find("//");
     const std::string_view customer = trimmed(text.substr(0, bank));
@@ -167,7 +168,7 @@ Result<SwiftSum> readSwiftSum(std::string_view field)
     const auto count = readCount(take(text, digits));
     const auto currency = Currency::fromCode(take(text, 3));
     if (!count || !currency)
-        return wrong("\"" + std::string(field.substr(0, 40)) + "\" is no count and sum");
+        return wrong(reason("swift_count_and_sum", field.substr(0, 40)));
     const auto amount = readMoney(text, swiftNumber(), *currency);
     if (!amount)
         return amount.error();

@@ -2,6 +2,7 @@
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/reader.h"
 #include "core/reconciliation/readers/swift_fields.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/text_lines.h"
 
 #include <algorithm>
@@ -74,7 +75,8 @@ private:
     Field m_field;
     std::optional<Statement> m_statement;
     std::optional<SettlementLine> m_entry;
-    std::string m_entryRaw, m_rejected;
+    std::string m_entryRaw;
+    Reason m_rejected;
     std::int64_t m_entryLine = 0;
     std::map<std::string, Money> m_carried; // the intermediate closing balance of an account
     std::int64_t m_records = 0, m_statements = 0, m_interims = 0, m_last = 0;
@@ -130,7 +132,7 @@ Result<void> SwiftReader::take(const TextLine& line)
     m_field.text += "\n" + text;
     m_field.raw += line.raw;
     if (m_field.raw.size() > kMostRecordBytes)
-        return refusedAt(m_field.physicalLine, "a field of more than 1 MiB");
+        return refusedAt(m_field.physicalLine, reason("swift_field_too_large"));
     return {};
 }
 
@@ -156,11 +158,11 @@ Result<void> SwiftReader::takeField(const Field& field)
         return {};
     }
     if (!m_statement)
-        return refusedAt(field.physicalLine, ":" + tag + ": stands outside of a message: no :20: before it");
+        return refusedAt(field.physicalLine, reason("swift_field_outside", tag));
     Statement& statement = *m_statement;
     if (tag == "25" || tag == "25P") {
         if (!statement.account.empty())
-            m_proof.contradict(field.physicalLine, "a second :25: in one message");
+            m_proof.contradict(field.physicalLine, reason("swift_field_repeated", "25"));
         else
             statement.account = std::string(trimmed(field.text.substr(0, field.text.find('\n'))));
         return {};
@@ -173,7 +175,7 @@ Result<void> SwiftReader::takeField(const Field& field)
         statement.hasInterimTag = true;
         const auto currency = Currency::fromCode(std::string_view(field.text).substr(0, 3));
         if (!currency)
-            return refusedAt(field.physicalLine, ":34F: " + currency.error().detail);
+            return refusedAt(field.physicalLine, reason("swift_field_unreadable", "34F", currency.error()));
         statement.floorCurrency = *currency;
         return {};
     }
@@ -194,20 +196,20 @@ Result<void> SwiftReader::takeBalance(const Field& field)
     const bool opens = field.tag.starts_with("60");
     const auto balance = readSwiftBalance(field.text.substr(0, field.text.find('\n')));
     if (!balance) {
-        m_proof.contradict(field.physicalLine, ":" + field.tag + ": cannot be read: " + balance.error().detail);
+        m_proof.contradict(field.physicalLine, reason("swift_field_unreadable", field.tag, balance.error()));
         return {};
     }
     std::optional<Money>& target = opens ? statement.opening : statement.closing;
     if (target)
-        m_proof.contradict(field.physicalLine, "a second :" + field.tag + ": in one message");
+        m_proof.contradict(field.physicalLine, reason("swift_field_repeated", field.tag));
     target = balance->amount;
     const auto carried = m_carried.find(statement.account);
     if (field.tag == "60M" && carried != m_carried.end() && carried->second.currency() == target->currency())
-        m_proof.checkMinor(field.physicalLine, "balance carried forward of " + statement.account, target->minor(),
+        m_proof.checkMinor(field.physicalLine, reason("carried_balance", statement.account), target->minor(),
                            carried->second.minor(), target->currency().exponent());
     if (!opens && field.tag == "62M") {
         if (m_carried.size() >= kMostAccounts)
-            return refusedAt(field.physicalLine, "more accounts than one file may have");
+            return refusedAt(field.physicalLine, reason("swift_too_many_accounts"));
         m_carried.insert_or_assign(statement.account, *target);
     }
     return {};
@@ -218,7 +220,7 @@ Result<void> SwiftReader::takeSum(const Field& field)
     m_statement->hasInterimTag = true;
     const auto sum = readSwiftSum(field.text.substr(0, field.text.find('\n')));
     if (!sum)
-        m_proof.contradict(field.physicalLine, ":" + field.tag + ": cannot be read: " + sum.error().detail);
+        m_proof.contradict(field.physicalLine, reason("swift_field_unreadable", field.tag, sum.error()));
     else
         (field.tag == "90D" ? m_statement->debits : m_statement->credits) = *sum;
     return {};
@@ -231,17 +233,17 @@ void SwiftReader::takeEntry(const Field& field)
     m_inEntry = true;
     m_entryRaw = field.raw;
     m_entryLine = field.physicalLine;
-    m_rejected.clear();
+    m_rejected = {};
     const std::optional<Currency> currency = statement.opening ? std::optional(statement.opening->currency())
                                                                : statement.floorCurrency;
     if (!currency) {
-        m_rejected = "no :60F: or :34F: before it tells the currency";
+        m_rejected = reason("swift_no_currency");
         return;
     }
     const std::size_t end = field.text.find('\n');
     auto entry = readSwiftEntry(std::string_view(field.text).substr(0, end), *currency, m_isDebit);
     if (!entry) {
-        m_rejected = entry.error().detail;
+        m_rejected = reasonOf(entry.error());
         return;
     }
     m_entry = std::move(*entry);
@@ -291,10 +293,10 @@ void SwiftReader::checkBalances(const Statement& statement)
 {
     const Money& opening = *statement.opening;
     const Money& closing = *statement.closing;
-    const std::string what = "closing balance of " + statement.account;
+    const Reason what = reason("closing_balance", statement.account);
     std::int64_t expected = 0;
     if (!(opening.currency() == closing.currency()))
-        m_proof.contradict(statement.physicalLine, what + " is in another currency than the opening one");
+        m_proof.contradict(statement.physicalLine, reason("balance_currency_differs", statement.account));
     else if (__builtin_add_overflow(opening.minor(), statement.sum, &expected))
         m_overflow = true;
     else
@@ -311,19 +313,19 @@ Result<void> SwiftReader::endStatement()
     ++m_statements;
     m_interims += statement.isInterim() ? 1 : 0;
     if (statement.unread > 0)
-        m_proof.contradict(statement.physicalLine, "the statement has entries that cannot be read");
+        m_proof.contradict(statement.physicalLine, reason("entries_unreadable"));
     if (statement.opening && statement.closing)
         checkBalances(statement);
     else if (!statement.isInterim())
-        m_proof.partial(statement.physicalLine, std::string("the statement has no ")
-                                                    + (statement.opening ? "closing" : "opening") + " balance");
+        m_proof.partial(statement.physicalLine,
+                        reason("balance_missing", statement.opening ? reason("closing") : reason("opening")));
     for (const auto& [declared, count, sum, sign, what] :
-         {std::tuple{statement.debits, statement.debitCount, statement.debitSum, -1, "debits"},
-          std::tuple{statement.credits, statement.creditCount, statement.creditSum, 1, "credits"}}) {
+         {std::tuple{statement.debits, statement.debitCount, statement.debitSum, -1, reason("debits")},
+          std::tuple{statement.credits, statement.creditCount, statement.creditSum, 1, reason("credits")}}) {
         if (!declared)
             continue;
-        m_proof.checkMinor(statement.physicalLine, std::string("count of ") + what, declared->count, count, 0);
-        m_proof.checkMinor(statement.physicalLine, std::string("sum of ") + what, declared->amount.minor(), sign * sum,
+        m_proof.checkMinor(statement.physicalLine, reason("count_of", what), declared->count, count, 0);
+        m_proof.checkMinor(statement.physicalLine, reason("sum_of", what), declared->amount.minor(), sign * sum,
                            declared->amount.currency().exponent());
     }
     return {};
@@ -338,9 +340,9 @@ Result<void> SwiftReader::finish()
     if (auto ended = endStatement(); !ended)
         return ended;
     if (m_statements == 0)
-        return refusedAt(m_last, "the file ends without a message: there is no :20:");
+        return refusedAt(m_last, reason("swift_no_message"));
     if (m_overflow)
-        m_proof.contradict(0, "a sum is beyond what an amount can hold");
+        m_proof.contradict(0, reason("sum_overflow"));
     m_proof.conclude(false);
     return {};
 }

@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/table_cells.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/vocabulary.h"
 
 #include <algorithm>
@@ -13,10 +14,10 @@ TableCells::TableCells(const Profile& profile, const CsvColumns& columns, char s
 {
 }
 
-Error TableCells::wrong(int column, const std::string& why) const
+Error TableCells::wrong(int column, const Reason& why) const
 {
-    return Error{ErrorCode::RequestInvalid,
-                 (column < 0 ? "" : "column " + inQuotes(m_columns.nameAt(column)) + ": ") + why};
+    return failure(ErrorCode::RequestInvalid,
+                   column < 0 ? why : reason("in_column", inQuotes(m_columns.nameAt(column)), why));
 }
 
 Result<Money> TableCells::amount(const CsvRecord& record, int column, Currency currency, std::int64_t* remainder)
@@ -25,13 +26,13 @@ Result<Money> TableCells::amount(const CsvRecord& record, int column, Currency c
     const bool isTyped = m_profile.typedCells && at < record.quoted.size() && !record.quoted[at];
     auto read = m_numbers.read(cellAt(record.cells, column), isTyped, currency, {record.physicalLine, column},
                                remainder);
-    return read ? read : wrong(column, read.error().detail);
+    return read ? read : wrong(column, reasonOf(read.error()));
 }
 
 Result<CivilTime> TableCells::time(const CsvRecord& record, int column, std::string_view text)
 {
     auto read = m_dates.read(text, {record.physicalLine, column});
-    return read ? read : wrong(column, read.error().detail);
+    return read ? read : wrong(column, reasonOf(read.error()));
 }
 
 Result<Currency> TableCells::currencyOf(std::string_view text) const
@@ -46,7 +47,7 @@ Result<Currency> TableCells::currencyOf(std::string_view text) const
     // "$" and "Dollar" name many currencies.
     if (const auto currency = currencyOfValue(text); currency && code != "$" && code != "DOLLAR")
         return *currency;
-    return Error{ErrorCode::CurrencyInvalid, inQuotes(text) + " is not a known currency"};
+    return failure(ErrorCode::CurrencyInvalid, reason("currency_unknown", inQuotes(text)));
 }
 
 std::optional<Currency> TableCells::fileCurrency() const
@@ -65,14 +66,14 @@ Result<Currency> TableCells::currency(const CsvRecord& record) const
             continue;
         auto own = currencyOf(text);
         if (!own)
-            return wrong(column, own.error().detail);
+            return wrong(column, reasonOf(own.error()));
         if (m_columns.currency() && !(*m_columns.currency() == *own))
-            return wrong(column, inQuotes(text) + " is not the currency in the header of the amount column");
+            return wrong(column, reason("currency_contradicts_header", inQuotes(text)));
         return own;
     }
     if (const auto common = fileCurrency())
         return *common;
-    return wrong(m_columns.indexOf(Role::Currency, record.cells), "the currency is missing");
+    return wrong(m_columns.indexOf(Role::Currency, record.cells), reason("currency_missing"));
 }
 
 bool TableCells::isDated() const
@@ -92,9 +93,7 @@ void TableCells::conclude(Proof& proof) const
 {
     for (const auto& open : {m_numbers.ambiguity(), m_dates.ambiguity()})
         if (open)
-            proof.refuse(open->place.physicalLine,
-                         wrong(open->place.column, open->why).detail
-                             + "; import the original file, or map the columns and choose the format");
+            proof.refuse(open->place.physicalLine, reason("format_undecided", wrong(open->place.column, open->why)));
 }
 
 } // namespace tekil::reconciliation

@@ -1,6 +1,7 @@
 // Reads a table's cells as amounts, dates and currencies. Every error names the column and the value.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/proof.h"
 #include "core/reconciliation/readers/csv_columns.h"
 #include "core/reconciliation/readers/csv_records.h"
@@ -24,7 +25,7 @@ public:
     bool isDated() const; // the table has a column of dates
     bool hasDate(const CsvRecord& record) const;
 
-    Error wrong(int column, const std::string& why) const;
+    Error wrong(int column, const Reason& why) const;
     // Refuses the file if the order of its dates or its decimal separator stayed open.
     void conclude(Proof& proof) const;
 

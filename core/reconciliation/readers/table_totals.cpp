@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/table_totals.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/vocabulary.h"
 
 #include <algorithm>
@@ -19,17 +20,18 @@ TableTotals::TableTotals(const Profile& profile, const CsvColumns& columns, Tabl
 {
 }
 
-const char* TableTotals::labelOf(int column) const
+std::optional<Reason> TableTotals::labelOf(int column) const
 {
-    for (const auto& [role, label] : {std::pair{Role::Gross, "gross"},
-                                      {Role::GrossDebit, "gross debits"},
-                                      {Role::GrossCredit, "gross credits"},
-                                      {Role::Net, "net"},
-                                      {Role::NetDebit, "net debits"},
-                                      {Role::NetCredit, "net credits"}})
+    for (const auto& [role, label] : {std::pair{Role::Gross, reason("gross")},
+                                      {Role::GrossDebit, reason("gross_debits")},
+                                      {Role::GrossCredit, reason("gross_credits")},
+                                      {Role::Net, reason("net")},
+                                      {Role::NetDebit, reason("net_debits")},
+                                      {Role::NetCredit, reason("net_credits")}})
         if (m_columns.has(role) && m_columns.all(role).front() == column)
             return label;
-    return std::ranges::find(m_columns.fees(), column) != m_columns.fees().end() ? "fee" : nullptr;
+    return std::ranges::find(m_columns.fees(), column) != m_columns.fees().end() ? std::optional(reason("fee"))
+                                                                                 : std::nullopt;
 }
 
 void TableTotals::addRow(std::int64_t physicalLine, const std::vector<CellAmount>& amounts, bool isBooked)
@@ -62,12 +64,11 @@ Result<void> TableTotals::addPayoutAmount(const CsvRecord& record, const Settlem
         return declared.error();
     const std::string key = line.refs.payout + "\n" + std::string(moved->currency().code());
     if (m_payouts.size() >= kMostTotals && !m_payouts.contains(key))
-        return Error{ErrorCode::PayloadTooLarge, "the file has more than 1000 payouts"};
+        return failure(ErrorCode::PayloadTooLarge, reason("too_many_payouts"));
     Payout& payout = m_payouts.try_emplace(key, Payout{record.physicalLine, declared->minor(), 0, 0, moved->currency()})
                          .first->second;
     if (payout.declared != declared->minor())
-        return m_cells.wrong(column, declared->decimal() + " differs from this payout's amount in line "
-                                         + std::to_string(payout.physicalLine));
+        return m_cells.wrong(column, reason("payout_amount_differs", declared->decimal(), payout.physicalLine));
     m_overflow = __builtin_add_overflow(payout.moved, moved->minor(), &payout.moved) || m_overflow;
     payout.remainder += line.netRemainder;
     return {};
@@ -108,7 +109,7 @@ Result<void> TableTotals::takeNamedFields(const CsvRecord& record, const Control
     if (const int column = columnOf(Field::Count); column >= 0) {
         totals.count = readCount(cellAt(record.cells, column));
         if (!totals.count)
-            return Error{ErrorCode::RequestInvalid, inQuotes(cellAt(record.cells, column)) + " is not a count"};
+            return failure(ErrorCode::RequestInvalid, reason("count_invalid", inQuotes(cellAt(record.cells, column))));
     }
     for (const auto& [field, target] : {std::pair{Field::Gross, &totals.gross},
                                         {Field::GrossCredit, &totals.grossCredit},
@@ -121,7 +122,7 @@ Result<void> TableTotals::takeNamedFields(const CsvRecord& record, const Control
         if (column < 0)
             continue;
         if (!totals.currency)
-            return Error{ErrorCode::CurrencyInvalid, "its currency is missing"};
+            return failure(ErrorCode::CurrencyInvalid, reason("currency_missing"));
         // The cells of a record with its own type have no column names.
         const auto amount = m_profile.headerRecord.empty() || m_profile.typedCells
                                 ? m_cells.amount(record, column, *totals.currency)
@@ -169,14 +170,13 @@ bool TableTotals::compare(const Total& total, bool isFinal)
                 agreed = sum;
     if (!agreed && !isFinal)
         return false;
-    const char* found = labelOf(total.column);
-    const std::string label = found ? found : "total";
-    std::string what = label + " " + key.first;
+    const Reason label = labelOf(total.column).value_or(reason("total"));
+    Reason what = reason("sum_in", label, key.first);
     if (!agreed)
-        what = m_cells.wrong(total.column, "total " + what).detail;
+        what = reasonOf(m_cells.wrong(total.column, reason("total_of", what)));
     m_proof.checkMinor(total.physicalLine, what, declared, agreed.value_or(whole.front()), currency.exponent(),
                        rounding);
-    if (label != "fee")
+    if (label.code != "fee")
         m_uncovered.erase(key.first);
     return true;
 }
@@ -215,7 +215,7 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
     if (read && isUnderHeader)
         read = takeColumns(record, used);
     if (!read)
-        return m_proof.contradict(record.physicalLine, "a total cannot be read: " + read.error().detail);
+        return m_proof.contradict(record.physicalLine, reason("total_unreadable", read.error()));
     for (int column = 0; column < static_cast<int>(record.cells.size()); ++column) {
         const std::string_view cell = cellAt(record.cells, column);
         const bool isDay = column == m_columns.indexOf(Role::BookingDate, record.cells)
@@ -224,10 +224,10 @@ void TableTotals::takeTotal(const CsvRecord& record, const ControlRule& rule)
             continue;
         if (!isUnderHeader)
             return m_proof.unchecked(record.physicalLine,
-                                     (used.empty() ? "the figures of record " : "the other figures of record ")
-                                         + inQuotes(cellAt(record.cells, 0)));
+                                     used.empty() ? reason("record_figures", inQuotes(cellAt(record.cells, 0)))
+                                                  : reason("other_record_figures", inQuotes(cellAt(record.cells, 0))));
         m_proof.unchecked(record.physicalLine,
-                          inQuotes(cell) + " in the total row, column " + inQuotes(m_columns.nameAt(column)));
+                          reason("total_cell", inQuotes(cell), inQuotes(m_columns.nameAt(column))));
     }
 }
 
@@ -287,15 +287,15 @@ void TableTotals::conclude()
         compare(total, true);
     if (m_hasColumnTotal && !m_hasNamedTotal)
         for (const auto& [code, physicalLine] : m_uncovered)
-            m_proof.uncovered(physicalLine, "the " + code + " rows from here on, which no total covers");
+            m_proof.uncovered(physicalLine, reason("rows_without_total", code));
     for (const auto& [key, payout] : m_payouts) {
         std::int64_t moved = 0;
         m_overflow = __builtin_add_overflow(payout.moved, roundedRemainder(payout.remainder), &moved) || m_overflow;
-        m_proof.checkMinor(payout.physicalLine, "payout " + key.substr(0, key.find('\n')), payout.declared, moved,
-                           payout.currency.exponent(), m_profile.roundingMinor);
+        m_proof.checkMinor(payout.physicalLine, reason("payout_total", key.substr(0, key.find('\n'))), payout.declared,
+                           moved, payout.currency.exponent(), m_profile.roundingMinor);
     }
     if (m_overflow)
-        m_proof.contradict(0, "a sum is beyond what an amount can hold");
+        m_proof.contradict(0, reason("sum_overflow"));
 }
 
 } // namespace tekil::reconciliation

@@ -1,6 +1,7 @@
 // A table's total rows. Each figure in one is compared with the rows, or reported as not checked.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/readers/row_amounts.h"
 #include "core/reconciliation/vocabulary.h"
 
@@ -44,7 +45,7 @@ private:
     Result<void> takeColumns(const CsvRecord& record, std::set<int>& used);
     std::optional<TotalLabel> totalLabelIn(const CsvRecord& record) const;
     std::optional<Currency> currencyOfTotal(const CsvRecord& record) const;
-    const char* labelOf(int column) const; // null: no amount column
+    std::optional<Reason> labelOf(int column) const; // none: not an amount column
     bool compare(const Total& total, bool isFinal);
 
     const Profile& m_profile;

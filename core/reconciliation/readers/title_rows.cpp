@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/title_rows.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -119,7 +120,8 @@ void TitleRows::take(const CsvRecord& record)
         const std::string_view next = i + 1 < parts.size() ? parts[i + 1] : std::string_view();
         if (namesTotal(parts[i]) && (hasDigit(next) || hasDigit(parts[i])))
             m_proof.unchecked(record.physicalLine,
-                              inQuotes(std::string(parts[i]) + (hasDigit(next) ? ": " + std::string(next) : "")));
+                              reason("preamble_figure", inQuotes(std::string(parts[i])
+                                                                 + (hasDigit(next) ? ": " + std::string(next) : ""))));
         if (!next.empty())
             takeLabelled(record.physicalLine, parts[i], next);
         // The label of a figure, as in "İade tutarı: 0,00", is no statement about the rows.
@@ -148,8 +150,8 @@ void TitleRows::conclude(bool hasDirections) const
 {
     for (const Hint& hint : m_hints)
         if (matters(hint, hasDirections))
-            return m_proof.refuse(hint.physicalLine, "preamble value " + inQuotes(hint.text) + " may carry the "
-                                                         + std::string(nameOf(hint.aspect)) + "; map it or ignore it");
+            return m_proof.refuse(hint.physicalLine,
+                                  reason("preamble_unmapped", inQuotes(hint.text), reasonOf(hint.aspect)));
 }
 
 } // namespace tekil::reconciliation

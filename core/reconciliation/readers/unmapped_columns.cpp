@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/unmapped_columns.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 
 #include <algorithm>
 
@@ -217,12 +218,11 @@ void UnmappedColumns::conclude(Proof& proof, bool hasDirections) const
             name = column.name;
         }
         if (column.isUnknown && (column.first || !column.name.starts_with('#')))
-            proof.note(column.headerLine, "unknown column: " + column.name);
+            proof.note(column.headerLine, reason("column_unknown", column.name));
     }
     if (first)
-        proof.refuse(first->physicalLine, "column " + inQuotes(name) + " is not in the profile and may carry the "
-                                              + std::string(nameOf(first->aspect)) + " (value " + inQuotes(first->value)
-                                              + "); map it or ignore it");
+        proof.refuse(first->physicalLine,
+                     reason("column_unmapped", inQuotes(name), reasonOf(first->aspect), inQuotes(first->value)));
 }
 
 std::vector<std::string> UnmappedColumns::names() const

@@ -4,6 +4,7 @@
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/survey/survey.h"
 #include "sql_queries.h"
 
@@ -59,7 +60,8 @@ Result<std::string> previewDraft(const MappingJob& job, const std::string& draft
         return report.error();
     std::string json = reportJson(*report);
     if (const auto sound = acceptable(*report); !sound)
-        json.insert(json.size() - 1, ",\"problem\":" + quoteJson(storable(sound.error().detail)));
+        json.insert(json.size() - 1, ",\"problem\":" + quoteJson(storable(sound.error().detail))
+                                         + ",\"reason\":" + reasonJson(reasonOf(sound.error())).value_or("null"));
     return json;
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/reconciliation/container.h"
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/survey/suggestions.h"
 #include "core/reconciliation/survey/table_layout.h"
 #include "core/reconciliation/survey/table_tally.h"
@@ -39,12 +40,12 @@ Result<void> findHeader(Survey& survey, std::string_view head, const SurveyOptio
     survey.separator = survey.sheets.empty() ? guessSeparator(head, kCharsets) : ',';
     const TableRows rows = firstRows(head, kCharsets, survey.separator);
     if (std::ranges::none_of(rows, [](const auto& row) { return row.size() > 1; }))
-        return Error{ErrorCode::Refused, "the file is not a table; only CSV files and workbooks have columns to map"};
+        return failure(ErrorCode::Refused, reason("not_a_table"));
     const int last = std::min(static_cast<int>(rows.size()), kLastHeaderRow);
     survey.headerRow = options.headerRow > 0 ? std::min(options.headerRow, last) : guessHeaderRow(rows);
     const auto& header = rows[static_cast<std::size_t>(survey.headerRow - 1)];
     if (header.size() > kMostSurveyColumns)
-        return Error{ErrorCode::Refused, "the table has more than " + std::to_string(kMostSurveyColumns) + " columns"};
+        return failure(ErrorCode::Refused, reason("table_too_wide", kMostSurveyColumns));
     survey.headerHoldsData = holdsData(header);
     survey.columns = columnsOf(header);
     survey.base = nearestProfile(header, options);

@@ -1,5 +1,6 @@
 #include "core/reconciliation/workbook/cell_formats.h"
 
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/vocabulary.h"
 
 #include <algorithm>
@@ -83,7 +84,7 @@ Result<std::vector<CellFormat>> readCellFormats(XmlPart& xml)
             else if (isStyles)
                 ids.push_back(id);
             if (custom.size() + ids.size() > kMostStyles)
-                xml.fail("the workbook has more than " + std::to_string(kMostStyles) + " cell styles");
+                xml.fail(reason("workbook_too_many_styles", kMostStyles));
         }
     }
     if (const auto read = xml.finish(); !read)

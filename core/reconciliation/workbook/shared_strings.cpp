@@ -1,5 +1,7 @@
 #include "core/reconciliation/workbook/shared_strings.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <QString>
 
 #include <charconv>
@@ -60,7 +62,7 @@ std::string readStringItem(XmlPart& xml, const ContainerLimits& limits)
         if (xml.is("t"))
             text += xml.text();
         if (std::ssize(text) > limits.cellBytes)
-            xml.fail("the workbook has a cell of more than " + std::to_string(limits.cellBytes) + " bytes");
+            xml.fail(reason("workbook_cell_too_large", limits.cellBytes));
     };
     while (xml.nextChild(item)) {
         if (!xml.is("r"))
@@ -83,8 +85,7 @@ Result<SharedStrings> SharedStrings::read(XmlPart& xml, const ContainerLimits& l
         strings.m_ends.push_back(strings.m_text.size());
         const std::size_t bytes = strings.m_text.size() + strings.m_ends.size() * sizeof(std::size_t);
         if (static_cast<std::int64_t>(bytes) > limits.sharedStringBytes)
-            xml.fail("the workbook's shared strings are larger than " + std::to_string(limits.sharedStringBytes)
-                     + " bytes; export a shorter period, or save the sheet as CSV");
+            xml.fail(reason("workbook_strings_too_large", limits.sharedStringBytes));
     }
     if (const auto read = xml.finish(); !read)
         return read.error();

@@ -1,6 +1,7 @@
 #include "core/reconciliation/workbook/sheet_source.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/reasons.h"
 #include "core/reconciliation/text_lines.h"
 
 namespace tekil::reconciliation {
@@ -49,7 +50,7 @@ private:
     void readRow();
     std::string readCell();
     std::string valueText(const std::string& type, const std::string& stored, const CellFormat& format);
-    void failAtCell(const std::string& why);
+    void failAtCell(const Reason& why);
 
     std::unique_ptr<XmlPart> m_xml;
     std::shared_ptr<const WorkbookTables> m_tables;
@@ -84,9 +85,9 @@ void SheetSource::readRow()
     const std::string number = m_xml->attribute("r");
     const std::int64_t row = number.empty() ? m_row + 1 : readIndex(number).value_or(0);
     if (row <= m_row)
-        return m_xml->failAsDamaged("the row after row " + std::to_string(m_row) + " is out of order");
+        return m_xml->failAsDamaged(reason("row_out_of_order", m_row));
     if (row > m_limits.rows)
-        return m_xml->fail("the sheet has more than " + std::to_string(m_limits.rows) + " rows");
+        return m_xml->fail(reason("sheet_too_many_rows", m_limits.rows));
     m_row = row;
     m_column = 0;
     std::string line;
@@ -97,17 +98,17 @@ void SheetSource::readRow()
         const std::string reference = m_xml->attribute("r");
         const std::int64_t column = reference.empty() ? m_column + 1 : columnOf(reference);
         if (column <= m_column)
-            return m_xml->failAsDamaged("the cells of row " + std::to_string(m_row) + " are out of order");
+            return m_xml->failAsDamaged(reason("cells_out_of_order", m_row));
         m_column = column;
         const std::string cell = readCell();
         if (cell.empty())
             continue;
         if (column > m_limits.columns)
-            return failAtCell("is beyond the limit of " + std::to_string(m_limits.columns) + " columns");
+            return failAtCell(reason("cell_beyond_columns", m_limits.columns));
         line.append(static_cast<std::size_t>(column - written), ',').append(cell);
         written = column;
         if (line.size() > kMostLineBytes)
-            return failAtCell("makes its row larger than 1 MiB");
+            return failAtCell(reason("cell_row_too_large"));
     }
     if (line.empty() || m_xml->failed())
         return;
@@ -134,14 +135,14 @@ std::string SheetSource::readCell()
     if (inlineText)
         return quotedCell(*inlineText);
     if (stored && std::ssize(*stored) > m_limits.cellBytes)
-        failAtCell("has more than " + std::to_string(m_limits.cellBytes) + " bytes");
+        failAtCell(reason("cell_too_large", m_limits.cellBytes));
     if (stored && (type == "str" || type == "inlineStr"))
         return quotedCell(singleLineText(*stored));
     const std::string value(trimmed(singleLineText(stored.value_or(""))));
     if (!value.empty())
         return valueText(type, value, style < m_tables->formats.size() ? m_tables->formats[style] : CellFormat{});
     if (hasFormula)
-        failAtCell("has a formula without a saved result; open the workbook in a spreadsheet program and save it");
+        failAtCell(reason("cell_formula_unsaved"));
     return {};
 }
 
@@ -151,7 +152,7 @@ std::string SheetSource::valueText(const std::string& type, const std::string& s
         const auto index = readIndex(stored);
         const auto text = index ? m_tables->strings.at(*index) : std::nullopt;
         if (!text)
-            failAtCell("refers to a text that the workbook does not contain");
+            failAtCell(reason("cell_text_missing"));
         return quotedCell(text.value_or(""));
     }
     if (type == "b")
@@ -162,16 +163,16 @@ std::string SheetSource::valueText(const std::string& type, const std::string& s
         return quotedCell(stored);
     const auto number = numberCellText(stored, format, m_tables->dateSystem);
     if (!number)
-        failAtCell("is a number cell, but does not contain a number");
+        failAtCell(reason("cell_not_number"));
     return number.value_or("");
 }
 
-void SheetSource::failAtCell(const std::string& why)
+void SheetSource::failAtCell(const Reason& why)
 {
     std::string letters;
     for (std::int64_t left = m_column; left > 0; left = (left - 1) / kLetters)
         letters.insert(letters.begin(), static_cast<char>('A' + (left - 1) % kLetters));
-    m_xml->fail(refusedAt(m_row, "cell " + letters + std::to_string(m_row) + " " + why).detail);
+    m_xml->fail(reason("at_line", m_row, reason("in_cell", letters + std::to_string(m_row), why)));
 }
 
 } // namespace

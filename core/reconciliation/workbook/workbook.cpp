@@ -1,5 +1,7 @@
 #include "core/reconciliation/workbook/workbook.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <QDir>
 #include <QUrl>
 
@@ -13,9 +15,9 @@ constexpr std::size_t kMostRelationships = 10'000;
 constexpr std::size_t kMostSheets = 256;
 constexpr std::size_t kMostNameBytes = 255; // of a sheet, a part or a relationship
 
-Error refused(std::string why)
+Error refused(Reason why)
 {
-    return Error{ErrorCode::Refused, std::move(why)};
+    return failure(ErrorCode::Refused, std::move(why));
 }
 
 std::string folderOf(const std::string& path)
@@ -35,7 +37,7 @@ std::string shortAttribute(XmlPart& xml, std::string_view name)
 {
     std::string value = xml.attribute(name);
     if (value.size() > kMostNameBytes)
-        xml.failAsDamaged("a name is longer than " + std::to_string(kMostNameBytes) + " bytes");
+        xml.failAsDamaged(reason("workbook_name_too_long", kMostNameBytes));
     return value;
 }
 
@@ -60,7 +62,7 @@ Result<Workbook> Workbook::open(std::shared_ptr<ZipArchive> archive, std::int64_
                                 const ContainerLimits& limits)
 {
     if (isOpenDocument(*archive))
-        return refused("it is an OpenDocument file (.ods); save it as .xlsx or CSV");
+        return refused(reason("workbook_ods"));
     Workbook book;
     book.m_archive = std::move(archive);
     book.m_fileBytes = fileBytes;
@@ -71,9 +73,9 @@ Result<Workbook> Workbook::open(std::shared_ptr<ZipArchive> archive, std::int64_
     const auto main = std::find_if(roots->begin(), roots->end(),
                                    [](const Relationship& each) { return each.type == "officeDocument"; });
     if (main == roots->end())
-        return refused("it is not an .xlsx workbook: it has no main document");
+        return refused(reason("workbook_no_document"));
     if (main->path.ends_with(".bin"))
-        return refused("it is a binary workbook (.xlsb); save it as .xlsx or CSV");
+        return refused(reason("workbook_xlsb"));
     const auto parts = book.relationshipsOf(main->path);
     if (!parts)
         return parts.error();
@@ -89,7 +91,7 @@ Result<std::unique_ptr<XmlPart>> Workbook::openPart(const std::string& path) con
 {
     const ZipEntry* entry = m_archive->find(path);
     if (!entry)
-        return refused("it is not a complete .xlsx workbook: " + singleLineText(path) + " is missing");
+        return refused(reason("workbook_part_missing", singleLineText(path)));
     auto source = m_archive->read(*entry);
     if (!source)
         return source.error();
@@ -113,7 +115,7 @@ Result<std::vector<Workbook::Relationship>> Workbook::relationshipsOf(const std:
                          .path = resolved(path, shortAttribute(xml, "Target")),
                          .type = type.substr(type.rfind('/') + 1)});
         if (found.size() > kMostRelationships)
-            xml.fail("the workbook has more than " + std::to_string(kMostRelationships) + " parts");
+            xml.fail(reason("workbook_too_many_parts", kMostRelationships));
     }
     if (const auto read = xml.finish(); !read)
         return read.error();
@@ -127,7 +129,7 @@ Result<void> Workbook::readSheetList(const std::string& path, const std::vector<
         return part.error();
     XmlPart& xml = **part;
     if (xml.nextChild(0) && !xml.is("workbook"))
-        return refused("it is an office document, but not an .xlsx workbook");
+        return refused(reason("workbook_other_document"));
     while (xml.nextChild(1)) {
         if (const std::string flag = xml.attribute("date1904"); xml.is("workbookPr") && (flag == "1" || flag == "true"))
             m_tables->dateSystem = DateSystem::From1904;
@@ -138,21 +140,21 @@ Result<void> Workbook::readSheetList(const std::string& path, const std::vector<
             const auto target = std::find_if(relationships.begin(), relationships.end(),
                                              [&id](const Relationship& each) { return each.id == id; });
             if (count > kMostSheets || m_names.size() == kMostSheets)
-                xml.fail("the workbook has more than " + std::to_string(kMostSheets) + " sheets");
+                xml.fail(reason("workbook_too_many_sheets", kMostSheets));
             if (state == "hidden" || state == "veryHidden")
                 continue;
             if (target == relationships.end()) {
-                xml.failAsDamaged("a sheet has no content");
+                xml.failAsDamaged(reason("sheet_no_content"));
             } else if (target->type == "worksheet") {
                 m_names.push_back(singleLineText(shortAttribute(xml, "name")));
                 m_paths.push_back(target->path);
                 if (m_names.back().empty() || std::count(m_names.begin(), m_names.end(), m_names.back()) > 1)
-                    xml.failAsDamaged("a sheet has no name of its own");
+                    xml.failAsDamaged(reason("sheet_no_name"));
             }
         }
     }
     if (m_names.empty())
-        xml.fail("the workbook has no visible worksheet");
+        xml.fail(reason("workbook_no_visible_sheet"));
     return xml.finish();
 }
 

@@ -1,5 +1,7 @@
 #include "core/reconciliation/workbook/xml_part.h"
 
+#include "core/reconciliation/reasons.h"
+
 #include <QIODevice>
 #include <QXmlStreamReader>
 
@@ -36,7 +38,7 @@ protected:
     qint64 readData(char* target, qint64 size) override
     {
         if (tokenBytes > kMostTokenBytes)
-            m_part.failAsDamaged("a tag or text is larger than 1 MiB");
+            m_part.failAsDamaged(reason("xml_token_too_large"));
         if (m_part.failed())
             return -1;
         const auto got = m_source->read(std::span(target, static_cast<std::size_t>(size)));
@@ -69,13 +71,13 @@ bool XmlPart::advance()
     m_stream->tokenBytes = 0;
     xml.readNext();
     if (xml.isDTD())
-        fail("the workbook has a DTD in " + m_name + ", which is not allowed");
+        fail(reason("workbook_dtd", m_name));
     else if (xml.hasError())
-        failAsDamaged("invalid XML: " + xml.errorString().left(200).toStdString());
+        failAsDamaged(reason("xml_invalid", xml.errorString().left(200).toStdString()));
     else if (xml.isEndElement())
         --m_depth;
     else if (xml.isStartElement() && ++m_depth > kMostDepth)
-        failAsDamaged("elements are nested more than " + std::to_string(kMostDepth) + " deep");
+        failAsDamaged(reason("xml_too_deep", kMostDepth));
     return !failed();
 }
 
@@ -109,20 +111,20 @@ std::string XmlPart::text()
         if (m_stream->xml.isCharacters())
             text += m_stream->xml.text().toUtf8().toStdString();
         if (text.size() > kMostTokenBytes)
-            failAsDamaged("a tag or text is larger than 1 MiB");
+            failAsDamaged(reason("xml_token_too_large"));
     }
     return text;
 }
 
-void XmlPart::fail(std::string why)
+void XmlPart::fail(Reason why)
 {
     if (!m_error)
-        m_error = Error{ErrorCode::Refused, std::move(why)};
+        m_error = failure(ErrorCode::Refused, std::move(why));
 }
 
-void XmlPart::failAsDamaged(const std::string& why)
+void XmlPart::failAsDamaged(const Reason& why)
 {
-    fail("the workbook is damaged (" + m_name + "): " + why);
+    fail(reason("workbook_damaged", m_name, why));
 }
 
 Result<void> XmlPart::finish()

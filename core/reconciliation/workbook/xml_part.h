@@ -1,6 +1,7 @@
 // Walks one XML part of a workbook as a stream, with bounded memory. The first error ends the walk.
 #pragma once
 
+#include "core/base/reason.h"
 #include "core/reconciliation/container.h"
 
 #include <optional>
@@ -25,8 +26,8 @@ public:
     // Reads the current element to its end.
     std::string text();
 
-    void fail(std::string why);
-    void failAsDamaged(const std::string& why);
+    void fail(Reason why);
+    void failAsDamaged(const Reason& why);
     bool failed() const { return m_error.has_value(); }
     // Reads the rest, so that the part's checksum is verified, and returns the first error.
     Result<void> finish();

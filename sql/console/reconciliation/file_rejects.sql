@@ -1,5 +1,5 @@
 -- A page of the records of a file that could not be read.
-select r.record_no, r.physical_line, r.why, encode(r.raw, 'base64')
+select r.record_no, r.physical_line, r.why, encode(r.raw, 'base64'), r.reason::text
   from console.settlement_reject r
  where r.file_id = :file_id::bigint
 {{after}}

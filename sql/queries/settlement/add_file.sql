@@ -6,9 +6,9 @@ with gone as materialized (
                   and $16::text is null), 'its content was read in another way') as done)
 insert into tekil.settlement_file (provider_id, profile, format, kind, name, channel, raw_sha256, content_sha256, content_bytes,
     proof, completeness, findings, sums, read_count, skipped_count, rejected_count, state, why, consequences, imported_by,
-    profile_version, members, imported_at)
+    profile_version, members, reason, imported_at)
 select $1, $2, $3, $4, $5, $6, $7::bytea, $8::bytea, $9::bigint, $10, $11, $12::jsonb, $13::jsonb, $14::bigint, $15::bigint,
        $17::bigint, case when $16::text is null then 'importing' else 'quarantined' end, $16, $18, $19, $20::int,
-       $21::jsonb, clock_timestamp()
+       $21::jsonb, $22::jsonb, clock_timestamp()
   from gone
 returning file_id

@@ -335,7 +335,7 @@ void AbsencesTest::aFileThatNamesNoPaymentEndsManyOnlyByTwoPeople()
          {reconciliation::Channel::Hand, reconciliation::Channel::Folder, reconciliation::Channel::Folder}) {
         const auto report = m_books->import(empty, {.channel = channel});
         QCOMPARE(report.held, channel == reconciliation::Channel::Hand);
-        QVERIFY2(report.why.find("lacks 11") != std::string::npos, report.why.c_str());
+        QVERIFY2(report.why.find("omits 11") != std::string::npos, report.why.c_str());
         QCOMPARE(m_books->apply(), std::string());
     }
     QCOMPARE(m_books->sql("select count(*) from tekil.payment where status = 'Unknown'"), std::string("11"));

@@ -185,7 +185,10 @@ void ImportTest::aFileWhoseProofFailsIsKeptAsideWhole()
     content.replace(content.find(",1,,50.00"), 9, ",2,,50.00");
     const auto first = m_books->import(content);
     QCOMPARE(first.state, ImportState::Quarantined);
-    QCOMPARE(first.why, std::string("line 3: count TRY: the file says 2, its lines say 1"));
+    QCOMPARE(first.why, std::string("line 3: count TRY: declared 2, calculated 1"));
+    QCOMPARE(first.whyJson.value_or(""),
+             std::string(R"({"code":"at_line","args":["3",{"code":"total_mismatch","args":[)"
+                         R"({"code":"count_in","args":["TRY"]},"2","1"]}]})"));
     QCOMPARE(m_books->import(content).fileId, first.fileId);
     QCOMPARE(m_books->count("settlement_line"), std::string("0"));
     QCOMPARE(m_books->apply(), std::string());
@@ -203,6 +206,9 @@ void ImportTest::whatCannotBeReadIsKeptWhereTheRestProvesItself()
     QCOMPARE(report.file.rejected, 1);
     QCOMPARE(m_books->sql("select physical_line || ' ' || convert_from(raw, 'UTF8') from tekil.settlement_reject"),
              "3 " + bad);
+    QCOMPARE(m_books->sql(
+                 "select reason ->> 'code' || ' ' || (reason #>> '{args,1,args,2,code}') from tekil.settlement_reject"),
+             std::string("in_column amount_too_precise"));
     QCOMPARE(m_books->apply(), std::string("1 charged"));
 }
 
@@ -239,7 +245,7 @@ void ImportTest::whoseFileItIsIsToldByItsPaymentsOrHasToBeNamed()
     const std::string ours = bankFile({SettlementBooks::lineOf(m_books->paid, "CAP-2")});
     const auto misnamed = m_books->tryImport(ours, {.provider = "other"});
     QVERIFY(!misnamed);
-    QCOMPARE(misnamed.error().detail, std::string("its lines are payments of another provider than other"));
+    QCOMPARE(misnamed.error().detail, std::string("the file's payments belong to a provider other than other"));
     m_books->sql("update tekil.provider set settlement_profile = 'tr-pos' where name = 'bank'");
     QCOMPARE(m_books->importLines({{"X-2", "", 100}}).provider, std::string("other"));
 }

@@ -459,7 +459,7 @@ void UploadsTest::whatIsNotTheFilesFaultIsTriedAgain()
     QVERIFY(must(engine.doNext()));
     before.isEmpty() ? qunsetenv("TMPDIR") : qputenv("TMPDIR", before);
     QCOMPARE(desk.of(job, "state"), std::string("failed"));
-    QVERIFY(desk.of(job, "problem").starts_with("/nonexistent/"));
+    QVERIFY(desk.of(job, "problem").starts_with("cannot write /nonexistent/"));
 }
 
 void UploadsTest::whatIsWrongWithAFileIsTold()
@@ -474,10 +474,14 @@ void UploadsTest::whatIsWrongWithAFileIsTold()
     const std::string preview = desk.doJob("ops1", "preview", upload), import = desk.doJob("ops1", "import", upload);
     QCOMPARE(desk.of(preview, "state || ' ' || (result -> 'import' ->> 'state')"), std::string("done quarantined"));
     QCOMPARE(desk.of(import, "state || ' ' || (result -> 'import' ->> 'state')"), std::string("refused quarantined"));
-    QVERIFY(desk.of(import, "problem").find("the file says") != std::string::npos);
+    QVERIFY(desk.of(import, "problem").find("declared 4.00, calculated 3.00") != std::string::npos);
+    QCOMPARE(desk.of(strange, "reason #>> '{args,1,code}'"), std::string("profile_not_detected"));
+    QCOMPARE(desk.of(import, "reason #>> '{args,1,code}'"), std::string("total_mismatch"));
+    QCOMPARE(desk.sql("select reason from tekil.settlement_file"), desk.of(import, "reason"));
     QCOMPARE(desk.sql("select state from tekil.settlement_file"), std::string("quarantined"));
     const std::string again = desk.doJob("ops2", "import", upload);
     QCOMPARE(desk.of(again, "state || ' ' || (result -> 'import' ->> 'state')"), std::string("refused quarantined"));
+    QCOMPARE(desk.of(again, "reason"), desk.of(import, "reason"));
 }
 
 void UploadsTest::anUploadThatNobodyGoesOnWithIsLetGo()

@@ -182,9 +182,10 @@ private Q_SLOTS:
         m_page = m_console->openReconciliation(u"finance1"_s);
         m_page->takeFiles({fileOf(u"odd.csv"_s, "odd"), m_files.filePath(u"gone.csv"_s)});
         const std::string preview = job("preview");
-        m_console->settlement().end(preview, "refused", {}, "line 1: more than one profile fits its header: name one");
+        m_console->sql(R"(update tekil.settlement_job set reason = '{"code":"profile_ambiguous","args":["a","b"]}')");
+        m_console->settlement().end(preview, "refused", {}, "the console goes by the code, not by this text");
         QTRY_COMPARE_WITH_TIMEOUT(panel()->stage(), Stage::Looked, kWait);
-        QVERIFY(panel()->band()->accessibleDescription().contains(u"more than one profile"_s));
+        QVERIFY(panel()->band()->accessibleDescription().contains(u"More than one profile fits the header (a, b)"_s));
         QCOMPARE(panel()->band()->sentence(), u"Select the profile of this file."_s);
         QCOMPARE(panel()->acts()->button(u"map"_s)->weight(), Button::Weight::Plain);
         QVERIFY(!panel()->acts()->button(u"import"_s)->isEnabled());

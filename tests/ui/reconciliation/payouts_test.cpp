@@ -1,12 +1,9 @@
-// Payouts: whether the money has come, and a match that was wrong is taken back by two people. And why a record was
-// refused, in Turkish.
-#include "tests/support/paths.h"
+// Payouts: whether the money has come, and a match that was wrong is taken back by two people.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "ui/lists/scope_chips.h"
-#include "ui/reconciliation/files/reason_words.h"
 #include "ui/reconciliation/payouts/payout_detail.h"
 #include "ui/reconciliation/payouts/payout_source.h"
 #include "ui/reconciliation/payouts/payouts_panel.h"
@@ -18,7 +15,6 @@
 #include "ui/widgets/text/format.h"
 
 #include <QComboBox>
-#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -114,29 +110,6 @@ private Q_SLOTS:
         QVERIFY(!panel()->detail()->acts()->button(u"undo"_s)->isEnabled()); // not support's to ask for
         QTest::mouseClick(panel()->detail()->acts()->button(u"case"_s), Qt::LeftButton);
         QCOMPARE(m_page->tab(), ReconciliationPage::Tab::Cases);
-    }
-
-    // Everything that the readers say of the files of tests/data, but for what is quoted.
-    void refusalsAreToldInTurkish()
-    {
-        setLanguage(Language::Turkish);
-        const QDir folder(QString::fromStdString(sourceDirectory() + "/tests/data/settlement"));
-        int told = 0;
-        for (const QString& name : folder.entryList({u"*.csv.expected.json"_s})) {
-            QFile file(folder.filePath(name));
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const QJsonObject answer = QJsonDocument::fromJson(file.readAll()).object();
-            for (const QJsonValue one : answer.value(u"report"_s).toObject().value(u"rejects"_s).toArray()) {
-                const QString why = one.toObject().value(u"why"_s).toString();
-                QVERIFY2(reasonWords(why) != why, qPrintable(name + u": "_s + why));
-                ++told;
-            }
-        }
-        QVERIFY(told > 10);
-        QCOMPARE(reasonWords(u"line 5: \"%1 TL\" is no number of this file: it has two signs; nothing in the file "
-                             "proves the rest"_s),
-                 u"satır 5: \"%1 TL\" bu dosyanın sayılarından değil: iki işareti var; dosyada kalanını kanıtlayan bir "
-                 "şey yok"_s);
     }
 };
 

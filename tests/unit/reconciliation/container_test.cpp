@@ -112,7 +112,7 @@ void ContainerTest::whatIsDamagedOrCutIsRefused()
 {
     const std::string plain = settlementFile("tekil-bank.csv");
     std::string packed = gzipped(plain);
-    QVERIFY(answerFor(packed.substr(0, packed.size() - 4)).refusal.find("cut") != std::string::npos);
+    QVERIFY(answerFor(packed.substr(0, packed.size() - 4)).refusal.find("truncated") != std::string::npos);
     packed[packed.size() - 6] ^= 1; // in its checksum
     QVERIFY(answerFor(packed).refusal.find("damaged") != std::string::npos);
     std::string archive = zipped({{"a.csv", plain}});
@@ -149,7 +149,7 @@ void ContainerTest::membersAreReadInNameOrderAsOneFile()
     QCOMPARE(report.firstLines.at(0).gross->minor(), 1'000);
     QVERIFY(report.firstLines.at(1).record > report.firstLines.at(0).record);
     QCOMPARE(report.members.at(1).name, std::string("b.sta"));
-    QVERIFY(report.findings.back().what.starts_with("b.sta: "));
+    QVERIFY(report.findings.back().what.text.starts_with("b.sta: "));
     QVERIFY(answerFor(zipped({{"1", second}, {"2", first}})).report.contentSha256 == report.contentSha256);
     QVERIFY(answerFor(zipped({{"a.sta", first}, {"d/.DS_Store", "x"}})).report.contentSha256 == sha256(first));
 }
@@ -207,7 +207,7 @@ void ContainerTest::aNameInAnArchiveLeadsNowhere()
     for (const std::string& name :
          {"../../../../../../../.." + outside, outside, std::string("a/../../b.csv"), std::string("..\\b.csv")})
         QCOMPARE(answerFor(zipped({{name, plain}})).refusal,
-                 std::string("the zip archive has a name that leads out of it"));
+                 std::string("the zip archive has a path that points outside it"));
     QVERIFY(access(outside.c_str(), F_OK) != 0);
     QCOMPARE(answerFor(zipped({{"2026/a..b.csv", plain}})).report.lines, 3);
 }
@@ -218,7 +218,7 @@ void ContainerTest::onlyRegularFilesAreRead()
     const auto refused = readFile(directory, {});
     close(directory);
     QVERIFY(!refused);
-    QCOMPARE(refused.error().detail, std::string("it is no regular file"));
+    QCOMPARE(refused.error().detail, std::string("this is not a regular file"));
     QCOMPARE(answerFor("").refusal, std::string("the file is empty"));
 }
 

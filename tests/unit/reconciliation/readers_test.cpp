@@ -127,9 +127,9 @@ void ReadersTest::aFileTellsWhatItCovers()
     QVERIFY((hour.period == Interval{instant("2026-03-05T14:00"), instant("2026-03-05T15:00")}));
     // What the file says of itself has to be one thing, and its lines have to lie in it.
     const auto wrong = [](const FileReport& report) { return acceptable(report).error().detail; };
-    QVERIFY(wrong(read("2026-03-06")).find("line 2: a line outside of the period") == 0);
-    QVERIFY(wrong(read("2026-03-05T14:00:00Z/2026-03-05T14:07:09Z")).find("line 2: a line outside") == 0);
-    QVERIFY(wrong(read("2026-03-05", "2026-03-06")).find("line 4: the file names two periods") == 0);
+    QVERIFY(wrong(read("2026-03-06")).find("line 2: a line is outside the file's period") == 0);
+    QVERIFY(wrong(read("2026-03-05T14:00:00Z/2026-03-05T14:07:09Z")).find("line 2: a line is outside") == 0);
+    QVERIFY(wrong(read("2026-03-05", "2026-03-06")).find("line 4: the file declares two different periods") == 0);
     QVERIFY(wrong(read("yesterday")).find("neither a day nor an interval") != std::string::npos);
     QVERIFY(wrong(read("2026-03-05T14:00:00Z/2026-03-05T13:00:00Z")).find("ends before") != std::string::npos);
 }
@@ -145,7 +145,7 @@ void ReadersTest::mixedCharsetsAreRefused()
     const std::string utf8 = "05.03.2026;Açıklama;1;;1,00;1,00\n", latin = "05.03.2026;A\xE7;2;;1,00;2,00\n";
     const std::string header = "Tarih;A\xC3\xA7\xC4\xB1klama;Dekont No;Bor\xC3\xA7;Alacak;Bakiye\n";
     QVERIFY(readAs("tr-account", header + utf8).refusal.empty());
-    QCOMPARE(readAs("tr-account", header + utf8 + latin).refusal, std::string("line 3: its bytes are no utf-8"));
+    QCOMPARE(readAs("tr-account", header + utf8 + latin).refusal, std::string("line 3: the text is not valid utf-8"));
 }
 
 void ReadersTest::endlessInputHasABound_data()
@@ -213,7 +213,7 @@ void ReadersTest::partsOfAnEntryKeepTheirReferences()
     for (const char* word : {"op-1", "T1", "PAYOUT-778"})
         QVERIFY2(entry.narrative.find(word) != std::string::npos, word);
     const auto told = std::count_if(out.findings.begin(), out.findings.end(), [](const Finding& finding) {
-        return finding.holds && finding.what == "an entry of 429.56 whose parts come to 432.06";
+        return finding.holds && finding.what.text == "an entry of 429.56 has details that total 432.06";
     });
     QCOMPARE(told, 1);
     QCOMPARE(out.proof, ProofState::Proved);
@@ -222,7 +222,7 @@ void ReadersTest::partsOfAnEntryKeepTheirReferences()
 void ReadersTest::noEntityIsExpandedAndNoDtdRead()
 {
     const std::string dtd = settlementFile("camt053-dtd.xml");
-    QCOMPARE(readAs("iso20022", dtd).refusal, std::string("line 2: it has a DTD, which is never read"));
+    QCOMPARE(readAs("iso20022", dtd).refusal, std::string("line 2: the document has a DTD, which is not allowed"));
     std::string entity = settlementFile("camt053-02.xml");
     entity.replace(entity.find(">S1<"), 4, ">&x;<");
     QVERIFY(readAs("iso20022", entity).refusal.starts_with("line 6: "));
@@ -248,7 +248,7 @@ void ReadersTest::contentAfterTheXmlDocumentIsRefusedWhereverABlockEnds()
                      (tail + " in blocks of " + std::to_string(block) + ": " + out.refusal).c_str());
         }
     const std::string refusal = readAs("iso20022", document + "<Document>" + std::string(2'000'000, ' ')).refusal;
-    QVERIFY2(refusal.find("no well-formed XML") != std::string::npos, refusal.c_str());
+    QVERIFY2(refusal.find("invalid XML") != std::string::npos, refusal.c_str());
 }
 
 void ReadersTest::sumsThatDoNotFitContradict()
@@ -266,17 +266,17 @@ void ReadersTest::aProfileIsReadStrictly_data()
     const auto row = [](const char* text, const char* says) {
         QTest::newRow(says) << QByteArray(text) << QByteArray(says);
     };
-    row("titel = \"x\"", "line 1: \"titel\" is not known");
-    row("title = 5", "title has another type");
-    row("zone = \"Mars/Olympus\"", "no time zone");
+    row("titel = \"x\"", "line 1: \"titel\" is not a known setting");
+    row("title = 5", "title has the wrong type");
+    row("zone = \"Mars/Olympus\"", "not a time zone");
     row("separator = \"ab\"", "separator must be");
-    row("[number]\ndecimal = \",\"\ngrouping = \",\"", "the same mark");
+    row("[number]\ndecimal = \",\"\ngrouping = \",\"", "must differ");
     row("[columns]\nrequired = [\"grosz\"]", "there is no column \"grosz\"");
-    row("[kinds]\nsold = \"x\"", "\"sold\" is no kind of line");
-    row("[kinds]\nsale = \"x\"\nrefund = \"X\"", "stands for two kinds");
-    row("[columns]\nrequired = [\"gross\"]\ngross = \"a\"", "neither currency");
-    row("currency = \"TL\"", "\"TL\" is no currency");
-    row("cut_off = \"24:00\"", "cut_off is a time of the day");
+    row("[kinds]\nsold = \"x\"", "\"sold\" is not a line kind");
+    row("[kinds]\nsale = \"x\"\nrefund = \"X\"", "is listed under two kinds");
+    row("[columns]\nrequired = [\"gross\"]\ngross = \"a\"", "set currency");
+    row("currency = \"TL\"", "\"TL\" is not a currency");
+    row("cut_off = \"24:00\"", "cut_off must be a time of day");
     row("[[control]]\nact = \"total\"", "a control needs");
     row("a = ", "line 1");
 }

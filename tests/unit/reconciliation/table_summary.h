@@ -35,7 +35,7 @@ inline QString summaryOfBytes(const std::string& bytes, const QString& toml = {}
     }
     for (const Finding& finding : report->findings)
         if (finding.declared.empty())
-            out += "; " + finding.what;
+            out += "; " + finding.what.text;
     return QString::fromStdString(out);
 }
 

@@ -44,7 +44,7 @@ void TotalsTest::totalIsCheckedOrReported_data()
                kPos
                    + "05.03.2026;Satış;100,00;2,00;98,00\n"
                      "TOPLAM;;100,00;2,00;99,00\n",
-               "refused: line 3: column \"Net Tutar\": total net TRY: the file says 99.00, its lines say 98.00");
+               "refused: line 3: column \"Net Tutar\": total net TRY: declared 99.00, calculated 98.00");
     summaryRow("subtotals",
                kPos
                    + "05.03.2026;Satış;100,00;2,00;98,00\n"
@@ -65,7 +65,7 @@ void TotalsTest::totalIsCheckedOrReported_data()
                      "Ara Toplam;;100,00\n"
                      "05.03.2026;Satış;100,00;2,00;98,00\n"
                      "Genel Toplam;;100,00\n",
-               "refused: line 5: column \"Tutar\": total gross TRY: the file says 100.00, its lines say 200.00");
+               "refused: line 5: column \"Tutar\": total gross TRY: declared 100.00, calculated 200.00");
     summaryRow("of one type",
                kPos
                    + "05.03.2026;Satış;100,00;2,00;98,00\n"
@@ -141,7 +141,7 @@ void TotalsTest::balancesAreChecked_data()
                kAccount
                    + "05.03.2026;Önceki gün;;;100,00\n"
                      "05.03.2026;POS;;10,00;120,00\n",
-               "refused: line 3: running balance: the file says 120.00, its lines say 110.00");
+               "refused: line 3: running balance: declared 120.00, calculated 110.00");
     summaryRow("in the amount column",
                "Buchungstag;Verwendungszweck;Betrag;Währung\n"
                "06.03.2026;Endsaldo;90,00;EUR\n"
@@ -171,10 +171,10 @@ void TotalsTest::firstCauseIsNamed_data()
                    + "05.03.2026;Satış;100,00;2,00;98,00\n"
                      "Toplam;;100,00\n"
                      "32.03.2026;Satış;100,00;2,00;98,00\n",
-               "refused: line 4: column \"İşlem Tarihi\": \"32.03.2026\": the calendar has no such day");
+               "refused: line 4: column \"İşlem Tarihi\": \"32.03.2026\": there is no such day");
     summaryRow("a row above the header",
                "05.03.2026;Satış;100,00;2,00;98,00\n" + kPos + "05.03.2026;Satış;100,00;2,00;98,00\n",
-               "refused: line 1: a data row stands before the header");
+               "refused: line 1: a data row comes before the header");
     summaryRow("a time cut before its offset",
                "type,provider_reference,operation_id,amount,currency,booked_at\n"
                "charge,B1,op,1.00,TRY,2026-03-05T14:07:09",

@@ -182,7 +182,7 @@ void WorkbookTest::theSheetWithAKnownHeaderIsChosen()
         reportJson(*report).starts_with(R"({"container":"xlsx","sheet":"March","sheets":["Summary","March","Blank"])"));
     std::string notes;
     for (const Finding& finding : report->findings)
-        notes += finding.what.starts_with("the sheet") ? finding.what : "";
+        notes += finding.what.text.starts_with("the sheet") ? finding.what.text : "";
     QCOMPARE(notes, std::string("the sheet \"Summary\" is not part of this import"));
     QVERIFY(refusalOf(reportOf({{"A", textRow({"x"})}, {"B", textRow({"y"})}}))
                 .startsWith(u"none of the sheets \"A\", \"B\""));

@@ -4,7 +4,7 @@
 #include "ui/exports/export_dialog.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/proof_block.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
@@ -175,7 +175,7 @@ void FileDetail::showBand()
 {
     const FileRecord& file = *m_record;
     m_aside->setVisible(file.isKeptAside());
-    m_aside->setText(tr("None of its lines were imported."), reasonWords(file.report.why));
+    m_aside->setText(tr("None of its lines were imported."), file.report.why.text());
     m_band->setVisible(file.isHeld() && !file.isKeptAside());
     m_toRequest->setVisible(!file.requestId.isEmpty());
     m_band->setText(file.requestId.isEmpty() ? tr("Approval required.") : tr("Pending approval."),

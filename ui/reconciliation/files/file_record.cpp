@@ -30,8 +30,10 @@ QVector<Finding> findingsOf(const QJsonArray& all)
     QVector<Finding> findings;
     for (const QJsonValue one : all) {
         const QJsonObject finding = one.toObject();
-        findings << Finding{finding.value(u"physicalLine"_s).toInteger(), finding.value(u"what"_s).toString(),
-                            finding.value(u"declared"_s).toString(), finding.value(u"computed"_s).toString(),
+        findings << Finding{finding.value(u"physicalLine"_s).toInteger(),
+                            {finding.value(u"what"_s).toString(), finding.value(u"reason"_s).toObject()},
+                            finding.value(u"declared"_s).toString(),
+                            finding.value(u"computed"_s).toString(),
                             finding.value(u"holds"_s).toBool()};
     }
     return findings;
@@ -96,7 +98,7 @@ std::optional<FileRecord> fileOf(const Answer& answer)
     report.format = row.text(4);
     report.kind = row.text(5);
     if (record.isKeptAside())
-        report.why = row.text(8);
+        report.why = StoredReason::fromColumns(row.text(8), row.text(28));
     else
         report.isUnvouched = record.isHeld() && !row.isNull(8);
     report.proof = row.text(9);
@@ -147,7 +149,7 @@ FileReport reportOf(const QJsonObject& result)
     report.completeness = text(u"completeness"_s);
     const QString why = import.value(u"why"_s).toString();
     if (import.value(u"state"_s) == u"quarantined"_s)
-        report.why = why;
+        report.why = {why, import.value(u"reason"_s).toObject()};
     else
         report.isUnvouched = !why.isEmpty();
     report.findings = findingsOf(result.value(u"findings"_s).toArray());
@@ -193,7 +195,7 @@ QVector<PreviewRow> previewRejectsOf(const QJsonObject& result)
         const QJsonObject reject = one.toObject();
         PreviewRow row;
         row.physicalLine = reject.value(u"physicalLine"_s).toInteger();
-        row.why = reject.value(u"why"_s).toString();
+        row.why = {reject.value(u"why"_s).toString(), reject.value(u"reason"_s).toObject()};
         row.raw = reject.value(u"raw"_s).toString().trimmed();
         rows << row;
     }

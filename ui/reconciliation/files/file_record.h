@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QJsonObject>
@@ -14,7 +15,8 @@ namespace tekil::ui::reconciliation {
 // One declaration of the file and what its lines add up to.
 struct Finding {
     std::int64_t physicalLine = 0;
-    QString what, declared, computed;
+    StoredReason what;
+    QString declared, computed;
     bool holds = true;
     bool isNote() const { return holds && declared.isEmpty(); }
     friend bool operator==(const Finding&, const Finding&) = default;
@@ -30,7 +32,8 @@ struct CurrencySum {
 // read = inserted + known + skipped + rejected
 struct FileReport {
     QString provider, profile, format, kind, charset, separator;
-    QString proof, completeness, why; // why: of a file that is kept aside
+    QString proof, completeness;
+    StoredReason why; // of a quarantined file
     bool isUnvouched = false;         // it names no payment of its provider and would end many: people decide
     QVector<Finding> findings;
     QVector<CurrencySum> sums;
@@ -65,7 +68,8 @@ FileReport reportOf(const QJsonObject& jobResult);
 // A record of a file that is only looked at, beside its own text.
 struct PreviewRow {
     std::int64_t physicalLine = 0, eventUs = 0;
-    QString kind, reference, why; // why: it could not be read
+    QString kind, reference;
+    StoredReason why; // of a rejected row
     std::optional<Amount> amount;
     QString raw;
 };

@@ -3,7 +3,7 @@
 
 #include "sql_console.h"
 #include "ui/reconciliation/files/file_words.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 
 #include <QCoreApplication>
 #include <QStringDecoder>
@@ -108,7 +108,7 @@ RecordRow FileRowsSource::rowOf(const Row& row) const
                         outcomeWord(row.text(3) == u"done"_s ? row.text(2) : QString()), textOrNone(row, 8)};
         break;
     case FileRows::Rejects:
-        record.cells = {line, reasonWords(row.text(2)),
+        record.cells = {line, StoredReason::fromColumns(row.text(2), row.text(4)).text(),
                         row.isNull(3) ? QVariant() : QVariant(rawText(QByteArray::fromBase64(row.text(3).toLatin1())))};
         break;
     }

@@ -2,7 +2,7 @@
 #include "ui/reconciliation/files/file_words.h"
 
 #include "ui/reconciliation/cases/case_words.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -24,28 +24,6 @@ QString moneyOf(const Amount& amount)
     return formatter().money(amount.minor, amount.exponent, amount.currency);
 }
 
-// "gross TRY", as core/reconciliation/proof.cpp names what it compares.
-QString findingWord(const QString& what)
-{
-    const QString currency = what.section(u' ', -1);
-    const QString part = what.section(u' ', 0, -2);
-    if (currency.size() != 3 || currency.toUpper() != currency)
-        return what == u"count"_s ? Words::tr("Lines") : reasonWords(what);
-    if (part == u"count"_s)
-        return Words::tr("Lines, %1", "a currency").arg(currency);
-    if (part == u"gross"_s)
-        return Words::tr("Gross, %1", "a currency").arg(currency);
-    if (part == u"gross credits"_s)
-        return Words::tr("Gross credits, %1", "a currency").arg(currency);
-    if (part == u"gross debits"_s)
-        return Words::tr("Gross debits, %1", "a currency").arg(currency);
-    if (part == u"fee"_s)
-        return Words::tr("Fee, %1", "a currency").arg(currency);
-    if (part == u"net"_s)
-        return Words::tr("Net, %1", "a currency").arg(currency);
-    return what;
-}
-
 // Numbers as the reader writes them; anything else as it stands.
 QString figure(const QString& text)
 {
@@ -59,12 +37,7 @@ QString figure(const QString& text)
 
 QString noteText(const Finding& note)
 {
-    const QString subject = note.what.section(u": "_s, 1);
-    if (note.what.startsWith(u"unknown column: "_s))
-        return Words::tr("Unknown column, not read: %1").arg(subject);
-    const QString text = note.what.startsWith(u"not checked: "_s)
-                             ? Words::tr("Not checked: %1").arg(reasonWords(subject))
-                             : reasonWords(note.what);
+    const QString text = note.what.text();
     return note.physicalLine > 0 ? Words::tr("Line %1: %2").arg(formatter().count(note.physicalLine), text) : text;
 }
 
@@ -117,7 +90,7 @@ QString proofSentence(const FileReport& report)
         sentence += u' '
                     + Words::tr("However, it lists no payment of this provider and omits many Unknown ones. It may be "
                                 "another provider's file, so approval is required.");
-    return report.why.isEmpty() ? sentence : sentence + u'\n' + reasonWords(report.why);
+    return report.why.isEmpty() ? sentence : sentence + u'\n' + report.why.text();
 }
 
 StateWord standingWord(const QString& state, const QString& consequences, std::int64_t open)
@@ -162,6 +135,8 @@ QString lineKindWord(const QString& kind)
         return Words::tr("chargeback");
     if (kind == u"chargeback_reversal"_s)
         return Words::tr("chargeback reversal");
+    if (kind == u"credit"_s)
+        return Words::tr("credit");
     if (kind == u"fee"_s)
         return Words::tr("fee");
     if (kind == u"tax"_s)
@@ -240,11 +215,13 @@ QVector<ChangeRow> proofRows(const FileReport& report)
     for (const Finding& finding : report.findings) {
         if (finding.isNote() || (finding.holds && rows.size() >= kMostFindings))
             continue;
-        QString label = findingWord(finding.what);
+        QString label = finding.what.text();
         if (!finding.holds && finding.physicalLine > 0)
             label = Words::tr("Line %1: %2").arg(formatter().count(finding.physicalLine), label);
         if (finding.declared.isEmpty() && finding.computed.isEmpty())
             rows << ChangeRow{label, {}, true};
+        else if (finding.what.has(u"running_balance_holds"_s)) // its figures are English text
+            rows << ChangeRow{label, {u"–"_s, Words::tr("consistent")}};
         else
             rows << ChangeRow{label, {figure(finding.declared), figure(finding.computed)}};
     }

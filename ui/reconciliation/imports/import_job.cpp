@@ -47,7 +47,7 @@ std::optional<ImportJob> jobOf(const Rows& rows)
     job.phase = row.text(3);
     job.doneBytes = number(4);
     job.totalBytes = number(5);
-    job.problem = row.text(6);
+    job.problem = StoredReason::fromColumns(row.text(6), row.text(16));
     job.fileId = row.int64Or(7, 0);
     job.result = QJsonDocument::fromJson(row.text(8).toUtf8()).object();
     job.uploadId = row.text(9);

@@ -3,6 +3,7 @@
 
 #include "ui/db/acts.h"
 #include "ui/db/session.h"
+#include "ui/reconciliation/files/stored_reason.h"
 
 #include <QJsonObject>
 
@@ -18,7 +19,7 @@ struct ImportJob {
     QString state;         // queued, running, done, refused, failed, cancelled
     QString phase;         // fetching, reading, storing, matching
     std::optional<std::int64_t> doneBytes, totalBytes;
-    QString problem; // in the engine's words
+    StoredReason problem;
     std::int64_t fileId = 0; // what it imported
     QJsonObject result;
     bool engineRuns = true; // one that reads settlement files

@@ -5,7 +5,7 @@
 #include "ui/db/list_query.h"
 #include "ui/lists/scope_chips.h"
 #include "ui/reconciliation/files/file_words.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/reconciliation/imports/preview_pane.h"
 #include "ui/reconciliation/mapping/mapping_dialog.h"
 #include "ui/shell/act_words.h"
@@ -317,11 +317,11 @@ bool ImportPanel::isTable() const
 // The field that the engine's refusal asks the user to set, if any. Mapping columns would not help then.
 QComboBox* ImportPanel::missingChoice() const
 {
-    if (m_job.problem.startsWith(u"whose file this is"_s))
+    if (m_job.problem.has(u"provider_not_detected"_s))
         return m_provider;
-    if (m_job.problem.startsWith(u"several sheets can be imported"_s))
+    if (m_job.problem.has(u"sheet_ambiguous"_s))
         return m_sheet;
-    return m_job.problem.contains(u"more than one profile fits"_s) ? m_profile : nullptr;
+    return m_job.problem.has(u"profile_ambiguous"_s) ? m_profile : nullptr;
 }
 
 void ImportPanel::mapColumns()
@@ -429,12 +429,12 @@ void ImportPanel::onPreview(const ImportJob& job)
              missing == m_provider ? tr("Select the provider of this file.")
              : missing == m_sheet  ? tr("Select the sheet to import.")
                                    : tr("Select the profile of this file."),
-             reasonWords(job.problem));
+             job.problem.text());
     else if (!job.isDone())
         tell(MessageBand::Kind::Failed,
              job.state == u"failed"_s ? tr("The preview failed.")
                                       : tr("The file cannot be imported with these settings."),
-             reasonWords(job.problem));
+             job.problem.text());
     else if (state == u"known_content"_s) {
         m_fileId = import.value(u"fileId"_s).toInteger();
         tell(MessageBand::Kind::Quiet, tr("This file has already been imported. Nothing was changed."),
@@ -442,7 +442,7 @@ void ImportPanel::onPreview(const ImportJob& job)
         return setStage(Stage::Ended);
     } else if (state == u"quarantined"_s)
         tell(MessageBand::Kind::Failed, tr("The file failed validation. None of its lines would be imported."),
-             reasonWords(m_report.why));
+             m_report.why.text());
     setStage(Stage::Looked);
 }
 
@@ -452,7 +452,7 @@ void ImportPanel::onImport(const ImportJob& job)
         tell(MessageBand::Kind::Failed,
              job.state == u"failed"_s ? tr("The import failed. Nothing was changed.")
                                       : tr("The file was not imported."),
-             reasonWords(job.problem));
+             job.problem.text());
         return setStage(Stage::Looked);
     }
     m_report = reportOf(job.result);

@@ -2,7 +2,7 @@
 #include "ui/reconciliation/imports/preview_model.h"
 
 #include "ui/reconciliation/files/file_words.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 
 #include <QCoreApplication>
 
@@ -70,7 +70,7 @@ QVariant PreviewModel::raw(int row, int column) const
     if (id == u"raw"_s)
         return textOrNone(one.raw);
     if (id == u"why"_s)
-        return reasonWords(one.why);
+        return one.why.text();
     if (id == u"amount"_s)
         return one.amount ? QVariant::fromValue(*one.amount) : QVariant();
     if (id == u"currency"_s)

@@ -1,7 +1,7 @@
 #include "ui/reconciliation/mapping/draft_summary.h"
 
 #include "ui/reconciliation/files/file_words.h"
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -27,15 +27,12 @@ QString totalsOf(const FileReport& report)
 QString countsOf(const QJsonObject& result)
 {
     QStringList counts;
-    const QJsonObject kinds = result[u"kinds"].toObject(), skips = result[u"skips"].toObject();
+    const QJsonObject kinds = result[u"kinds"].toObject();
     for (auto kind = kinds.begin(); kind != kinds.end(); ++kind)
         counts << lineKindWord(kind.key()) + u": "_s + formatter().count(kind->toInteger());
     if (const qint64 pending = result[u"provisional"].toInteger(); pending > 0)
         counts << Text::tr("pending: %1").arg(formatter().count(pending));
-    qint64 failed = 0;
-    for (auto skip = skips.begin(); skip != skips.end(); ++skip)
-        failed += skip.key().startsWith(u"its status is"_s) ? skip->toInteger() : 0;
-    if (failed > 0)
+    if (const qint64 failed = result[u"skippedAsFailed"].toInteger(); failed > 0)
         counts << Text::tr("skipped as failed: %1").arg(formatter().count(failed));
     return counts.join(u" · "_s);
 }
@@ -46,15 +43,15 @@ ActMessage summaryOf(const ImportJob& preview)
 {
     using Kind = MessageBand::Kind;
     if (!preview.isDone())
-        return {Kind::Failed, Text::tr("The file cannot be read with this mapping."), reasonWords(preview.problem)};
+        return {Kind::Failed, Text::tr("The file cannot be read with this mapping."), preview.problem.text()};
     const FileReport report = reportOf(preview.result);
     if (const QString problem = preview.result[u"problem"].toString(); !problem.isEmpty())
-        return {Kind::Failed, totalsOf(report), reasonWords(problem)};
+        return {Kind::Failed, totalsOf(report), StoredReason(problem, preview.result[u"reason"].toObject()).text()};
     if (const QVector<PreviewRow> rejects = previewRejectsOf(preview.result); !rejects.isEmpty())
         return {Kind::Warning, totalsOf(report),
                 Text::tr("Rejected rows: %1. The first is in line %2: %3")
                     .arg(formatter().count(report.rejected), formatter().count(rejects.front().physicalLine),
-                         reasonWords(rejects.front().why))};
+                         rejects.front().why.text())};
     const QString check = report.proof == u"unproved"_s
                               ? Text::tr("No total in the file confirms this. Compare it with your bank's figures.")
                               : Text::tr("The file's own totals or balances agree.");

@@ -1,6 +1,6 @@
 #include "ui/reconciliation/mapping/mapping_dialog.h"
 
-#include "ui/reconciliation/files/reason_words.h"
+#include "ui/reconciliation/files/stored_reason.h"
 #include "ui/reconciliation/mapping/draft_summary.h"
 #include "ui/reconciliation/mapping/formats_panel.h"
 #include "ui/reconciliation/mapping/job_runner.h"
@@ -106,8 +106,7 @@ void MappingDialog::onSurvey(const ImportJob& job)
         if (m_mapping.columns.isEmpty())
             m_mapping.sheets = mappingOf(job.result).sheets;
         m_formats->showLayout();
-        setStage(Stage::Unreadable,
-                 {Kind::Failed, tr("The file cannot be shown as a table."), reasonWords(job.problem)});
+        setStage(Stage::Unreadable, {Kind::Failed, tr("The file cannot be shown as a table."), job.problem.text()});
         return m_retry->setVisible(!m_mapping.columns.isEmpty() || job.state != u"refused"_s);
     }
     const Mapping before = std::exchange(m_mapping, mappingOf(job.result));

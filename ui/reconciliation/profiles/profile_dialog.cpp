@@ -34,8 +34,8 @@ ProfileDialog::ProfileDialog(Session* session, const SettlementProfile& from, bo
     m_textRow = new FormRow(tr("Profile definition (TOML)"), m_text);
     body()->addWidget(m_textRow);
     if (!isNew && !from.problem.isEmpty()) {
-        m_textRow->setNote(FieldNote::Kind::Wrong, from.problem);
-        m_text->markLine(lineOfProblem(from.problem));
+        m_textRow->setNote(FieldNote::Kind::Wrong, from.problem.text());
+        m_text->markLine(from.problem.line());
     }
     actButton()->setText(tr("Save and validate"));
     m_poll.setInterval(kPollMs);
@@ -112,8 +112,8 @@ void ProfileDialog::onVerdict(const SettlementProfile& profile)
         cancelButton()->setText(tr("Close"));
         return;
     }
-    m_textRow->setNote(FieldNote::Kind::Wrong, profile.problem);
-    m_text->markLine(lineOfProblem(profile.problem));
+    m_textRow->setNote(FieldNote::Kind::Wrong, profile.problem.text());
+    m_text->markLine(profile.problem.line());
     m_text->setFocus();
 }
 

@@ -5,7 +5,6 @@
 #include "ui/db/list_query.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -56,12 +55,12 @@ QVector<SettlementProfile> profilesOf(const Rows& rows)
         profile.title = row.text(1);
         profile.version = static_cast<int>(row.int64(2));
         profile.state = row.text(4);
-        profile.problem = row.text(5);
+        profile.problem = StoredReason::fromColumns(row.text(5), row.text(8));
         profile.changedBy = row.text(6);
         profile.changedUs = row.int64(7);
-        if (row.size() > 8) {
-            profile.content = row.text(8);
-            profile.engineRuns = row.boolean(9);
+        if (row.size() > 9) {
+            profile.content = row.text(9);
+            profile.engineRuns = row.boolean(10);
         }
         profiles << profile;
     }
@@ -86,12 +85,6 @@ StateWord verdictWord(const SettlementProfile& profile)
     if (profile.state == u"refused"_s)
         return {Shape::Failed, Words::tr("Invalid"), profile.state};
     return {Shape::Waiting, Words::tr("Not validated"), profile.state};
-}
-
-int lineOfProblem(const QString& problem)
-{
-    static const QRegularExpression line(u"\\bline (\\d+)"_s);
-    return line.match(problem).captured(1).toInt();
 }
 
 RecordRow profileRow(const Row& row)

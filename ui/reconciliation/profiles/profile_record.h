@@ -4,6 +4,7 @@
 #include "ui/db/acts.h"
 #include "ui/db/keyset_model.h"
 #include "ui/db/session.h"
+#include "ui/reconciliation/files/stored_reason.h"
 
 namespace tekil::ui::reconciliation {
 
@@ -11,7 +12,7 @@ struct SettlementProfile {
     QString name, title;
     int version = 0; // 0: shipped
     QString state;   // unchecked, usable, refused
-    QString problem; // "my-bank: line 4: …", in the engine's words
+    StoredReason problem;
     QString changedBy;
     std::int64_t changedUs = 0;
     QString content;         // only of the one that is shown
@@ -28,7 +29,6 @@ QVector<SettlementProfile> profilesOf(const Rows& rows);
 Act saveProfileAct(const QString& name, const QString& content, int version);
 
 StateWord verdictWord(const SettlementProfile& profile);
-int lineOfProblem(const QString& problem); // 0: it names none
 
 QVector<Column> profileColumns();
 RecordRow profileRow(const Row& row);

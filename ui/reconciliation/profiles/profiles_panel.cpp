@@ -53,11 +53,11 @@ void ProfileDetail::retranslate()
                                                     .arg(profile->version)
                                                     .arg(formatter().full(profile->changedUs), profile->changedBy);
     m_head->setFace({verdictWord(*profile), when, profile->name, profile->title, {}});
-    m_problem->setText(profile->problem);
+    m_problem->setText(profile->problem.text());
     m_problem->setVisible(!profile->problem.isEmpty());
     if (m_text->toPlainText() != profile->content)
         m_text->setPlainText(profile->content);
-    m_text->markLine(lineOfProblem(profile->problem));
+    m_text->markLine(profile->problem.line());
 }
 
 ProfilesPanel::ProfilesPanel(Session* session)

@@ -9,7 +9,8 @@ select f.file_id, v.name as provider, f.name, f.profile, f.format, f.kind, f.cha
        (extract(epoch from f.covers_from) * 1000000)::bigint as covers_from_us,
        (extract(epoch from f.covers_to) * 1000000)::bigint as covers_to_us,
        console.settlement_day(f.covers_from, coalesce(v.settlement_cut_off, '00:00'),
-                              coalesce(v.settlement_zone, 'Europe/Istanbul'))::text as day
+                              coalesce(v.settlement_zone, 'Europe/Istanbul'))::text as day,
+       f.reason
   from tekil.settlement_file f
   join tekil.provider v on v.provider_id = f.provider_id;
 grant select on console.settlement_file to tekil_support, tekil_auditor, tekil_admin;

@@ -6,14 +6,15 @@ select j.job_id, j.kind, j.upload_id, case when console.reads_customers() then u
        case when console.reads_customers() then j.result
             when j.kind <> 'survey' and j.draft is null
             then j.result - array['firstLines', 'rejects', 'findings', 'member', 'members', 'unknownColumns', 'sheet', 'sheets']
-                     #- '{import,known}' #- '{import,why}' end as result,
+                     #- '{import,known}' #- '{import,why}' #- '{import,reason}' end as result,
        case when console.reads_customers() then j.problem end as problem,
        o.login as requested_by, j.requested_at, j.started_at, j.ended_at, j.lease_holder as engine, j.file_id,
        b.login as brought_by, u.state <> 'gone' as can_be_read, j.cancel_at is not null as is_cancelled,
        (extract(epoch from j.requested_at) * 1000000)::bigint as requested_us,
        (extract(epoch from j.started_at) * 1000000)::bigint as started_us,
        (extract(epoch from j.ended_at) * 1000000)::bigint as ended_us,
-       case when console.reads_customers() then j.sheet end as sheet, j.draft is not null as is_draft
+       case when console.reads_customers() then j.sheet end as sheet, j.draft is not null as is_draft,
+       case when console.reads_customers() then j.reason end as reason
   from tekil.settlement_job j
   join tekil.settlement_upload u on u.upload_id = j.upload_id
   join tekil.operator o on o.operator_id = j.requested_by

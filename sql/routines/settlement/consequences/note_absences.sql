@@ -73,7 +73,7 @@ begin
        and (select count(*) from tekil.settlement_line l where l.file_id = file.file_id)
            = file.read_count - file.skipped_count - file.rejected_count then
         file.consequences := 'held';
-        file.why := format('it names no payment of this provider, and lacks %s whose outcome is not known', cardinality(unended));
+        file.why := format('it lists no payment of this provider and omits %s Unknown payments', cardinality(unended));
         update tekil.settlement_file f set consequences = file.consequences, why = file.why where f.file_id = file.file_id;
         update tekil.settlement_consequence c set state = 'held' where c.file_id = file.file_id and c.state = 'pending';
         return next row ('waits', file.why, cardinality(unended))::tekil.settlement_count;

@@ -1,0 +1,50 @@
+"""The console's text: every string is translated, uses the glossary's terms, and every settlement code has a sentence."""
+import re
+from xml.etree import ElementTree
+
+from tree import exists, finish, line_of, read
+
+CATALOG = "core/reconciliation/reason_catalog.h"
+SENTENCES = "ui/reconciliation/files/reason_sentences.cpp"
+TURKISH = "resources/translations/tekil_tr.ts"
+ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')
+# Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.
+RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside|deciders?|two people|the books"
+                     r"|what follows|unclean end|shelved?|süzge[cç]\w*|karar veren|üye iş yeri)\b", re.IGNORECASE)
+
+
+def placeholders(text: str) -> set:
+    return set(re.findall(r"%L?[1-9]", text))
+
+
+def entries(path: str) -> dict:
+    return {match[1]: match for match in ENTRY.finditer(read(path))} if exists(path) else {}
+
+
+def code_problems() -> list:
+    problems = []
+    sentences = entries(SENTENCES)
+    for code, entry in entries(CATALOG).items():
+        place = (CATALOG, line_of(entry.string, entry.start()), "reason-codes")
+        if code not in sentences:
+            problems.append((*place, "%s has no sentence in %s" % (code, SENTENCES)))
+        elif placeholders(sentences[code][2]) != placeholders(entry[2]):
+            problems.append((*place, "the console's sentence for %s has other arguments" % code))
+    return problems
+
+
+def text_problems() -> list:
+    problems = []
+    for message in ElementTree.fromstring(read(TURKISH)).iter("message") if exists(TURKISH) else []:
+        source = message.findtext("source", "")
+        turkish = "".join(text for element in message.iter("translation") for text in element.itertext()).strip()
+        if not turkish or message.find("translation[@type='unfinished']") is not None:
+            problems.append((TURKISH, 1, "translation", "no Turkish for: " + source))
+        elif placeholders(turkish) != placeholders(source):
+            problems.append((TURKISH, 1, "translation", "the Turkish has other placeholders than: " + source))
+        if retired := RETIRED.search(source + "\n" + turkish):
+            problems.append((TURKISH, 1, "glossary", "use the glossary's term for “%s” in: %s" % (retired[0], source)))
+    return problems
+
+
+finish(code_problems() + text_problems())
