@@ -1,4 +1,5 @@
 #include "app/daemon/admin_support.h"
+#include "app/daemon/setup_support.h"
 
 #include "core/audit/store.h"
 #include "core/base/duration.h"
@@ -87,13 +88,12 @@ int openAccount(const TargetOptions& target, const AdminOptions& options, bool j
         return usage("--kind: system accounts open themselves when first needed; open a customer's or a merchant's");
     if (options.kind != "customer" && options.kind != "merchant")
         return usage("--kind: must be customer or merchant");
-    const auto kind = options.kind == "customer" ? ledger::AccountKind::Customer : ledger::AccountKind::Merchant;
-    const auto owner = options.owner.empty() ? std::nullopt : std::optional<std::string>(options.owner);
-    return withOwner(target, [&](db::Connection& connection) {
-        const auto id = ledger::openAccount(connection, *currency, owner, kind);
-        if (!id)
-            return fail(id.error());
-        return tell(json, JsonWriter().number("accountId", *id).take(), "opened account " + std::to_string(*id));
+    JsonWriter fields;
+    fields.member("change", "open").member("currency", options.currency).member("accountKind", options.kind);
+    if (!options.owner.empty())
+        fields.member("owner", options.owner);
+    return applyChange(target, {"change_account", "new", fields.take()}, [json](std::int64_t id) {
+        return tell(json, JsonWriter().number("accountId", id).take(), "opened account " + std::to_string(id));
     });
 }
 
@@ -257,21 +257,6 @@ int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool 
     });
 }
 
-int setEventsSecret(const TargetOptions& target, const AdminOptions& options, bool json)
-{
-    std::string secret;
-    std::ifstream file(options.secretFile);
-    if (!std::getline(file, secret) || secret.empty())
-        return fail(Error{ErrorCode::IoFailed, "no secret can be read from " + options.secretFile});
-    return withOwner(target, [&](db::Connection& connection) {
-        const auto id = providers::setEventsSecret(connection, options.name, secret, runBy());
-        if (!id)
-            return fail(id.error());
-        return tell(json, JsonWriter().number("providerId", *id).take(),
-                    "events of " + options.name + " are signed with this secret from now on");
-    });
-}
-
 int setSettlement(const TargetOptions& target, const AdminOptions& options, bool json)
 {
     const auto given = [](const std::string& text) { return text.empty() ? std::nullopt : std::optional(text); };
@@ -321,12 +306,18 @@ int setSettlement(const TargetOptions& target, const AdminOptions& options, bool
 
 int addOperator(const TargetOptions& target, const AdminOptions& options, bool json)
 {
-    std::string password;
-    if (!options.passwordFile.empty()) {
-        std::ifstream file(options.passwordFile);
-        if (!std::getline(file, password) || password.empty())
-            return fail(Error{ErrorCode::IoFailed, "no password can be read from " + options.passwordFile});
-    }
+    if (options.existing)
+        return applyChange(target,
+                           {"change_operator", options.login,
+                            JsonWriter().member("change", "adopt").member("role", options.role).take()},
+                           [&](std::int64_t) {
+                               return tell(json, JsonWriter().member("login", options.login).take(),
+                                           "added the existing login " + options.login + " as an operator");
+                           });
+    auto read = firstLineOf(options.passwordFile);
+    if (!read)
+        return fail(read.error());
+    std::string password = *std::move(read);
     const bool made = password.empty();
     if (made)
         password = people::makePassword();

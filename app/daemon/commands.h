@@ -73,7 +73,7 @@ struct AdminOptions {
     std::int64_t account = 0, fromAccount = 0, toAccount = 0;
     bool notFoundFinal = false;
     bool on = false;
-    std::string secretFile;
+    bool existing = false; // the operator's login
     std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files
     WebhookOptions webhook;
 };
@@ -88,7 +88,6 @@ int addMerchant(const TargetOptions& target, const AdminOptions& options, bool j
 int grantAccount(const TargetOptions& target, const AdminOptions& options, bool json);
 int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool json);
 int setWebhook(const TargetOptions& target, const AdminOptions& options, bool json);
-int setEventsSecret(const TargetOptions& target, const AdminOptions& options, bool json);
 int setSettlement(const TargetOptions& target, const AdminOptions& options, bool json);
 int addOperator(const TargetOptions& target, const AdminOptions& options, bool json);
 int disableOperator(const TargetOptions& target, const AdminOptions& options, bool json);

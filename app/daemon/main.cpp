@@ -1,6 +1,7 @@
 // tekild: the engine without a window, and the commands of whoever runs it.
 #include "app/daemon/commands.h"
 #include "app/daemon/config.h"
+#include "app/daemon/setup_commands.h"
 #include "core/base/json.h"
 #include "core/engine/roles.h"
 
@@ -282,13 +283,6 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     addP->add_flag("--not-found-final", o.notFoundFinal, "Its \"not found\" after the grace is a guarantee");
     choose(addP, daemon::addProvider, options, chosen);
 
-    CLI::App* events = provider->add_subcommand("events", "Sets the secret that a provider signs its events with.");
-    events->add_option("--name", o.name, "The provider")->required();
-    events->add_option("--secret-file", o.secretFile, "A file whose first line is the secret, of 16 bytes or more")
-        ->required()
-        ->check(CLI::ExistingFile);
-    choose(events, daemon::setEventsSecret, options, chosen);
-
     CLI::App* settlement = provider->add_subcommand(
         "settlement",
         "Says how a provider's settlement files are read, when its day begins and where they are put. Each "
@@ -335,12 +329,14 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     CLI::App* people = admin.add_subcommand("operator", "The people at the console.")->require_subcommand(1);
     CLI::App* addO = people->add_subcommand("add",
                                             "Makes a login; without a password file its password is told, once.");
-    addO->add_option("--login", o.login, "a-z, 0-9 and _")->required();
+    addO->add_option("--login", o.login, "a-z, 0-9, _ and .")->required();
     addO->add_option("--role", o.role, "What the person is")
         ->required()
         ->check(CLI::IsMember({"support", "operations", "finance", "auditor", "admin"}));
     addO->add_option("--password-file", o.passwordFile, "A file whose first line is the password")
         ->check(CLI::ExistingFile);
+    addO->add_flag("--existing", o.existing, "Uses a login that PostgreSQL already has, with its own password")
+        ->excludes("--password-file");
     choose(addO, daemon::addOperator, options, chosen);
     CLI::App* disable = people->add_subcommand("disable", "Takes a person's rights, at once; the login stays.");
     disable->add_option("--login", o.login, "The person's login")->required();
@@ -392,6 +388,7 @@ int main(int argc, char** argv)
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
     addParties(*admin, options, chosen);
+    addSetupCommands(*admin, {options.target, options.json, chosen});
     const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
         command->fallthrough();
         for (CLI::App* child : command->get_subcommands({}))

@@ -170,7 +170,7 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
 
 // Columns of payments.read_back: ord, operation, hash, status, response status and body, expired, hash version, lease
 // left in ms, merchant known, account usable, provider known, account's currency, above the limit, provider id, age in
-// ms, held, shrunk to a tombstone.
+// ms, held, shrunk to a tombstone, provider disabled.
 void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     const auto first = rows.optionalUuid(row, 1);
@@ -195,6 +195,10 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
         operation->answer(refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name"));
     } else if (rows.boolean(row, 13)) {
         operation->answer(refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment"));
+    } else if (rows.boolean(row, 18)) {
+        Answer disabled = refused(ErrorCode::ProviderUnavailable, "the payment provider is disabled");
+        disabled.retryAfterSeconds = 60;
+        operation->answer(std::move(disabled));
     } else if (auto answer = notTakenOn(rows.int64(row, 14))) {
         operation->answer(*std::move(answer));
     } else if (++operation->tries < kMaxTries && m_claims.push(operation)) {

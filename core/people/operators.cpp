@@ -1,7 +1,7 @@
 #include "core/people/operators.h"
 
 #include "core/base/digest.h"
-#include "core/people/scram.h"
+#include "core/base/password.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -17,9 +17,7 @@ std::string makePassword()
 Result<void> addOperator(db::Connection& owner, std::string_view login, std::string_view role,
                          std::string_view password)
 {
-    if (password.size() < 12)
-        return Error{ErrorCode::InvalidArgument, "a password has at least 12 characters"};
-    const auto verifier = scramVerifier(password);
+    const auto verifier = passwordVerifier(std::string(password));
     if (!verifier)
         return verifier.error();
     const auto rows = owner.run(sql::people::makeOperator, db::Params().add(login).add(role).add(*verifier));
@@ -75,7 +73,7 @@ Result<std::vector<RemadeLogin>> remakeLogins(db::Connection& owner)
     std::vector<RemadeLogin> made;
     for (int row = 0; row < rows->count(); ++row) {
         RemadeLogin login{std::string(rows->text(row, 0)), makePassword()};
-        const auto verifier = scramVerifier(login.password);
+        const auto verifier = passwordVerifier(login.password);
         if (!verifier)
             return verifier.error();
         const auto done = owner.run(sql::people::remakeLogin, db::Params().add(login.login).add(*verifier));

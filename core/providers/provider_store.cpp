@@ -48,21 +48,6 @@ Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& 
     return rows.error();
 }
 
-Result<std::int64_t> setEventsSecret(db::Connection& connection, const std::string& name, std::string_view secret,
-                                     std::string_view by)
-{
-    if (secret.size() < 16 || secret.size() > 1024)
-        return Error{ErrorCode::InvalidArgument, "a secret has 16 to 1024 bytes"};
-    const auto* bytes = reinterpret_cast<const std::uint8_t*>(secret.data());
-    const auto rows = connection.run(sql::setup::setEventsSecret,
-                                     db::Params().add(name).add(std::span(bytes, secret.size())).add(by));
-    if (!rows)
-        return rows.error();
-    if (rows->isNull(0, 0))
-        return Error{ErrorCode::NotFound, "there is no provider " + name};
-    return rows->int64(0, 0);
-}
-
 Result<std::int64_t> setSettlement(db::Connection& connection, const std::string& name,
                                    const SettlementSettings& settings, std::string_view by)
 {

@@ -20,11 +20,6 @@ struct NewProvider {
 // Its id. AlreadyExists: the name is taken. InvalidArgument: a name, URL or time that cannot be.
 Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& provider);
 
-// Sets the secret that it signs its events with: 16 to 1024 bytes. Audited as done by `by`, without the secret. Its id.
-// NotFound, InvalidArgument.
-Result<std::int64_t> setEventsSecret(db::Connection& connection, const std::string& name, std::string_view secret,
-                                     std::string_view by);
-
 // How its settlement files are read, when its day begins and where they are put. What is empty is as the profile says.
 struct SettlementSettings {
     std::string profile;

@@ -89,9 +89,12 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
         return known.error();
     const auto signatures = request.headers.values(kSignatureHeader);
     const auto now = std::chrono::seconds(wallClockMs() / 1'000);
-    const auto check = known->count() == 1 && signatures.size() == 1
-                           ? checkSignature(signatures.front(), request.body, known->bytes(0, 1), now)
-                           : SignatureCheck::Wrong;
+    auto check = SignatureCheck::Wrong;
+    if (known->count() == 1 && signatures.size() == 1) {
+        check = checkSignature(signatures.front(), request.body, known->bytes(0, 1), now);
+        if (check == SignatureCheck::Wrong && !known->isNull(0, 2))
+            check = checkSignature(signatures.front(), request.body, known->bytes(0, 2), now);
+    }
     if (check != SignatureCheck::Good) {
         responder.answer(notSigned(check == SignatureCheck::Stale
                                        ? "its time is more than five minutes from this server's"

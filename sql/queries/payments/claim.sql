@@ -25,7 +25,7 @@ claimed as (
       cross join lateral (select x.exponent from tekil.currency x where x.code = i.currency offset 0) c
       cross join lateral (
            select x.provider_id from tekil.provider x
-            where x.provider_id = case when i.provider_name is null then m.default_provider_id
+            where not x.disabled and x.provider_id = case when i.provider_name is null then m.default_provider_id
                 else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
      where (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
        and v.provider_id <> all ($17::bigint[])

@@ -38,6 +38,7 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
        t.invoice_is_number, t.amount_minor, t.currency, p.operation_id is not null, v.can_idempotent, v.can_inquiry,
        a.last_open, a.request_body, coalesce(a.sent, 0),
        coalesce(least(a.first_at + v.key_window, p.created_at + v.send_deadline) < clock_timestamp(), false)
+           or coalesce(a.first_at < v.switched_until, false)
            -- A provider that reported the charge and now cannot find it may also have lost its key.
            or v.can_inquiry and exists (select from tekil.provider_report e where e.operation_id = t.operation_id),
        coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true)

@@ -20,6 +20,7 @@ select t.refund_id, t.lease_epoch, t.status, t.operation_id, t.provider_id, t.am
        v.can_inquiry, a.last_open, a.request_body, coalesce(a.sent, 0),
        coalesce(least(a.first_at + v.key_window, t.created_at + v.send_deadline) < clock_timestamp(),
                 t.created_at + v.send_deadline < clock_timestamp())
+           or coalesce(a.first_at < v.switched_until, false)
            or v.can_inquiry and exists (select from tekil.provider_report e where e.operation_id = t.refund_id),
        coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true),
        t.holder_before is not null

@@ -1,3 +1,7 @@
--- The merchants whose API keys hash to these values.
+-- The merchants whose API keys hash to these values. A rotated key counts until its overlap ends.
 select m.api_key_hash, m.merchant_id, m.name, m.disabled, coalesce(m.rate_per_second, 0)
   from tekil.merchant m where m.api_key_hash = any ($1::bytea[])
+union all
+select k.api_key_hash, m.merchant_id, m.name, m.disabled, coalesce(m.rate_per_second, 0)
+  from tekil.merchant_old_key k join tekil.merchant m on m.merchant_id = k.merchant_id
+ where k.api_key_hash = any ($1::bytea[]) and k.expires_at > clock_timestamp()

@@ -19,8 +19,13 @@ as $$
         ('close_case',           'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),
         ('undo_arrival',         'look_at_undoing(object_id)',                                       'run_undoing(held)'),
         ('undo_match',           'look_at_unmatching(object_id)',                                    'run_unmatching(held)'),
-        ('change_limit',         'look_at_limit(object_id, amount_minor)',                           'run_limit(held)'),
-        ('change_operator',      'look_at_operator(object_id, evidence)',                            'run_operator(held)')
+        ('change_limit',         'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_operator',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_merchant',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_provider',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_webhook',       'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_account',       'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('fund_account',         'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)')
       ) h (kind, preview, execution)
      where h.kind = wanted
 $$;

@@ -1,4 +1,4 @@
--- needs: actions/payouts_about
+-- needs: actions/payouts_about setup/lock_setup
 -- Locks what a request is about, in the order that all keep: a payment's record and the payment, a limit, a person,
 -- payouts, a case, a settlement file.
 create or replace function tekil.lock_object(held tekil.action_request) returns void
@@ -11,9 +11,7 @@ begin
     perform from tekil.idempotency_record r where r.operation_id in (held.operation_id, tekil.uuid_of(held.object_id))
       order by r.merchant_id, r.idempotency_key for no key update;
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
-    perform from tekil.action_limit l where object_kind = 'limit' and l.limit_id = held.object_id for no key update;
-    perform from tekil.operator o where object_kind = 'operator' and o.operator_id::text = held.object_id
-        for no key update;
+    perform tekil.lock_setup(held.kind, held.object_id);
     if object_kind = 'case' then
         perform from tekil.payout p where p.payout_id = any (tekil.payouts_about(held.object_id)) order by p.payout_id for no key update;
         perform from tekil.reconciliation_case c

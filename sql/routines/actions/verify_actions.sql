@@ -36,6 +36,12 @@ as $$
      where r.kind = 'write_off' and r.state = 'executed'
        and not exists (select from tekil.ledger_transaction t where t.transaction_id = md5('write-off ' || r.object_id)::uuid and t.kind = 'write_off')
     union all
+    select 'request ' || r.request_id, 'is executed, but its amount was not credited'
+      from tekil.action_request r
+     where r.kind = 'fund_account' and r.state = 'executed'
+       and not exists (select from tekil.ledger_entry e
+                        where e.transaction_id = r.request_id and e.account_id::text = r.object_id and e.amount_minor = r.amount_minor)
+    union all
     select 'request ' || r.request_id, 'is executed, and its case is open'
       from tekil.action_request r
       join tekil.reconciliation_case c on c.case_id = case when r.object_id ~ '^[0-9]{1,18}$' then r.object_id::bigint end

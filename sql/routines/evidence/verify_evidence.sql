@@ -15,7 +15,7 @@ as $$
     select 'payment ' || a.operation_id, 'was sent again after a restore, to a provider without idempotency'
       from tekil.provider_attempt a
       join tekil.provider v on v.provider_id = a.provider_id and not v.can_idempotent
-     where a.why = 'restored'
+     where a.why = 'restored' and (a.started_at < v.switched_until) is not true
        and exists (select from tekil.provider_attempt n
                     where n.operation_id = a.operation_id and n.attempt > a.attempt and n.started_at > a.send_before)
     union all

@@ -38,7 +38,8 @@ begin
     end;
     perform tekil.system_account('suspense', held.currency, null);
     update tekil.account a set status = 'closed', closed_at = clock_timestamp() where a.account_id = account;
-    perform tekil.write_audit('owner', null, made_by, 'account.close', account::text, command_id, '{}');
+    perform tekil.write_audit('owner', null, made_by, 'account.close', account::text, command_id, '{}')
+      where not exists (select from tekil.action_request q where q.request_id = command_id); -- a request has its own row
     return 'done';
 end
 $$;

@@ -2,6 +2,7 @@
 -- Sets a merchant's webhook. A null URL or secret stays as it is. Earlier secrets sign for at most `overlap` more, and only
 -- the latest five are kept. Waiting deliveries are retried at once at a new URL.
 -- Returns done, no_merchant, or no_webhook if there is nothing to keep. The audit log gets no secret and no URL query.
+-- With a null `by`, the caller writes the audit row.
 create or replace function tekil.set_webhook(merchant_name text, new_url text, allows_private boolean, new_secret bytea,
     overlap interval, by text) returns text
     language plpgsql
@@ -34,7 +35,8 @@ begin
     end if;
     perform tekil.write_audit('owner', null, by, 'merchant.webhook', 'merchant ' || merchant_name, null,
         jsonb_strip_nulls(jsonb_build_object('url', split_part(new_url, '?', 1),
-            'allowPrivate', case when new_url is not null then allows_private end, 'newSecret', new_secret is not null)));
+            'allowPrivate', case when new_url is not null then allows_private end, 'newSecret', new_secret is not null)))
+      where by is not null;
     return 'done';
 end
 $$;

@@ -40,6 +40,8 @@ begin
                        and not exists (select from tekil.provider_attempt a
                                         where a.operation_id = h.operation_id and a.state <> 'not_sent') then 'Failed'
                   when h.proof = 'not_found' and v.not_found_final and tekil.provider_evidence(h.operation_id) is null
+                       and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id
+                                          and a.state <> 'not_sent' and a.started_at < v.switched_until)
                        and (select coalesce(max(a.send_before), p.created_at + v.send_deadline)
                               from tekil.provider_attempt a where a.operation_id = h.operation_id)
                            + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'

@@ -39,6 +39,7 @@ begin
         select h.operation_id, h.lease_epoch, h.request_body, p.provider_id, h.merchant_id, h.idempotency_key,
                least(case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
                      case when v.can_idempotent and a.first_at is not null then a.first_at + v.key_window end,
+                     case when a.first_at < v.switched_until then moment end,
                      p.created_at + v.send_deadline) - margin as send_before,
                coalesce(a.last, 0) + 1 as attempt, a.any_open is true as already
           from unnest(held) h

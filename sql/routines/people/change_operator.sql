@@ -20,7 +20,8 @@ begin
      where r.rolname = known.login
        and not exists (select from tekil.operator n where n.login = known.login and n.operator_id > known.operator_id);
     if change = 'disable' then
-        if known.disabled and login.rolcanlogin is not true and not exists (select from tekil.surplus_groups(login.rolname, null)) then
+        if known.disabled and (known.external or login.rolcanlogin is not true)
+           and not exists (select from tekil.surplus_groups(login.rolname, null)) then
             return 'no_change';
         end if;
         update tekil.operator o set disabled = true, version = o.version + 1 where o.operator_id = known.operator_id;
@@ -28,7 +29,9 @@ begin
             return outcome;
         end if;
         begin
-            execute format('alter role %I nologin', known.login);
+            if not known.external then
+                execute format('alter role %I nologin', known.login);
+            end if;
         exception when insufficient_privilege then
             outcome := 'partly';
         end;
@@ -47,7 +50,9 @@ begin
             return 'no_change';
         end if;
         known.disabled := false;
-        execute format('alter role %I login', known.login);
+        if not known.external then
+            execute format('alter role %I login', known.login);
+        end if;
     elsif change = 'role' and exists (select from tekil.operator_role r where r.role = change_operator.role) then
         if known.role = change_operator.role and not exists (select from tekil.surplus_groups(known.login, known.role))
            and exists (select from tekil.bound_operator b where b.operator_id = known.operator_id) then

@@ -10,6 +10,7 @@ declare
 begin
     for login in
         select b.login from tekil.bound_operator b join pg_roles r on r.rolname = b.login
+          join tekil.operator o on o.operator_id = b.operator_id and not o.external
          where current_setting('server_version_num')::int < 160000
            and not pg_has_role('tekil_login_maker', r.oid, 'member') and not pg_has_role(r.oid, 'tekil_login_maker', 'member')
     loop

@@ -6,8 +6,8 @@ create or replace function tekil.make_operator(login text, role text, verifier t
     set search_path = pg_catalog
 as $$
 begin
-    if login !~ '^[a-z][a-z0-9_]{0,62}$' or login ~ '^(pg_|tekil_)' or login in ('postgres', 'public') then
-        raise exception 'a login is 1 to 63 of a-z, 0-9 and _, begins with a letter, and is not a name of the system'
+    if login !~ '^[a-z][a-z0-9_.]{0,62}$' or login ~ '^(pg_|tekil_)' or login in ('postgres', 'public', 'none') then
+        raise exception 'a login has 1 to 63 of a-z, 0-9, _ and ., starts with a letter, and is not a reserved name'
             using errcode = '22023';
     end if;
     if role <> all (array['support', 'operations', 'finance', 'auditor', 'admin']) then

@@ -17,12 +17,12 @@ begin
     end if;
     perform tekil.unbind_stale_operators();
     execute format('create role %I login inherit in role %I password %L', login, 'tekil_' || known.role, verifier);
-    update tekil.operator o set login_oid = r.oid
+    update tekil.operator o set login_oid = r.oid, external = false
       from pg_roles r where r.rolname = known.login and o.operator_id = known.operator_id;
     perform tekil.keep_login_admin();
 end
 $$;
-grant select (login, role, disabled, login_oid), update (login_oid) on tekil.operator to tekil_login_maker;
+grant select (login, role, disabled, login_oid), update (login_oid, external) on tekil.operator to tekil_login_maker;
 alter function tekil.remake_login(text, text) owner to tekil_login_maker;
 revoke all on function tekil.remake_login(text, text) from public;
 grant execute on function tekil.remake_login(text, text) to tekil_owner;

@@ -17,6 +17,8 @@ as $$
              and not exists (select from tekil.refund_attempt a where a.refund_id = held.refund_id and a.state <> 'not_sent')
             then 'Failed'
         when proof = 'not_found' and v.not_found_final and tekil.provider_evidence(held.refund_id) is null
+             and not exists (select from tekil.refund_attempt a where a.refund_id = held.refund_id
+                                and a.state <> 'not_sent' and a.started_at < v.switched_until)
              and (select coalesce(max(a.send_before), held.created_at + v.send_deadline)
                     from tekil.refund_attempt a where a.refund_id = held.refund_id)
                  + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'

@@ -31,6 +31,7 @@ begin
         update tekil.refund r set locked_until = moment + lease where r.refund_id = held.refund_id;
         select least(moment + lease,
                      case when v.can_idempotent then min(x.started_at) filter (where x.state <> 'not_sent') + v.key_window end,
+                     case when min(x.started_at) filter (where x.state <> 'not_sent') < v.switched_until then moment end,
                      held.created_at + v.send_deadline) - margin
           into until
           from tekil.provider v left join tekil.refund_attempt x on x.refund_id = held.refund_id

@@ -1,6 +1,6 @@
 // People: a login made with a SCRAM verifier reads what its role may read, and nobody makes logins beside the owner.
+#include "core/base/password.h"
 #include "core/people/operators.h"
-#include "core/people/scram.h"
 #include "tests/db/payments/books.h"
 #include "tests/support/test_main.h"
 
@@ -166,7 +166,7 @@ void PeopleTest::supportSeesCustomersMasked()
 void PeopleTest::nobodyButTheOwnerMakesLogins()
 {
     Desk desk("makers");
-    const auto verifier = must(people::scramVerifier("another-horse-8"));
+    const auto verifier = must(passwordVerifier("another-horse-8"));
     std::vector<std::string> logins{"tekil_engine"};
     for (const char* role : kRoles)
         logins.push_back(desk.loginOf(role));
@@ -242,7 +242,7 @@ void PeopleTest::theServerHoldsAVerifierAndNoPassword()
     db::Connection owner = connectTo(desk.books.database, "tekil_owner");
     QCOMPARE(sqlStateOf(owner, "select tekil.make_operator('holds_plain', 'support', 'plain password')"),
              std::string("22023"));
-    QVERIFY(must(people::scramVerifier("correct-horse-9")) != must(people::scramVerifier("correct-horse-9")));
+    QVERIFY(must(passwordVerifier("correct-horse-9")) != must(passwordVerifier("correct-horse-9")));
     QVERIFY(people::makePassword() != people::makePassword());
     QCOMPARE(people::makePassword().size(), std::size_t(24));
 }

@@ -15,7 +15,9 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.reason end as reason,
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
-            then r.evidence else r.evidence - 'text' - 'files' end as evidence,
+            then r.evidence else r.evidence - 'text' - 'files' end
+           - case when (select pg_has_role(session_user, 'tekil_finance', 'member') or pg_has_role(session_user, 'tekil_admin', 'member'))
+                  then '' else 'webhookUrl' end as evidence,
        q.login as requested_by, q.disabled as requester_disabled,
        r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user) as is_mine,
        r.state = 'pending' and r.expires_at > statement_timestamp()
@@ -35,7 +37,11 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        r.deciders_needed, r.approvals, r.code, r.facts, r.refund_id,
        p.invoice_id, n.name as merchant, v.name as provider, p.account_id, p.collection_account_id, p.amount_minor as payment_minor,
        p.status as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,
-       (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us
+       (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us,
+       -- Names the object for lists, where object_id alone says too little.
+       case when r.kind = 'change_operator' and not r.effect ? 'setup'
+                then jsonb_build_object('change', r.evidence -> 'change', 'name', r.effect #> '{after,login}')
+            else r.effect -> 'setup' end as about
   from tekil.action_request r
   join tekil.action_state s on s.state = r.state
   join tekil.operator q on q.operator_id = r.requested_by

@@ -35,6 +35,9 @@ as $$
                           and l.amount_minor = p.amount_minor
                           and (l.event_at is null or l.event_at between lower(w.booked_in) - interval '1 day'
                                                                     and upper(w.booked_in) + interval '1 day')) then 'wait'
+          -- It may have gone to an earlier provider account, which these reports do not cover.
+          when exists (select from tekil.provider_attempt a where a.operation_id = p.operation_id
+                          and a.state <> 'not_sent' and a.started_at < o.switched_until) then 'settled'
           -- The provider has said that it has it: its own word goes before what a report lacks.
           when not o.can_inquiry and exists (
               select from tekil.provider_attempt a

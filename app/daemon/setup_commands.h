@@ -1,0 +1,24 @@
+// The admin commands that list and change what has been set up.
+#pragma once
+
+#include "app/daemon/target.h"
+
+#include <functional>
+
+namespace CLI { // NOLINT(readability-identifier-naming)
+class App;
+}
+
+namespace tekil::daemon {
+
+// The program's common options, which are filled while it parses, and where the parser puts the chosen command.
+struct CommandContext {
+    const TargetOptions& target;
+    const bool& json;
+    std::function<int()>& chosen;
+};
+
+// `admin` must already have its subcommands account, merchant, provider and operator.
+void addSetupCommands(CLI::App& admin, const CommandContext& context);
+
+} // namespace tekil::daemon

@@ -1,0 +1,138 @@
+#include "app/daemon/setup_support.h"
+
+#include "app/daemon/admin_support.h"
+
+#include <algorithm>
+#include <fstream>
+#include <map>
+
+namespace tekil::daemon {
+
+namespace {
+
+// "timeoutMs" is --timeout, "keyWindowMs" is --key-window.
+std::string optionOf(std::string field)
+{
+    if (field.ends_with("Ms") || field.ends_with("Id"))
+        field.resize(field.size() - 2);
+    std::string option = "--";
+    for (const char c : field)
+        option += c >= 'A' && c <= 'Z' ? std::string{'-', static_cast<char>(c - 'A' + 'a')} : std::string{c};
+    return option;
+}
+
+Error refusalOf(const setup::Change& change, const setup::Outcome& outcome)
+{
+    const std::string noun = change.kind.substr(change.kind.find('_') + 1);
+    if (outcome.code == "no_such_object")
+        return {ErrorCode::NotFound, "there is no " + noun + " " + change.name};
+    const bool isAboutObject = outcome.field.empty() || outcome.field == "name";
+    return {ErrorCode::InvalidArgument,
+            (isAboutObject ? noun + " " + change.name : optionOf(outcome.field)) + ": " + outcome.message};
+}
+
+std::string cellOf(const JsonValue* value)
+{
+    if (!value || value->isNull())
+        return "-";
+    if (value->isBool())
+        return value->boolean ? "yes" : "no";
+    std::string text = value->text;
+    std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, ' ');
+    return text;
+}
+
+std::size_t widthOf(const std::string& text)
+{
+    return static_cast<std::size_t>(std::ranges::count_if(text, [](unsigned char c) { return (c & 0xC0U) != 0x80U; }));
+}
+
+Result<std::string> tableOf(const std::string& noun, const std::vector<std::string>& entries)
+{
+    static const std::map<std::string, std::vector<std::string>> columns{
+        {"merchant",
+         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt"}},
+        {"provider", {"name", "disabled", "capability", "timeoutMs", "profile", "url"}},
+        {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
+        {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
+        {"limit", {"limitId", "value", "unit"}},
+        {"account", {"accountId", "kind", "purpose", "status", "currency", "available", "reserved", "owner"}}};
+    const std::vector<std::string>& names = columns.at(noun);
+    std::vector<std::vector<std::string>> rows{names};
+    for (const std::string& entry : entries) {
+        const auto object = parseJson(entry);
+        if (!object)
+            return object.error();
+        rows.emplace_back();
+        for (const std::string& name : names)
+            rows.back().push_back(cellOf(object->find(name)));
+    }
+    std::vector<std::size_t> widths(names.size());
+    for (const auto& row : rows)
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], widthOf(row[i]));
+    std::string table;
+    for (const auto& row : rows) {
+        table += table.empty() ? "" : "\n";
+        for (std::size_t i = 0; i < row.size(); ++i)
+            table += row[i] + std::string(i + 1 < row.size() ? widths[i] - widthOf(row[i]) + 2 : 0, ' ');
+    }
+    return table;
+}
+
+} // namespace
+
+int applyChange(const TargetOptions& target, const setup::Change& change,
+                const std::function<int(std::int64_t id)>& report)
+{
+    return withOwner(target, [&](db::Connection& connection) {
+        const auto outcome = setup::apply(connection, change, runBy());
+        if (!outcome)
+            return fail(outcome.error());
+        if (outcome->code != "done" && outcome->code != "no_change")
+            return fail(refusalOf(change, *outcome));
+        return report(outcome->id.value_or(0));
+    });
+}
+
+Result<std::string> firstLineOf(const std::string& file)
+{
+    std::string line;
+    if (file.empty())
+        return line;
+    std::ifstream in(file);
+    std::getline(in, line);
+    if (line.ends_with('\r'))
+        line.pop_back();
+    if (line.empty())
+        return Error{ErrorCode::IoFailed, "the first line of " + file + " is empty or cannot be read"};
+    return line;
+}
+
+int printList(const TargetOptions& target, const std::string& noun, bool json, std::int64_t after, std::int64_t limit)
+{
+    return withOwner(target, [&](db::Connection& connection) {
+        const bool isPaged = noun == "account";
+        auto entries = isPaged ? setup::listAccounts(connection, after, limit + 1)
+                               : setup::listEntries(connection, noun);
+        if (!entries)
+            return fail(entries.error());
+        const bool hasMore = isPaged && std::ssize(*entries) > limit;
+        if (hasMore)
+            entries->pop_back();
+        const auto table = tableOf(noun, *entries);
+        if (!table)
+            return fail(table.error());
+        std::string array;
+        for (const std::string& entry : *entries)
+            array += (array.empty() ? "" : ",") + entry;
+        JsonWriter list;
+        list.raw(noun + "s", "[" + array + "]");
+        if (isPaged)
+            list.boolean("hasMore", hasMore);
+        return tell(json, list.take(),
+                    *table + (hasMore ? "\nMore accounts follow: use --after with the last ID." : ""));
+    });
+}
+
+} // namespace tekil::daemon

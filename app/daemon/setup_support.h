@@ -1,0 +1,23 @@
+// Shared by the admin commands that go through core/setup.
+#pragma once
+
+#include "app/daemon/target.h"
+#include "core/setup/changes.h"
+
+#include <functional>
+
+namespace tekil::daemon {
+
+// Applies the change and calls `report` with the object's number, or prints the refusal. Returns the exit code.
+// A change that is already in effect succeeds, with the number 0.
+int applyChange(const TargetOptions& target, const setup::Change& change,
+                const std::function<int(std::int64_t id)>& report);
+
+// The first line of a secret's file, without its line ending. Empty if no file is named.
+Result<std::string> firstLineOf(const std::string& file);
+
+// Prints a list as {"<noun>s":[…]} or as a table. Accounts are listed in pages.
+int printList(const TargetOptions& target, const std::string& noun, bool json, std::int64_t after = 0,
+              std::int64_t limit = 0);
+
+} // namespace tekil::daemon

@@ -1,0 +1,38 @@
+// Setup changes that the database's owner makes without approval, and the lists that go with them.
+#pragma once
+
+#include "core/base/json.h"
+#include "core/db/connection.h"
+
+namespace tekil::setup {
+
+struct Change {
+    std::string kind, name;
+    std::string fields; // JSON, such as {"change":"disable"}; sql/routines/setup/setup_rule.sql lists them
+    std::string secret = {}; // bytes
+    std::optional<std::int64_t> amount = {};
+};
+
+struct Outcome {
+    std::string code; // "done", or why it was refused
+    std::string field, message; // of a refusal; the field may be empty
+    std::optional<std::int64_t> id; // of the merchant, provider or new account
+};
+
+// Validates, applies and audits the change in one transaction.
+Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_view by);
+
+// The guided setup of a local workspace. Takes and returns the JSON of sql/routines/setup/first_setup.sql.
+Result<std::string> firstSetup(db::Connection& owner, const std::string& changes, bool onlyCheck, std::string_view by);
+
+struct LocalState {
+    bool hasNoOperator = false, usesSimulatedBank = false;
+};
+Result<LocalState> localState(db::Connection& owner);
+Result<void> pointSimulatedProviders(db::Connection& owner, const std::string& url);
+
+// JSON objects, by name. The noun is merchant, provider, webhook, operator or limit.
+Result<std::vector<std::string>> listEntries(db::Connection& owner, std::string_view noun);
+Result<std::vector<std::string>> listAccounts(db::Connection& owner, std::int64_t after, std::int64_t limit);
+
+} // namespace tekil::setup

@@ -1,0 +1,47 @@
+-- Applies a change that tekil.preview_setup has accepted. Returns the merchant's number.
+create or replace function tekil.apply_merchant_change(merchant_name text, change jsonb, key_hash bytea) returns bigint
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    known tekil.merchant;
+    action text := change ->> 'change';
+    provider bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'provider');
+    account bigint := coalesce(change ->> 'accountId', change ->> 'defaultAccountId')::bigint;
+    moment timestamptz := clock_timestamp();
+    old_until timestamptz := moment + interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0);
+begin
+    if action = 'add' then
+        insert into tekil.merchant (name, api_key_hash, default_account_id, default_provider_id)
+        values (merchant_name, key_hash, account, provider);
+    end if;
+    select * into strict known from tekil.merchant m where m.name = merchant_name;
+    if action in ('add', 'set', 'enable', 'disable') then
+        update tekil.merchant m
+           set default_account_id = coalesce(account, m.default_account_id),
+               default_provider_id = coalesce(provider, m.default_provider_id),
+               amount_limit = case when change ? 'limit' then (change ->> 'limit')::numeric else m.amount_limit end,
+               rate_per_second = case when change ? 'rate' then (change ->> 'rate')::int else m.rate_per_second end,
+               refunds_allowed = coalesce((change ->> 'refunds')::boolean, m.refunds_allowed),
+               disabled = case action when 'disable' then true when 'enable' then false else m.disabled end
+         where m.merchant_id = known.merchant_id;
+    elsif action in ('rotate_key', 'revoke_old_keys', 'revoke_all_keys') then
+        if action <> 'revoke_old_keys' then
+            insert into tekil.merchant_old_key select known.api_key_hash, known.merchant_id, old_until where known.api_key_set_at is not null;
+            update tekil.merchant m
+               set api_key_hash = coalesce(key_hash, sha256(uuid_send(gen_random_uuid()))),
+                   api_key_set_at = case when key_hash is not null then moment end
+             where m.merchant_id = known.merchant_id;
+        end if;
+        -- Expired hashes stay, so that a revoked key cannot be set again.
+        update tekil.merchant_old_key k set expires_at = old_until where k.merchant_id = known.merchant_id and k.expires_at > old_until;
+    end if;
+    if action = 'revoke_grant' then
+        delete from tekil.merchant_account g where g.merchant_id = known.merchant_id and g.account_id = account;
+    elsif account is not null then
+        insert into tekil.merchant_account (merchant_id, account_id) values (known.merchant_id, account) on conflict do nothing;
+    end if;
+    return known.merchant_id;
+end
+$$;
+revoke all on function tekil.apply_merchant_change(text, jsonb, bytea) from public;

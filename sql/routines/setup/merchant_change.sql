@@ -1,0 +1,36 @@
+-- needs: setup/setup_problem
+-- Checks a change of a merchant against its rows. `after` holds the settings that the change sets.
+create or replace function tekil.merchant_change(change text, fields jsonb, known jsonb,
+    out problem jsonb, out before jsonb, out after jsonb)
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    account_field text := case when fields ? 'accountId' then 'accountId' else 'defaultAccountId' end;
+    account bigint := (fields ->> account_field)::bigint;
+    is_granted boolean := exists (select from tekil.merchant_account g
+                                   where g.merchant_id = (known ->> 'merchantId')::bigint and g.account_id = account);
+begin
+    problem := case
+        when change = 'revoke_grant' then
+            case when account = (known ->> 'defaultAccountId')::bigint then tekil.setup_problem('accountId', 'default_account') end
+        when change = 'revoke_old_keys' and known ->> 'oldKeyExpiresAt' is null then tekil.setup_problem(null, 'no_old_key')
+        when account is not null and not exists (select from tekil.account a
+                                                  where a.account_id = account and a.kind <> 'system' and a.status = 'open')
+            then tekil.setup_problem(account_field, 'no_account') end;
+    before := known || jsonb_build_object('accountId', case when is_granted then account end,
+        'apiKey', case when known ->> 'keyCreatedAt' is null then 'revoked' else 'active' end,
+        'oldKeys', case when known ->> 'oldKeyExpiresAt' is null then 'revoked' else 'active' end);
+    after := case change
+        when 'add' then fields || '{"apiKey":"new"}'
+        when 'rotate_key' then fields || '{"apiKey":"new"}'
+        when 'revoke_old_keys' then '{"oldKeys":"revoked"}'
+        when 'revoke_all_keys' then '{"apiKey":"revoked","oldKeys":"revoked"}'
+        when 'revoke_grant' then '{"accountId":null}'
+        else fields end;
+    if after ->> 'limit' is not null then
+        after := after || jsonb_build_object('limit', trim_scale((after ->> 'limit')::numeric)::text);
+    end if;
+end
+$$;
+revoke all on function tekil.merchant_change(text, jsonb, jsonb) from public;

@@ -1,0 +1,45 @@
+-- needs: people/bound_operator payments/utc_text
+-- Merchants, providers, webhooks, operators and limits, each with its settings under the field names of setup changes.
+-- The command line and the console list these. It holds no secret, and no query of a webhook URL.
+create or replace view tekil.setup_entry as
+select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merchant_id, 'name', m.name, 'disabled', m.disabled,
+           'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
+           'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
+           'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
+                                where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
+           -- A merchant may have an account for each customer, so only the first 101 are listed.
+           'accountIds', array(select g.account_id from tekil.merchant_account g where g.merchant_id = m.merchant_id
+                                order by g.account_id limit 101)) as settings
+  from tekil.merchant m join tekil.provider v on v.provider_id = m.default_provider_id
+union all
+select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name', v.name, 'disabled', v.disabled,
+           'url', regexp_replace(v.base_url, '//[^/]*@', '//'), 'simulated', v.simulated,
+           'capability', coalesce(nullif(concat_ws(',', case when v.can_idempotent then 'idempotent' end,
+                                                        case when v.can_inquiry then 'inquiry' end), ''), 'none'),
+           'timeoutMs', v.timeout_ms, 'keyWindowMs', (extract(epoch from v.key_window) * 1000)::bigint,
+           'inquiryGraceMs', (extract(epoch from v.inquiry_grace) * 1000)::bigint, 'notFoundFinal', v.not_found_final,
+           'maxConcurrency', v.max_concurrency, 'definiteRefusals', v.definite_refusals, 'profile', v.settlement_profile,
+           'cutOff', to_char(v.settlement_cut_off, 'HH24:MI'), 'zone', v.settlement_zone, 'folder', v.settlement_folder,
+           'feePercent', trim_scale(v.settlement_fee_percent)::text, 'feeFixed', trim_scale(v.settlement_fee_fixed)::text,
+           'secretCreatedAt', tekil.utc_text(s.set_at),
+           'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end)
+  from tekil.provider v left join tekil.provider_secret s on s.provider_id = v.provider_id
+union all
+select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regexp_replace(e.url, '[?].*', '?…'),
+           'allowPrivate', e.allow_private,
+           'secretCreatedAt', (select tekil.utc_text(s.created_at) from tekil.webhook_secret s
+                                where s.merchant_id = e.merchant_id and s.expires_at is null),
+           'oldSecretExpiresAt', (select tekil.utc_text(max(s.expires_at)) from tekil.webhook_secret s
+                                   where s.merchant_id = e.merchant_id and s.expires_at > statement_timestamp()))
+  from tekil.webhook_endpoint e join tekil.merchant m on m.merchant_id = e.merchant_id
+union all
+select 'operator', o.login, jsonb_build_object('operatorId', o.operator_id, 'login', o.login, 'role', o.role,
+           'disabled', o.disabled, 'external', o.external, 'hasLogin', b.operator_id is not null,
+           'createdAt', tekil.utc_text(o.created_at))
+  from tekil.operator o left join tekil.bound_operator b on b.operator_id = o.operator_id
+ where not exists (select from tekil.operator n where n.login = o.login and n.operator_id > o.operator_id)
+union all
+select 'limit', l.limit_id, jsonb_build_object('limitId', l.limit_id, 'measure', l.measure, 'kind', l.kind, 'role', l.role,
+           'currency', l.currency, 'value', l.value, 'unit', m.unit, 'mayBeNone', m.may_be_none, 'atLeast', m.at_least,
+           'atMost', m.at_most)
+  from tekil.action_limit l join tekil.limit_measure m on m.measure = l.measure;
