@@ -12,7 +12,11 @@ tekil_program(tekil-bank bank tekil_sandbox)
 tekil_program(tekil-bench bench tekil_bench)
 tekil_program(tekild daemon tekil_core tekil_sandbox)
 if(TEKIL_UI)
-  tekil_program(tekil console tekil_core tekil_ui tekil_sandbox Qt6::DBus)
+  # A library, so that a test can run the console's own engine.
+  add_library(tekil_console_engine STATIC console/engine/console_engine.cpp console/engine/local_sandbox.cpp
+    console/engine/workspace_settings.cpp)
+  target_link_libraries(tekil_console_engine PUBLIC tekil_core tekil_shell tekil_sandbox)
+  tekil_program(tekil console tekil_console_engine tekil_ui Qt6::DBus)
   # With the console there is one more thing to measure.
   target_sources(tekil-bench PRIVATE bench/with_ui/console.cpp bench/with_ui/export.cpp)
   target_compile_definitions(tekil-bench PRIVATE TEKIL_UI)

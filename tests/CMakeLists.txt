@@ -130,6 +130,8 @@ if(TEKIL_UI)
   tekil_tests(ui messages tekil_test_ui)
   tekil_tests(ui reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
+  tekil_tests(ui setup tekil_test_ui)
+  tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # the one UI test with a real engine
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 800)
   set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)

@@ -1,7 +1,7 @@
 // tekil: the console. Without --connect it brings a local workspace with it, and an engine in it.
-#include "app/console/console_engine.h"
 #include "app/console/desktop_notification.h"
 #include "app/console/display.h"
+#include "app/console/engine/console_engine.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/appearance.h"
@@ -30,6 +30,7 @@ using namespace std::chrono_literals;
 struct Options {
     std::string workspace, connect, login, open, language;
     bool demo = false;
+    console::ListenOverrides listen;
 };
 
 // Nothing where the options were taken; else the exit code.
@@ -51,6 +52,10 @@ std::optional<int> readOptions(int argc, char** argv, Options& options)
     app.add_option("--lang", options.language, "Language of this run")
         ->check(CLI::IsMember({"en", "tr"}))
         ->type_name("en|tr");
+    app.add_option("--listen", options.listen.api, "Address of the merchant API for this run, such as 127.0.0.1:8080")
+        ->excludes(connect);
+    app.add_option("--admin-listen", options.listen.admin, "Address of the health and metrics endpoints for this run")
+        ->excludes(connect);
     connect->excludes(workspace)->excludes(demo);
     try {
         app.parse(argc, argv);
@@ -101,7 +106,7 @@ int runDesk(const Options& options, const sigset_t& signals)
                                                                       : std::filesystem::absolute(options.workspace);
     std::unique_ptr<console::ConsoleEngine> engine;
     if (options.connect.empty())
-        engine = std::make_unique<console::ConsoleEngine>(directory, options.demo);
+        engine = std::make_unique<console::ConsoleEngine>(directory, options.demo, options.listen);
 
     ui::DeskOptions desk{placeOf(options, directory), QString::fromStdString(options.login),
                          QString::fromStdString(options.open)};

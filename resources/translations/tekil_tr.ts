@@ -1051,6 +1051,34 @@
         <source>Operator change</source>
         <translation>Operatör değişikliği</translation>
     </message>
+    <message>
+        <source>Change the limit “%1”.</source>
+        <translation>“%1” limiti değiştirilecek.</translation>
+    </message>
+    <message>
+        <source>Merchant change</source>
+        <translation>İşyeri değişikliği</translation>
+    </message>
+    <message>
+        <source>Provider change</source>
+        <translation>Sağlayıcı değişikliği</translation>
+    </message>
+    <message>
+        <source>Webhook change</source>
+        <translation>Webhook değişikliği</translation>
+    </message>
+    <message>
+        <source>Account change</source>
+        <translation>Hesap değişikliği</translation>
+    </message>
+    <message>
+        <source>Funding</source>
+        <translation>Bakiye yükleme</translation>
+    </message>
+    <message>
+        <source>Add %1 to account %2.</source>
+        <translation>%2 numaralı hesaba %1 yüklenecek.</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -1378,6 +1406,18 @@
         <translation>
             <numerusform>%1 son 24 saatte %n talep oluşturdu</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>account %1</source>
+        <translation>hesap %1</translation>
+    </message>
+    <message>
+        <source>Setup change</source>
+        <translation>Tanım değişikliği</translation>
+    </message>
+    <message>
+        <source>The requester knows this password and could sign in with it. Confirm with the operator first.</source>
+        <translation>Talep eden bu parolayı biliyor ve onunla oturum açabilir. Önce ilgili operatörle teyit edin.</translation>
     </message>
 </context>
 <context>
@@ -2554,6 +2594,10 @@
     <message>
         <source>Refund reserved</source>
         <translation>İade için bloke</translation>
+    </message>
+    <message>
+        <source>funding</source>
+        <translation>fonlama</translation>
     </message>
 </context>
 <context>
@@ -6816,6 +6860,975 @@
     </message>
 </context>
 <context>
+    <name>SetupChanges</name>
+    <message>
+        <source>Add merchant</source>
+        <translation>İşyeri ekle</translation>
+    </message>
+    <message>
+        <source>Edit merchant</source>
+        <translation>İşyerini düzenle</translation>
+    </message>
+    <message>
+        <source>Enable merchant</source>
+        <translation>İşyerini etkinleştir</translation>
+    </message>
+    <message>
+        <source>Disable merchant</source>
+        <translation>İşyerini devre dışı bırak</translation>
+    </message>
+    <message>
+        <source>Rotate API key</source>
+        <translation>API anahtarını yenile</translation>
+    </message>
+    <message>
+        <source>Revoke previous keys</source>
+        <translation>Eski anahtarları iptal et</translation>
+    </message>
+    <message>
+        <source>Revoke all keys</source>
+        <translation>Tüm anahtarları iptal et</translation>
+    </message>
+    <message>
+        <source>Grant account</source>
+        <translation>Hesap yetkisi ver</translation>
+    </message>
+    <message>
+        <source>Revoke account</source>
+        <translation>Hesap yetkisini kaldır</translation>
+    </message>
+    <message>
+        <source>Add provider</source>
+        <translation>Sağlayıcı ekle</translation>
+    </message>
+    <message>
+        <source>Edit provider</source>
+        <translation>Sağlayıcıyı düzenle</translation>
+    </message>
+    <message>
+        <source>Enable provider</source>
+        <translation>Sağlayıcıyı etkinleştir</translation>
+    </message>
+    <message>
+        <source>Disable provider</source>
+        <translation>Sağlayıcıyı devre dışı bırak</translation>
+    </message>
+    <message>
+        <source>Rotate event secret</source>
+        <translation>Bildirim anahtarını yenile</translation>
+    </message>
+    <message>
+        <source>Add webhook</source>
+        <translation>Webhook ekle</translation>
+    </message>
+    <message>
+        <source>Edit webhook</source>
+        <translation>Webhook&apos;u düzenle</translation>
+    </message>
+    <message>
+        <source>Rotate signing secret</source>
+        <translation>İmza anahtarını yenile</translation>
+    </message>
+    <message>
+        <source>Remove webhook</source>
+        <translation>Webhook&apos;u kaldır</translation>
+    </message>
+    <message>
+        <source>Open account</source>
+        <translation>Hesap aç</translation>
+    </message>
+    <message>
+        <source>Rename account</source>
+        <translation>Hesap adını değiştir</translation>
+    </message>
+    <message>
+        <source>Close account</source>
+        <translation>Hesabı kapat</translation>
+    </message>
+    <message>
+        <source>Add funds</source>
+        <translation>Bakiye yükle</translation>
+    </message>
+    <message>
+        <source>Add operator</source>
+        <translation>Operatör ekle</translation>
+    </message>
+    <message>
+        <source>Add existing login</source>
+        <translation>Mevcut kullanıcıyı ekle</translation>
+    </message>
+    <message>
+        <source>Change role</source>
+        <translation>Rolü değiştir</translation>
+    </message>
+    <message>
+        <source>Reset password</source>
+        <translation>Parolayı sıfırla</translation>
+    </message>
+    <message>
+        <source>Enable operator</source>
+        <translation>Operatörü etkinleştir</translation>
+    </message>
+    <message>
+        <source>Disable operator</source>
+        <translation>Operatörü devre dışı bırak</translation>
+    </message>
+    <message>
+        <source>Change limit</source>
+        <translation>Limiti değiştir</translation>
+    </message>
+    <message>
+        <source>Alarm threshold: %1</source>
+        <translation>Alarm eşiği: %1</translation>
+    </message>
+    <message>
+        <source>%1: two approvals above</source>
+        <translation>%1: iki onaycı eşiği</translation>
+    </message>
+    <message>
+        <source>%1: approval limit</source>
+        <translation>%1: onay limiti</translation>
+    </message>
+    <message>
+        <source>%1: request expires after</source>
+        <translation>%1: talep geçerlilik süresi</translation>
+    </message>
+    <message>
+        <source>Pause between manual status inquiries</source>
+        <translation>Manuel durum sorguları arasındaki süre</translation>
+    </message>
+    <message>
+        <source>Manual status inquiries per minute</source>
+        <translation>Dakikadaki manuel durum sorgusu sayısı</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Limitsiz</translation>
+    </message>
+    <message>
+        <source>Check this value: %1</source>
+        <translation>Bu değeri kontrol edin: %1</translation>
+    </message>
+    <message>
+        <source>Open payments may be sent again. If the provider does not know them, customers are charged twice.</source>
+        <translation>Açık ödemeler yeniden gönderilebilir. Sağlayıcı bunları tanımazsa mükerrer tahsilat oluşur.</translation>
+    </message>
+    <message>
+        <source>Open payments will not be sent again, and may need to be resolved manually.</source>
+        <translation>Açık ödemeler yeniden gönderilmeyecek; manuel sonuçlandırılmaları gerekebilir.</translation>
+    </message>
+</context>
+<context>
+    <name>SetupColumns</name>
+    <message>
+        <source>Available</source>
+        <translation>Kullanılabilir</translation>
+    </message>
+    <message>
+        <source>Limit</source>
+        <translation>Limit</translation>
+    </message>
+</context>
+<context>
+    <name>SetupFields</name>
+    <message>
+        <source>Name</source>
+        <translation>Ad</translation>
+    </message>
+    <message>
+        <source>Lower-case letters, digits, _ and -. It cannot be changed later.</source>
+        <translation>Küçük harf (a–z), rakam, _ ve - kullanın. Sonradan değiştirilemez.</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Default account</source>
+        <translation>Varsayılan hesap</translation>
+    </message>
+    <message>
+        <source>The number of the account to debit when a payment names none.</source>
+        <translation>Ödemede hesap belirtilmezse borçlandırılacak hesabın numarası.</translation>
+    </message>
+    <message>
+        <source>Default provider</source>
+        <translation>Varsayılan sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Largest payment</source>
+        <translation>İşlem limiti</translation>
+    </message>
+    <message>
+        <source>Leave empty for no limit.</source>
+        <translation>Limit istemiyorsanız boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Requests per second</source>
+        <translation>Saniyedeki istek sayısı</translation>
+    </message>
+    <message>
+        <source>May refund through the API</source>
+        <translation>API ile iade yapabilir</translation>
+    </message>
+    <message>
+        <source>Account number</source>
+        <translation>Hesap numarası</translation>
+    </message>
+    <message>
+        <source>May debit accounts</source>
+        <translation>Yetkili olduğu hesaplar</translation>
+    </message>
+    <message>
+        <source>API key</source>
+        <translation>API anahtarı</translation>
+    </message>
+    <message>
+        <source>Previous API keys</source>
+        <translation>Eski API anahtarları</translation>
+    </message>
+    <message>
+        <source>API key created</source>
+        <translation>API anahtarı tarihi</translation>
+    </message>
+    <message>
+        <source>Previous key expires</source>
+        <translation>Eski anahtarın bitişi</translation>
+    </message>
+    <message>
+        <source>Overlap</source>
+        <translation>Geçiş süresi</translation>
+    </message>
+    <message>
+        <source>How long the previous one still works after approval. Enter 0 to end it at once.</source>
+        <translation>Eski anahtarın onaydan sonra geçerli kalacağı süre. Hemen iptal için 0 girin.</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Devre dışı</translation>
+    </message>
+    <message>
+        <source>Endpoint URL</source>
+        <translation>Bildirim adresi (URL)</translation>
+    </message>
+    <message>
+        <source>Receives the events that are created from now on.</source>
+        <translation>Bundan sonra oluşan olaylar bu adrese gönderilir.</translation>
+    </message>
+    <message>
+        <source>Allow private addresses</source>
+        <translation>İç ağ adreslerine izin ver</translation>
+    </message>
+    <message>
+        <source>Signing secret</source>
+        <translation>İmza anahtarı</translation>
+    </message>
+    <message>
+        <source>Signing secret created</source>
+        <translation>İmza anahtarı tarihi</translation>
+    </message>
+    <message>
+        <source>Previous secret expires</source>
+        <translation>Eski anahtarın bitişi</translation>
+    </message>
+    <message>
+        <source>Provider type</source>
+        <translation>Sağlayıcı türü</translation>
+    </message>
+    <message>
+        <source>Simulated bank</source>
+        <translation>Banka simülatörü</translation>
+    </message>
+    <message>
+        <source>Base URL</source>
+        <translation>Servis adresi (URL)</translation>
+    </message>
+    <message>
+        <source>For example https://api.example.com/v1</source>
+        <translation>Örnek: https://api.example.com/v1</translation>
+    </message>
+    <message>
+        <source>Same provider account</source>
+        <translation>Sağlayıcı hesabı aynı</translation>
+    </message>
+    <message>
+        <source>Select only if the provider still knows every earlier request. Otherwise, open payments are never sent again after the URL or the capabilities change.</source>
+        <translation>Yalnızca sağlayıcı önceki tüm istekleri tanıyorsa işaretleyin. Aksi halde adres veya özellikler değişince açık ödemeler yeniden gönderilmez.</translation>
+    </message>
+    <message>
+        <source>Capabilities</source>
+        <translation>Desteklenen özellikler</translation>
+    </message>
+    <message>
+        <source>Claiming a capability that the provider lacks can charge a customer twice.</source>
+        <translation>Sağlayıcının desteklemediği bir özelliği seçmek mükerrer tahsilata yol açabilir.</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>Zaman aşımı</translation>
+    </message>
+    <message>
+        <source>Idempotency key retention</source>
+        <translation>Idempotency anahtarı saklama süresi</translation>
+    </message>
+    <message>
+        <source>How long the provider remembers a key.</source>
+        <translation>Sağlayıcının bir anahtarı sakladığı süre.</translation>
+    </message>
+    <message>
+        <source>Inquiry delay</source>
+        <translation>Sorguya yansıma süresi</translation>
+    </message>
+    <message>
+        <source>How long a charge may take to appear in status inquiries.</source>
+        <translation>Bir tahsilatın durum sorgusuna yansıması için gereken en uzun süre.</translation>
+    </message>
+    <message>
+        <source>“Not found” is final</source>
+        <translation>“Bulunamadı” yanıtı kesindir</translation>
+    </message>
+    <message>
+        <source>After the inquiry delay, “not found” fails the payment and releases its reservation.</source>
+        <translation>Yansıma süresinden sonra gelen “bulunamadı” yanıtı ödemeyi başarısız sayar ve blokeyi kaldırır.</translation>
+    </message>
+    <message>
+        <source>Simultaneous calls</source>
+        <translation>Eşzamanlı istek sayısı</translation>
+    </message>
+    <message>
+        <source>Definite refusals</source>
+        <translation>Kesin ret kodları</translation>
+    </message>
+    <message>
+        <source>HTTP statuses that prove that nothing was charged, such as 400, 422.</source>
+        <translation>Tahsilat yapılmadığını kesinleştiren HTTP kodları. Örnek: 400, 422</translation>
+    </message>
+    <message>
+        <source>Settlement profile</source>
+        <translation>Mutabakat profili</translation>
+    </message>
+    <message>
+        <source>Cut-off time</source>
+        <translation>Gün sonu saati</translation>
+    </message>
+    <message>
+        <source>When the provider&apos;s day begins, such as 23:00.</source>
+        <translation>Sağlayıcıda yeni günün başladığı saat. Örnek: 23:00</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>For example Europe/Istanbul</source>
+        <translation>Örnek: Europe/Istanbul</translation>
+    </message>
+    <message>
+        <source>Watched folder</source>
+        <translation>İzlenen klasör</translation>
+    </message>
+    <message>
+        <source>A folder on the engine&apos;s computer. Its files are applied without approval.</source>
+        <translation>Motorun çalıştığı bilgisayardaki bir klasör. Buradaki dosyalar onaysız işlenir.</translation>
+    </message>
+    <message>
+        <source>Agreed fee, percent</source>
+        <translation>Komisyon oranı (%)</translation>
+    </message>
+    <message>
+        <source>Leave both fees empty to skip the fee check.</source>
+        <translation>Komisyon kontrolü istemiyorsanız iki alanı da boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Agreed fee, per charge</source>
+        <translation>İşlem başına komisyon</translation>
+    </message>
+    <message>
+        <source>Secret from the provider</source>
+        <translation>Sağlayıcının verdiği anahtar</translation>
+    </message>
+    <message>
+        <source>Leave empty to generate one.</source>
+        <translation>Otomatik oluşturulması için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Account type</source>
+        <translation>Hesap türü</translation>
+    </message>
+    <message>
+        <source>Account holder</source>
+        <translation>Hesap sahibi</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Opening balance</source>
+        <translation>Açılış bakiyesi</translation>
+    </message>
+    <message>
+        <source>A payment is declined if the account does not cover it.</source>
+        <translation>Bakiye yetersizse ödeme reddedilir.</translation>
+    </message>
+    <message>
+        <source>Login</source>
+        <translation>Kullanıcı adı</translation>
+    </message>
+    <message>
+        <source>Lower-case letters, digits, _ and dots.</source>
+        <translation>Küçük harf (a–z), rakam, _ ve nokta kullanın.</translation>
+    </message>
+    <message>
+        <source>Database login</source>
+        <translation>Veritabanı kullanıcısı</translation>
+    </message>
+    <message>
+        <source>It keeps its password and its other rights.</source>
+        <translation>Parolası ve diğer yetkileri değişmez.</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rol</translation>
+    </message>
+    <message>
+        <source>Existing database login</source>
+        <translation>Mevcut veritabanı kullanıcısı</translation>
+    </message>
+    <message>
+        <source>Linked to its login</source>
+        <translation>Kullanıcıyla eşleşiyor</translation>
+    </message>
+    <message>
+        <source>Added</source>
+        <translation>Eklenme tarihi</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Parola</translation>
+    </message>
+    <message>
+        <source>Current password</source>
+        <translation>Mevcut parola</translation>
+    </message>
+    <message>
+        <source>New password</source>
+        <translation>Yeni parola</translation>
+    </message>
+    <message>
+        <source>At least 12 characters. Spaces and any letters are allowed.</source>
+        <translation>En az 12 karakter. Boşluk ve Türkçe harf kullanılabilir.</translation>
+    </message>
+    <message>
+        <source>Repeat the new password</source>
+        <translation>Yeni parola (tekrar)</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Değer</translation>
+    </message>
+    <message>
+        <source>Only for this currency</source>
+        <translation>Yalnızca bu para birimi için</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Shown to the approver and kept with the request.</source>
+        <translation>Onaycıya gösterilir ve taleple birlikte saklanır.</translation>
+    </message>
+    <message>
+        <source>Workspace label</source>
+        <translation>Ortam etiketi</translation>
+    </message>
+    <message>
+        <source>Shown in every window and dialog.</source>
+        <translation>Tüm pencerelerde gösterilir.</translation>
+    </message>
+    <message>
+        <source>Merchant API port</source>
+        <translation>İşyeri API portu</translation>
+    </message>
+    <message>
+        <source>On 127.0.0.1. Enter 0 for any free port.</source>
+        <translation>127.0.0.1 üzerinde açılır. Herhangi bir boş port için 0 girin.</translation>
+    </message>
+    <message>
+        <source>Health and metrics port</source>
+        <translation>İzleme ve metrik portu</translation>
+    </message>
+    <message>
+        <source>This value is too large.</source>
+        <translation>Bu değer çok büyük.</translation>
+    </message>
+    <message>
+        <source>Enter a value from %1 to %2.</source>
+        <translation>%1 ile %2 arasında bir değer girin.</translation>
+    </message>
+    <message>
+        <source>Neither idempotency nor status inquiry</source>
+        <translation>Idempotency ve durum sorgusu yok</translation>
+    </message>
+    <message>
+        <source>Status inquiry</source>
+        <translation>Durum sorgusu</translation>
+    </message>
+    <message>
+        <source>Idempotency keys</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Idempotency keys and status inquiry</source>
+        <translation>Idempotency anahtarı ve durum sorgusu</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>Müşteri</translation>
+    </message>
+    <message>
+        <source>Simulated bank (moves no real money)</source>
+        <translation>Banka simülatörü (gerçek para hareketi yok)</translation>
+    </message>
+    <message>
+        <source>A provider at a URL</source>
+        <translation>Adresi bilinen bir sağlayıcı</translation>
+    </message>
+    <message>
+        <source>TEST: trials, no real money</source>
+        <translation>TEST: deneme ortamı</translation>
+    </message>
+    <message>
+        <source>PROD: real money</source>
+        <translation>PROD: canlı ortam</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>an account&apos;s status</comment>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>Mevcut</translation>
+    </message>
+    <message>
+        <source>Revoked</source>
+        <translation>İptal edildi</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Yeni</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Evet</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Hayır</translation>
+    </message>
+    <message>
+        <source>Enter a value.</source>
+        <translation>Bu alan zorunludur.</translation>
+    </message>
+    <message>
+        <source>The database does not know this setting. Update the console and the engines to one version.</source>
+        <translation>Veritabanı bu ayarı tanımıyor. Konsolu ve motorları aynı sürüme güncelleyin.</translation>
+    </message>
+    <message>
+        <source>Select one of the listed values.</source>
+        <translation>Listedeki değerlerden birini seçin.</translation>
+    </message>
+    <message>
+        <source>Enter an amount above zero, with at most 4 decimals.</source>
+        <translation>Sıfırdan büyük, en fazla 4 ondalık basamaklı bir tutar girin.</translation>
+    </message>
+    <message>
+        <source>Use at most 200 characters, on one line.</source>
+        <translation>Tek satırda en fazla 200 karakter girin.</translation>
+    </message>
+    <message>
+        <source>Use up to 63 of a–z, 0–9, _ and -, starting with a letter or a digit.</source>
+        <translation>Harf veya rakamla başlayın; a–z, 0–9, _ ve - ile en fazla 63 karakter girin.</translation>
+    </message>
+    <message>
+        <source>Use up to 63 of a–z, 0–9, _ and dots, starting with a letter. System names are reserved.</source>
+        <translation>Harfle başlayın; a–z, 0–9, _ ve nokta ile en fazla 63 karakter girin. Sistem adları kullanılamaz.</translation>
+    </message>
+    <message>
+        <source>This name is already in use.</source>
+        <translation>Bu ad zaten kullanılıyor.</translation>
+    </message>
+    <message>
+        <source>Enter an http:// or https:// URL without credentials or a query.</source>
+        <translation>Kullanıcı bilgisi ve sorgu parametresi içermeyen bir http:// veya https:// adresi girin.</translation>
+    </message>
+    <message>
+        <source>Enter the whole http:// or https:// URL, in ASCII and without credentials.</source>
+        <translation>http:// veya https:// adresinin tamamını, Türkçe karakter ve kullanıcı bilgisi olmadan girin.</translation>
+    </message>
+    <message>
+        <source>This is a private address. Allow private addresses if that is intended.</source>
+        <translation>Bu bir iç ağ adresi. Kullanmak için iç ağ adreslerine izin verin.</translation>
+    </message>
+    <message>
+        <source>List HTTP statuses from 400 to 499, except 408, 409, 425 and 429.</source>
+        <translation>400–499 arasındaki HTTP kodlarını girin (408, 409, 425 ve 429 hariç).</translation>
+    </message>
+    <message>
+        <source>Enter a time such as 23:00.</source>
+        <translation>Saati 23:00 biçiminde girin.</translation>
+    </message>
+    <message>
+        <source>Enter a time zone such as Europe/Istanbul.</source>
+        <translation>Europe/Istanbul gibi bir saat dilimi girin.</translation>
+    </message>
+    <message>
+        <source>Enter an absolute path that no other provider uses.</source>
+        <translation>Başka bir sağlayıcının kullanmadığı bir klasörün tam yolunu girin.</translation>
+    </message>
+    <message>
+        <source>Select a currency.</source>
+        <translation>Para birimi seçin.</translation>
+    </message>
+    <message>
+        <source>There is no open customer or merchant account with this number.</source>
+        <translation>Bu numarayla açık bir müşteri veya işyeri hesabı yok.</translation>
+    </message>
+    <message>
+        <source>This is the merchant&apos;s default account. Choose another default account first.</source>
+        <translation>Bu, işyerinin varsayılan hesabı. Önce varsayılan hesabı değiştirin.</translation>
+    </message>
+    <message>
+        <source>The account still has a balance, a reservation or an open refund.</source>
+        <translation>Hesapta bakiye, bloke veya sonuçlanmamış iade var.</translation>
+    </message>
+    <message>
+        <source>There is no provider with this name.</source>
+        <translation>Bu adla bir sağlayıcı yok.</translation>
+    </message>
+    <message>
+        <source>There is no settlement profile with this name.</source>
+        <translation>Bu adla bir mutabakat profili yok.</translation>
+    </message>
+    <message>
+        <source>No previous API key is still valid.</source>
+        <translation>Geçerliliği süren eski API anahtarı yok.</translation>
+    </message>
+    <message>
+        <source>This merchant has no webhook.</source>
+        <translation>Bu işyerinin webhook tanımı yok.</translation>
+    </message>
+    <message>
+        <source>This merchant already has a webhook.</source>
+        <translation>Bu işyerinin zaten bir webhook tanımı var.</translation>
+    </message>
+    <message>
+        <source>The database has no login with this name.</source>
+        <translation>Veritabanında bu adla bir kullanıcı yok.</translation>
+    </message>
+    <message>
+        <source>This login has administrative rights or belongs to a service. Use a personal login.</source>
+        <translation>Bu kullanıcı yönetici yetkisine sahip veya bir servis kullanıcısı. Kişisel bir kullanıcı girin.</translation>
+    </message>
+    <message>
+        <source>Tekil does not manage this login&apos;s password. Ask your database administrator.</source>
+        <translation>Bu kullanıcının parolasını Tekil yönetmiyor. Veritabanı yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>Enter a secret of 16 to 1,024 characters.</source>
+        <translation>16–1.024 karakterlik bir anahtar girin.</translation>
+    </message>
+    <message>
+        <source>h</source>
+        <comment>hours</comment>
+        <translation>sa</translation>
+    </message>
+    <message>
+        <source>min</source>
+        <comment>minutes</comment>
+        <translation>dk</translation>
+    </message>
+    <message>
+        <source>s</source>
+        <comment>seconds</comment>
+        <translation>sn</translation>
+    </message>
+    <message>
+        <source>ms</source>
+        <comment>milliseconds</comment>
+        <translation>ms</translation>
+    </message>
+</context>
+<context>
+    <name>SetupNouns</name>
+    <message>
+        <source>Merchants</source>
+        <translation>İşyerleri</translation>
+    </message>
+    <message>
+        <source>No merchants.</source>
+        <translation>Tanımlı işyeri yok.</translation>
+    </message>
+    <message>
+        <source>Add a provider and open an account first, then add a merchant.</source>
+        <translation>İşyeri eklemeden önce bir sağlayıcı tanımlayın ve hesap açın.</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>Ekle…</translation>
+    </message>
+    <message>
+        <source>The merchant gets an API key, which is shown once.</source>
+        <translation>İşyerinin API anahtarı yalnızca bir kez gösterilir.</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Düzenle…</translation>
+    </message>
+    <message>
+        <source>Rotate API key…</source>
+        <translation>API anahtarını yenile…</translation>
+    </message>
+    <message>
+        <source>The new key is shown once. If the current key has leaked, revoke all keys first.</source>
+        <translation>Yeni anahtar yalnızca bir kez gösterilir. Mevcut anahtar sızdıysa önce tüm anahtarları iptal edin.</translation>
+    </message>
+    <message>
+        <source>Revoke previous keys…</source>
+        <translation>Eski anahtarları iptal et…</translation>
+    </message>
+    <message>
+        <source>Only the newest API key will work.</source>
+        <translation>Yalnızca en yeni API anahtarı geçerli kalır.</translation>
+    </message>
+    <message>
+        <source>Revoke all keys…</source>
+        <translation>Tüm anahtarları iptal et…</translation>
+    </message>
+    <message>
+        <source>The merchant cannot send requests until a new API key is approved.</source>
+        <translation>Yeni API anahtarı onaylanana kadar işyeri istek gönderemez.</translation>
+    </message>
+    <message>
+        <source>Grant account…</source>
+        <translation>Hesap yetkisi ver…</translation>
+    </message>
+    <message>
+        <source>The merchant will be able to debit this account.</source>
+        <translation>İşyeri bu hesabı borçlandırabilecek.</translation>
+    </message>
+    <message>
+        <source>Revoke account…</source>
+        <translation>Hesap yetkisini kaldır…</translation>
+    </message>
+    <message>
+        <source>The merchant will no longer be able to debit this account.</source>
+        <translation>İşyeri artık bu hesabı borçlandıramayacak.</translation>
+    </message>
+    <message>
+        <source>Disable…</source>
+        <translation>Devre dışı bırak…</translation>
+    </message>
+    <message>
+        <source>The merchant&apos;s requests are refused. Open payments continue. Enabling it again needs approval.</source>
+        <translation>İşyerinin istekleri reddedilir; açık ödemeler devam eder. Yeniden etkinleştirmek onay gerektirir.</translation>
+    </message>
+    <message>
+        <source>Enable…</source>
+        <translation>Etkinleştir…</translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <translation>Sağlayıcılar</translation>
+    </message>
+    <message>
+        <source>No providers.</source>
+        <translation>Tanımlı sağlayıcı yok.</translation>
+    </message>
+    <message>
+        <source>Add the bank or payment service that charges your customers.</source>
+        <translation>Tahsilatlarınızı yapan bankayı veya ödeme kuruluşunu ekleyin.</translation>
+    </message>
+    <message>
+        <source>Engines use the new settings without a restart.</source>
+        <translation>Yeni ayarlar için motorları yeniden başlatmak gerekmez.</translation>
+    </message>
+    <message>
+        <source>Settlement…</source>
+        <translation>Mutabakat…</translation>
+    </message>
+    <message>
+        <source>How this provider&apos;s settlement files are read and checked.</source>
+        <translation>Sağlayıcının mutabakat dosyaları için okuma ve kontrol ayarları.</translation>
+    </message>
+    <message>
+        <source>Rotate event secret…</source>
+        <translation>Bildirim anahtarını yenile…</translation>
+    </message>
+    <message>
+        <source>The provider signs its events with this secret.</source>
+        <translation>Sağlayıcı bildirimlerini bu anahtarla imzalar.</translation>
+    </message>
+    <message>
+        <source>New payments are refused. Refunds and status inquiries continue. Enabling it again needs approval.</source>
+        <translation>Yeni ödemeler reddedilir; iadeler ve durum sorguları devam eder. Yeniden etkinleştirmek onay gerektirir.</translation>
+    </message>
+    <message>
+        <source>Accounts</source>
+        <translation>Hesaplar</translation>
+    </message>
+    <message>
+        <source>No accounts.</source>
+        <translation>Hesap yok.</translation>
+    </message>
+    <message>
+        <source>Open an account, then add funds to it.</source>
+        <translation>Bir hesap açın ve bakiye yükleyin.</translation>
+    </message>
+    <message>
+        <source>Open account…</source>
+        <translation>Hesap aç…</translation>
+    </message>
+    <message>
+        <source>The account starts with a zero balance.</source>
+        <translation>Hesap sıfır bakiyeyle açılır.</translation>
+    </message>
+    <message>
+        <source>Add funds…</source>
+        <translation>Bakiye yükle…</translation>
+    </message>
+    <message>
+        <source>Credits this account and debits the funding account.</source>
+        <translation>Bu hesaba alacak, fonlama hesabına borç kaydedilir.</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>Adını değiştir…</translation>
+    </message>
+    <message>
+        <source>Close account…</source>
+        <translation>Hesabı kapat…</translation>
+    </message>
+    <message>
+        <source>The account must be empty, and cannot be reopened. Later credits go to the suspense account.</source>
+        <translation>Bakiye sıfır olmalıdır; kapanan hesap yeniden açılamaz. Sonradan gelen tutarlar askı hesabına aktarılır.</translation>
+    </message>
+    <message>
+        <source>Operators</source>
+        <translation>Operatörler</translation>
+    </message>
+    <message>
+        <source>No operators.</source>
+        <translation>Tanımlı operatör yok.</translation>
+    </message>
+    <message>
+        <source>Ask the operator to change the password after signing in.</source>
+        <translation>Operatörden ilk girişte parolasını değiştirmesini isteyin.</translation>
+    </message>
+    <message>
+        <source>Add existing login…</source>
+        <translation>Mevcut kullanıcıyı ekle…</translation>
+    </message>
+    <message>
+        <source>For a login that PostgreSQL already has, such as an LDAP or certificate user.</source>
+        <translation>LDAP veya sertifika kullanıcısı gibi, PostgreSQL&apos;de zaten tanımlı kullanıcılar içindir.</translation>
+    </message>
+    <message>
+        <source>Change role…</source>
+        <translation>Rolü değiştir…</translation>
+    </message>
+    <message>
+        <source>Reset password…</source>
+        <translation>Parolayı sıfırla…</translation>
+    </message>
+    <message>
+        <source>Approval also ends the operator&apos;s sessions.</source>
+        <translation>Onayla birlikte operatörün açık oturumları da kapatılır.</translation>
+    </message>
+    <message>
+        <source>The operator loses all access. The audit log keeps their actions.</source>
+        <translation>Operatörün tüm erişimi kaldırılır. Geçmiş işlemleri denetim kaydında kalır.</translation>
+    </message>
+    <message>
+        <source>Limits</source>
+        <translation>Limitler</translation>
+    </message>
+    <message>
+        <source>No limits.</source>
+        <translation>Tanımlı limit yok.</translation>
+    </message>
+    <message>
+        <source>Change limit…</source>
+        <translation>Limiti değiştir…</translation>
+    </message>
+    <message>
+        <source>Webhooks</source>
+        <translation>Webhook&apos;lar</translation>
+    </message>
+    <message>
+        <source>No webhooks.</source>
+        <translation>Tanımlı webhook yok.</translation>
+    </message>
+    <message>
+        <source>Add one to notify a merchant of its payments and refunds.</source>
+        <translation>Ödeme ve iadeleri işyerine bildirmek için webhook ekleyin.</translation>
+    </message>
+    <message>
+        <source>The signing secret is shown once.</source>
+        <translation>İmza anahtarı yalnızca bir kez gösterilir.</translation>
+    </message>
+    <message>
+        <source>Rotate signing secret…</source>
+        <translation>İmza anahtarını yenile…</translation>
+    </message>
+    <message>
+        <source>During the overlap, each webhook carries both signatures.</source>
+        <translation>Geçiş süresince bildirimler iki anahtarla da imzalanır.</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Kaldır…</translation>
+    </message>
+    <message>
+        <source>Undelivered events are discarded.</source>
+        <translation>İletilmemiş bildirimler silinir.</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Disabled</source>
+        <translation>Devre dışı</translation>
+    </message>
+    <message>
+        <source>No API key</source>
+        <translation>API anahtarı yok</translation>
+    </message>
+    <message>
+        <source>Change pending</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktif</translation>
+    </message>
+</context>
+<context>
     <name>SignedExport</name>
     <message>
         <source>This period has no sealed entries. A running engine seals new entries within seconds.</source>
@@ -7165,6 +8178,25 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::CopyBox</name>
+    <message>
+        <source>Use %1 to %2 characters.</source>
+        <translation>%1–%2 karakter girin.</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopyala</translation>
+    </message>
+    <message>
+        <source>Copy: %1</source>
+        <translation>Kopyala: %1</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Kopyalandı</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::CountTabs</name>
     <message numerus="yes">
         <source>%1, %n</source>
@@ -7317,6 +8349,109 @@
         <translation>
             <numerusform>%n sonuç</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::FirstRunPage</name>
+    <message>
+        <source>This workspace already has operators.</source>
+        <translation>Bu çalışma alanında zaten operatör var.</translation>
+    </message>
+    <message>
+        <source>Go back and sign in.</source>
+        <translation>Geri dönüp oturum açın.</translation>
+    </message>
+    <message>
+        <source>Could not save the setup.</source>
+        <translation>Kurulum kaydedilemedi.</translation>
+    </message>
+    <message>
+        <source>Set up this workspace</source>
+        <translation>Çalışma alanı kurulumu</translation>
+    </message>
+    <message>
+        <source>A workspace is a database and a payment engine on this computer. Five steps lead to a first payment.</source>
+        <translation>Çalışma alanı, bu bilgisayarda çalışan bir veritabanı ve ödeme motorudur. Beş adımda ilk ödemenizi yapabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Add the first operators</source>
+        <translation>İlk operatörleri ekleyin</translation>
+    </message>
+    <message>
+        <source>An admin requests setup changes, and finance approves them and all money movements. Large amounts, and requests from finance, need a second finance operator.</source>
+        <translation>Tanım değişikliklerini yönetici talep eder; bunları ve para hareketlerini finans onaylar. Yüksek tutarlar ve finansın kendi talepleri için ikinci bir finans operatörü gerekir.</translation>
+    </message>
+    <message>
+        <source>Add a provider</source>
+        <translation>Sağlayıcı ekleyin</translation>
+    </message>
+    <message>
+        <source>The provider charges the customer. The simulated bank runs in this console and accepts every payment.</source>
+        <translation>Müşteriden tahsilatı sağlayıcı yapar. Banka simülatörü bu konsolda çalışır ve her ödemeyi kabul eder.</translation>
+    </message>
+    <message>
+        <source>Add a merchant and an account</source>
+        <translation>İşyeri ve hesap ekleyin</translation>
+    </message>
+    <message>
+        <source>The merchant sends payments with its API key. They are debited from this customer account.</source>
+        <translation>İşyeri ödemeleri API anahtarıyla gönderir. Tutarlar bu müşteri hesabından düşülür.</translation>
+    </message>
+    <message>
+        <source>The workspace is ready</source>
+        <translation>Çalışma alanı hazır</translation>
+    </message>
+    <message>
+        <source>Copy the passwords and keys below now. They are not stored and cannot be shown again.</source>
+        <translation>Aşağıdaki parola ve anahtarları şimdi kopyalayın. Bunlar saklanmaz ve tekrar gösterilemez.</translation>
+    </message>
+    <message>
+        <source>Tekil · step %1 of %2</source>
+        <translation>Tekil · adım %1/%2</translation>
+    </message>
+    <message>
+        <source>Admin</source>
+        <translation>Yönetici</translation>
+    </message>
+    <message>
+        <source>Finance</source>
+        <translation>Finans</translation>
+    </message>
+    <message>
+        <source>Second finance operator (recommended)</source>
+        <translation>İkinci finans operatörü (önerilir)</translation>
+    </message>
+    <message>
+        <source>Operations (optional)</source>
+        <translation>Operasyon (isteğe bağlı)</translation>
+    </message>
+    <message>
+        <source>The merchant&apos;s name: lower-case letters, digits, _ and -.</source>
+        <translation>İşyerinin adı: küçük harf (a–z), rakam, _ ve - kullanın.</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Geri</translation>
+    </message>
+    <message>
+        <source>Sign in elsewhere</source>
+        <translation>Başka veritabanına bağlan</translation>
+    </message>
+    <message>
+        <source>Finish with operators only</source>
+        <translation>Yalnızca operatörlerle bitir</translation>
+    </message>
+    <message>
+        <source>Go to sign-in</source>
+        <translation>Oturum açmaya geç</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Oluştur</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>İleri</translation>
     </message>
 </context>
 <context>
@@ -7519,6 +8654,14 @@
         <source>Database traffic is not encrypted. Connect with sslmode=verify-full.</source>
         <translation>Veritabanı trafiği şifrelenmiyor. sslmode=verify-full ile bağlanın.</translation>
     </message>
+    <message>
+        <source>Change password…</source>
+        <translation>Parolayı değiştir…</translation>
+    </message>
+    <message>
+        <source>Workspace settings…</source>
+        <translation>Çalışma alanı ayarları…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::NewsBand</name>
@@ -7535,6 +8678,33 @@
         <translation>
             <numerusform>Kapat (%n bildirim daha)</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::PasswordDialog</name>
+    <message>
+        <source>Change password</source>
+        <translation>Parolayı değiştir</translation>
+    </message>
+    <message>
+        <source>You are then signed out, and sign in with the new password.</source>
+        <translation>Oturumunuz kapanacak; yeni parolanızla tekrar giriş yapın.</translation>
+    </message>
+    <message>
+        <source>The two passwords differ.</source>
+        <translation>Parolalar eşleşmiyor.</translation>
+    </message>
+    <message>
+        <source>This password is wrong.</source>
+        <translation>Parola hatalı.</translation>
+    </message>
+    <message>
+        <source>Could not check the current password.</source>
+        <translation>Mevcut parola doğrulanamadı.</translation>
+    </message>
+    <message>
+        <source>Sign out, then try the new password and the old one.</source>
+        <translation>Oturumu kapatın; önce yeni, sonra eski parolayı deneyin.</translation>
     </message>
 </context>
 <context>
@@ -7658,6 +8828,45 @@
     <message>
         <source>no response for 8 s</source>
         <translation>8 saniyedir yanıt yok</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::SetupForm</name>
+    <message>
+        <source>This value is too large.</source>
+        <translation>Bu değer çok büyük.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number.</source>
+        <translation>Tam sayı girin.</translation>
+    </message>
+    <message>
+        <source>Enter a number such as %1.</source>
+        <translation>%1 biçiminde bir sayı girin.</translation>
+    </message>
+    <message>
+        <source>Select a value.</source>
+        <translation>Seçim yapın.</translation>
+    </message>
+    <message>
+        <source>Enter a value.</source>
+        <translation>Bu alan zorunludur.</translation>
+    </message>
+    <message>
+        <source>Enter an amount above zero.</source>
+        <translation>Sıfırdan büyük bir tutar girin.</translation>
+    </message>
+    <message>
+        <source>%1 has no decimals.</source>
+        <translation>%1 tutarlarında ondalık kullanılmaz.</translation>
+    </message>
+    <message>
+        <source>%1 has %2 decimals.</source>
+        <translation>%1 için en fazla %2 ondalık basamak girin.</translation>
+    </message>
+    <message>
+        <source>%1: unit</source>
+        <translation>%1: birim</translation>
     </message>
 </context>
 <context>
@@ -7873,10 +9082,6 @@
         <translation>Kullanıcınız ve rolünüz PostgreSQL&apos;de tanımlıdır. Konsol parolanızı kaydetmez.</translation>
     </message>
     <message>
-        <source>The workspace owner adds operators with tekild admin operator add.</source>
-        <translation>Operatörleri çalışma alanının sahibi tekild admin operator add komutuyla ekler.</translation>
-    </message>
-    <message>
         <source>This computer&apos;s owner can bypass dual approval. Use a database server to enforce it.</source>
         <translation>Bu bilgisayarın sahibi çift onayı atlayabilir. Çift onayı zorunlu kılmak için veritabanı sunucusu kullanın.</translation>
     </message>
@@ -8028,6 +9233,22 @@
         <source>/.pgpass</source>
         <translation>~/.pgpass için boş bırakın</translation>
     </message>
+    <message>
+        <source>This workspace has no operators yet.</source>
+        <translation>Bu çalışma alanında henüz operatör yok.</translation>
+    </message>
+    <message>
+        <source>An admin adds operators and resets passwords on the Setup page.</source>
+        <translation>Operatör ekleme ve parola sıfırlama için yöneticinize başvurun.</translation>
+    </message>
+    <message>
+        <source>Set up this workspace…</source>
+        <translation>Kuruluma başla…</translation>
+    </message>
+    <message>
+        <source>Workspace settings…</source>
+        <translation>Çalışma alanı ayarları…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::StandingBand</name>
@@ -8125,6 +9346,49 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::TestPaymentStep</name>
+    <message>
+        <source>The engine did not respond. Sending again is safe.</source>
+        <translation>Motor yanıt vermedi. Güvenle yeniden gönderebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Payment completed. Sign in to find it under Payments.</source>
+        <translation>Ödeme tamamlandı. Oturum açınca Ödemeler sayfasında görebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The outcome is not known yet. Sign in to follow it under Payments.</source>
+        <translation>Sonuç henüz belli değil. Oturum açıp Ödemeler sayfasından izleyin.</translation>
+    </message>
+    <message>
+        <source>The payment was declined.</source>
+        <translation>Ödeme reddedildi.</translation>
+    </message>
+    <message>
+        <source>The payment was refused with HTTP status %1.</source>
+        <translation>İstek HTTP %1 koduyla reddedildi.</translation>
+    </message>
+    <message>
+        <source>Password of %1</source>
+        <translation>%1 parolası</translation>
+    </message>
+    <message>
+        <source>The merchant&apos;s API key</source>
+        <translation>İşyerinin API anahtarı</translation>
+    </message>
+    <message>
+        <source>A test payment. Repeating it never charges twice.</source>
+        <translation>Deneme ödemesi. Tekrarlansa da mükerrer tahsilat olmaz.</translation>
+    </message>
+    <message>
+        <source>Send the test payment</source>
+        <translation>Deneme ödemesini gönder</translation>
+    </message>
+    <message>
+        <source>Charge 10 %1 through the provider</source>
+        <translation>Sağlayıcı üzerinden 10 %1 tahsil et</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::Timeline</name>
     <message>
         <source>Timeline</source>
@@ -8206,6 +9470,44 @@
     <message>
         <source>Save view</source>
         <translation>Görünümü kaydet</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::WorkspaceDialog</name>
+    <message>
+        <source>Workspace settings</source>
+        <translation>Çalışma alanı ayarları</translation>
+    </message>
+    <message>
+        <source>A running demo uses new ports from its next start.</source>
+        <translation>Yeni portlar demo yeniden başlatılınca geçerli olur.</translation>
+    </message>
+    <message>
+        <source>A new port restarts the engine. A new label appears at the next sign-in.</source>
+        <translation>Port değişirse motor yeniden başlar. Yeni etiket bir sonraki oturumda görünür.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Kaydet</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::WorkspaceForm</name>
+    <message>
+        <source>Enter a port from 0 to 65535.</source>
+        <translation>0 ile 65535 arasında bir port girin.</translation>
+    </message>
+    <message>
+        <source>The two ports must differ.</source>
+        <translation>İki port birbirinden farklı olmalıdır.</translation>
+    </message>
+    <message>
+        <source>Could not save the settings.</source>
+        <translation>Ayarlar kaydedilemedi.</translation>
+    </message>
+    <message>
+        <source>The engine could not start. If a port is in use, enter another one.</source>
+        <translation>Motor başlatılamadı. Port kullanımdaysa başka bir port girin.</translation>
     </message>
 </context>
 <context>
@@ -11918,6 +13220,134 @@
     <message>
         <source>Reports</source>
         <translation>Raporlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::setup::SetupDetail</name>
+    <message>
+        <source>Nothing selected.</source>
+        <translation>Kayıt seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select a row to see its settings.</source>
+        <translation>Ayarlarını görmek için bir satır seçin.</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>Show pending request</source>
+        <translation>Bekleyen talebi göster</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::setup::SetupDialog</name>
+    <message>
+        <source>Takes effect after a finance operator other than you approves it.</source>
+        <translation>Sizin dışınızda bir finans operatörü onaylayınca geçerli olur.</translation>
+    </message>
+    <message>
+        <source>Takes effect immediately.</source>
+        <translation>Hemen geçerli olur.</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>Onaya gönder</translation>
+    </message>
+    <message>
+        <source>Current: %1</source>
+        <translation>Mevcut: %1</translation>
+    </message>
+    <message>
+        <source>In whole units of the currency.</source>
+        <translation>Kuruşsuz tutar olarak girin.</translation>
+    </message>
+    <message>
+        <source>Unit: %1.</source>
+        <translation>Birim: %1.</translation>
+    </message>
+    <message>
+        <source>In hours.</source>
+        <translation>Saat olarak girin.</translation>
+    </message>
+    <message>
+        <source>In seconds.</source>
+        <translation>Saniye olarak girin.</translation>
+    </message>
+    <message>
+        <source>Leave empty for no limit.</source>
+        <translation>Limit istemiyorsanız boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Could not load the choices.</source>
+        <translation>Seçenekler yüklenemedi.</translation>
+    </message>
+    <message>
+        <source>Close this form and open it again.</source>
+        <translation>Formu kapatıp yeniden açın.</translation>
+    </message>
+    <message>
+        <source>Approval requested</source>
+        <translation>Onaya gönderildi</translation>
+    </message>
+    <message>
+        <source>Copy this now: it cannot be shown again. It starts to work when the request is approved.</source>
+        <translation>Şimdi kopyalayın; tekrar gösterilemez. Talep onaylanınca geçerli olur.</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Tamam</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::setup::SetupPage</name>
+    <message>
+        <source>Setup</source>
+        <translation>Tanımlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::setup::SetupPanel</name>
+    <message>
+        <source>Nothing matches “%1”.</source>
+        <translation>“%1” ile eşleşen kayıt yok.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>Account number or holder</source>
+        <translation>Hesap numarası veya sahibi</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Ad</translation>
+    </message>
+    <message>
+        <source>Only admin and finance operators change the setup.</source>
+        <translation>Tanımları yalnızca yönetici ve finans operatörleri değiştirebilir.</translation>
+    </message>
+    <message>
+        <source>Not connected.</source>
+        <translation>Bağlantı yok.</translation>
+    </message>
+    <message>
+        <source>Approval requested.</source>
+        <translation>Onaya gönderildi.</translation>
+    </message>
+    <message>
+        <source>Follow it under Approvals.</source>
+        <translation>Talebi Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Account %1 opened.</source>
+        <translation>%1 numaralı hesap açıldı.</translation>
+    </message>
+    <message>
+        <source>Change saved.</source>
+        <translation>Değişiklik kaydedildi.</translation>
     </message>
 </context>
 </TS>

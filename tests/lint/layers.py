@@ -58,6 +58,8 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
         return target == folder or target.startswith(("core/", "ui/"))
     if target in ("tests/support", folder):
         return True
+    if path.startswith("tests/ui/first_run/") and target == "app/console":
+        return True
     if folder == "tests/support":
         return target in ("core/base", "core/process") or path.startswith("tests/support/ui_") and target.startswith("ui/") \
             or path.startswith("tests/support/template/") and target in ("core/db", "core/workspace")

@@ -12,6 +12,7 @@
 #include "ui/reconciliation/reconciliation_page.h"
 #include "ui/recovery/unknown_page.h"
 #include "ui/reports/reports_page.h"
+#include "ui/setup/setup_page.h"
 
 namespace tekil::ui {
 
@@ -27,7 +28,8 @@ QVector<MakePage> allPages()
             pageMaker<engine::EnginesPage>(),
             pageMaker<metrics::MetricsPage>(),
             pageMaker<reports::ReportsPage>(),
-            audit::makeAuditPage};
+            audit::makeAuditPage,
+            pageMaker<setup::SetupPage>()};
 }
 
 } // namespace tekil::ui

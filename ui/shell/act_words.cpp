@@ -1,6 +1,7 @@
 // The database gives codes and facts; the window owns the sentences, and each says what to do.
 #include "ui/shell/act_words.h"
 
+#include "ui/shell/setup/setup_fields.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -171,6 +172,8 @@ RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
     const QString by = facts.value(u"by"_s).toString();
     if (code == u"taken_by_other"_s && !by.isEmpty())
         return {Words::tr("Assigned to %1.", "a person").arg(by), Words::tr("Ask %1 to reassign it.").arg(by)};
+    if (const QString problem = setupProblemText(facts); !problem.isEmpty())
+        return {problem, {}};
     if (const Refusal* known = refusalOf(code))
         return {translated(known->sentence), translated(known->whatToDo)};
     return {Words::tr("The action was refused: %1.").arg(code), Words::tr("Nothing was changed.")};

@@ -4,12 +4,20 @@
 
 #include "core/base/demo_scenario.h"
 
+#include <QJsonArray>
+#include <QJsonObject>
 #include <QObject>
 #include <QString>
 
 #include <cstdint>
+#include <optional>
 
 namespace tekil::ui {
+
+struct WorkspaceSettings {
+    bool isProduction = false;
+    int port = 8080, adminPort = 9090; // 0: any free one
+};
 
 struct EngineStatus {
     enum class Phase : std::uint8_t {
@@ -33,6 +41,8 @@ struct EngineStatus {
     bool recovering = false;  // the end before was not in order: what was under way is taken up again
     std::int64_t recoveringPayments = 0; // under way at that end
     std::int64_t recoveringUnknown = 0;
+    std::optional<WorkspaceSettings> settings;
+    bool needsSetup = false; // the database has no operator
     std::uint64_t inFlight = 0;
     std::uint64_t requestsLastMinute = 0;
 };
@@ -50,8 +60,17 @@ public:
     // Stops taking work, ends or hands over what is in flight, leaves the workspace; ends with Stopped. Idempotent.
     virtual void drain() = 0;
 
+    // Stores them, and restarts the engine if it has failed or a port has changed. False if they cannot be stored.
+    virtual bool applySettings(const WorkspaceSettings& /*settings*/) { return false; }
+    // Calls tekil.first_setup as the workspace's owner; setupAnswered follows.
+    virtual void firstSetup(const QJsonArray& /*changes*/, bool /*onlyCheck*/) {}
+    // Sends one request to the merchant API; paymentAnswered follows.
+    virtual void sendPayment(const QString& /*apiKey*/, const QString& /*idempotencyKey*/, const QString& /*body*/) {}
+
 Q_SIGNALS:
     void changed();
+    void setupAnswered(const QJsonObject& answer); // only "message" if the database could not be asked
+    void paymentAnswered(int status, const QString& body); // status 0: no response
 };
 
 } // namespace tekil::ui

@@ -8,6 +8,8 @@
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
 #include "ui/shell/reading_order.h"
+#include "ui/shell/setup/first_run_page.h"
+#include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
 #include "ui/widgets/panels/rail.h"
@@ -72,7 +74,8 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
     connect(m_signIn, &SignInPage::signedIn, this, &MainWindow::enter);
     connect(m_signIn, &SignInPage::signOutWanted, this, &MainWindow::leave);
     if (engine)
-        connect(engine, &EmbeddedEngine::changed, this, &MainWindow::showStanding);
+        connect(engine, &EmbeddedEngine::changed, this, &MainWindow::onEngine);
+    connect(m_signIn, &SignInPage::setupWanted, this, &MainWindow::showFirstRun);
     connect(m_drop, &FileDrop::dropped, this, [this](const QStringList& paths) {
         lead(filePage()->id(), [paths](DeskPage* page) { page->takeFiles(paths); });
     });
@@ -107,6 +110,38 @@ void MainWindow::enterDemo()
         if (!m_session && !m_firstPage.isEmpty() && m_engine->status().phase == EngineStatus::Phase::Running)
             m_signIn->signInAsDemoUser(u"operations"_s);
     });
+}
+
+void MainWindow::onEngine()
+{
+    showStanding();
+    if (m_session)
+        return;
+    m_band->setEnvironment(m_signIn->place().environment);
+    markEnvironment(this, m_signIn->place().environment);
+    retitle();
+    if (m_offersFirstRun && m_engine->status().needsSetup)
+        showFirstRun();
+}
+
+void MainWindow::showFirstRun()
+{
+    m_offersFirstRun = false;
+    auto* page = new FirstRunPage(m_engine);
+    m_stack->addWidget(page);
+    m_stack->setCurrentWidget(page);
+    connect(page, &FirstRunPage::finished, this, [this, page](const QString& login) {
+        m_signIn->loginField()->setText(login);
+        m_stack->setCurrentWidget(m_signIn);
+        page->deleteLater();
+    });
+}
+
+void MainWindow::changePassword()
+{
+    auto* dialog = new PasswordDialog(m_session.get(), m_frame);
+    connect(dialog, &PasswordDialog::changed, this, &MainWindow::leave, Qt::QueuedConnection);
+    dialog->open();
 }
 
 void MainWindow::enter(Session* session)
@@ -161,6 +196,8 @@ QString MainWindow::landingPage() const
     const QString wanted = role == u"operations"_s ? u"unknown"_s
                            : role == u"finance"_s  ? u"approvals"_s
                            : role == u"support"_s  ? u"payments"_s
+                           : role == u"admin"_s    ? u"setup"_s
+                           : role == u"auditor"_s  ? u"audit"_s
                                                    : u"overview"_s;
     return page(wanted) ? wanted : m_pages.front()->id();
 }
@@ -535,7 +572,10 @@ void MainWindow::showPersonMenu(const QPoint& at)
     menu->addAction(tr("Sign in as another operator…"), this, &MainWindow::anotherWindowWanted);
     menu->addAction(tr("Lock"), QKeySequence(u"Ctrl+L"_s), this, &MainWindow::lock);
     fillLockMenu(menu->addMenu(tr("Lock when idle")));
+    menu->addAction(tr("Change password…"), this, &MainWindow::changePassword);
     menu->addAction(tr("Sign out"), this, &MainWindow::leave);
+    if (m_engine && m_signIn->place().name.isEmpty())
+        menu->addAction(tr("Workspace settings…"), this, [this] { (new WorkspaceDialog(m_engine, m_frame))->open(); });
     menu->addSeparator();
     menu->addAction(currentTheme() == Theme::Light ? tr("Dark theme") : tr("Light theme"),
                     QKeySequence(u"Ctrl+Shift+D"_s), this, [] { toggleTheme(); });

@@ -51,6 +51,7 @@ public:
     QString connectionText() const { return m_connectionText; }
     // Covers everything until the same person has given the password again; what is open stays open.
     void lock();
+    void changePassword();
     bool isLocked() const { return m_locked; }
     IdleWatch* idleWatch() const { return m_idle; }
     // Signs in as the demo's operations user once the engine runs, and opens the Overview.
@@ -74,6 +75,8 @@ private:
         friend bool operator==(const Step&, const Step&) = default;
     };
 
+    void onEngine();
+    void showFirstRun();
     void enter(Session* session);
     void makePage(int index);
     void begin();
@@ -112,6 +115,7 @@ private:
     QVector<MakePage> m_makers;
     QStackedWidget* m_stack;
     EnvironmentBand* m_band;
+    bool m_offersFirstRun = true; // by itself, once
     SignInPage* m_signIn;
     std::unique_ptr<Session> m_session;
     QPointer<QWidget> m_frame;

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/connections.h"
+#include "ui/shell/setup/workspace_form.h"
 #include "ui/shell/top_bar.h"
 #include "ui/widgets/panels/message_band.h"
 
@@ -343,11 +344,26 @@ void SignInPage::buildAside()
         paragraph(local ? tr("The database and the engine run on this computer while a window is open.")
                         : tr("PostgreSQL manages your login and role. The console does not save your password."));
         if (local)
-            paragraph(tr("The workspace owner adds operators with tekild admin operator add."));
+            paragraph(m_needsSetup ? tr("This workspace has no operators yet.")
+                                   : tr("An admin adds operators and resets passwords on the Setup page."));
     }
     if (m_engine && !m_elsewhere)
         paragraph(tr("This computer's owner can bypass dual approval. Use a database server to enforce it."));
+    if (m_isReady && !m_elsewhere && m_locked.isEmpty())
+        addWorkspaceButtons();
     m_aside->addStretch(1);
+}
+
+void SignInPage::addWorkspaceButtons()
+{
+    auto* button = new Button(m_needsSetup ? tr("Set up this workspace…") : tr("Workspace settings…"));
+    m_aside->addWidget(button, 0, Qt::AlignLeft);
+    connect(button, &Button::clicked, this, [this] {
+        if (m_needsSetup)
+            Q_EMIT setupWanted();
+        else
+            (new WorkspaceDialog(m_engine, this))->open();
+    });
 }
 
 void SignInPage::setLocked(const QString& login)
@@ -584,6 +600,16 @@ void SignInPage::onEngine()
     const EngineStatus status = m_engine->status();
     if (status.databaseReady)
         m_place.conninfo = status.conninfo;
+    if (status.settings && m_place.environment != Environment::Demo) {
+        m_place.environment = status.settings->isProduction ? Environment::Prod : Environment::Test;
+        m_tag->setEnvironment(m_place.environment);
+    }
+    if (const bool isReady = status.databaseReady && status.settings;
+        isReady != m_isReady || status.needsSetup != m_needsSetup) {
+        m_isReady = isReady;
+        m_needsSetup = status.needsSetup;
+        buildAside();
+    }
     const bool failed = status.phase == EngineStatus::Phase::Failed;
     const bool runs = status.phase == EngineStatus::Phase::Running || status.phase == EngineStatus::Phase::Joined;
     m_retry->setVisible(failed);

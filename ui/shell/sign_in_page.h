@@ -52,6 +52,7 @@ public:
 Q_SIGNALS:
     void signedIn(tekil::ui::Session* session); // the receiver owns it
     void signOutWanted();
+    void setupWanted();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -65,6 +66,7 @@ private:
     void buildSheet();
     QWidget* buildForm();
     void buildAside();
+    void addWorkspaceButtons();
     void addPeople(QVBoxLayout* column);
     QVector<DemoPerson> readPeople() const;
     void trySignIn();
@@ -94,6 +96,7 @@ private:
     QCheckBox* m_test;
     StateDot* m_dot;
     QString m_locked; // who may come back; empty: anybody may sign in
+    bool m_isReady = false, m_needsSetup = false; // of the workspace, as last shown
     bool m_elsewhere = false; // a connection is typed in
     QVector<DemoPerson> m_people;
 };

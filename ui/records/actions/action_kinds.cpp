@@ -181,12 +181,44 @@ ActionText changeLimit(const ActionFacts& f)
 {
     const bool isThreshold = !metricOfLimit(f.objectId).isEmpty();
     return {.name = Text::tr("Limit change"),
-            .effect = isThreshold ? Text::tr("Change the threshold of the alarm “%1”.").arg(f.object) : QString()};
+            .effect = isThreshold ? Text::tr("Change the threshold of the alarm “%1”.").arg(f.object)
+                                  : Text::tr("Change the limit “%1”.").arg(f.object)};
 }
 
-ActionText changeOperator(const ActionFacts&)
+ActionText setupChange(const QString& name, const ActionFacts& f)
 {
-    return {Text::tr("Operator change")};
+    const QString text = f.change.isEmpty() ? QString() : f.change + u": "_s + f.object;
+    return {.name = name, .effect = text, .summary = text};
+}
+
+ActionText changeOperator(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Operator change"), f);
+}
+
+ActionText changeMerchant(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Merchant change"), f);
+}
+
+ActionText changeProvider(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Provider change"), f);
+}
+
+ActionText changeWebhook(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Webhook change"), f);
+}
+
+ActionText changeAccount(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Account change"), f);
+}
+
+ActionText fundAccount(const ActionFacts& f)
+{
+    return {.name = Text::tr("Funding"), .effect = Text::tr("Add %1 to account %2.").arg(f.money, f.objectId)};
 }
 
 } // namespace
@@ -210,6 +242,11 @@ const QVector<ActionKind>& actionKinds()
         {u"apply_settlement"_s, File, false, applySettlement},
         {u"change_limit"_s, Limit, false, changeLimit},
         {u"change_operator"_s, Operator, false, changeOperator},
+        {u"change_merchant"_s, Setup, false, changeMerchant},
+        {u"change_provider"_s, Setup, false, changeProvider},
+        {u"change_webhook"_s, Setup, false, changeWebhook},
+        {u"change_account"_s, Setup, false, changeAccount},
+        {u"fund_account"_s, Setup, false, fundAccount},
     };
     return kinds;
 }

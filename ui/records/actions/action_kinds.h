@@ -6,13 +6,14 @@
 
 namespace tekil::ui::actions {
 
-enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Unknown };
+enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Setup, Unknown };
 
 // What an action's texts may mention. A caller fills in what it has.
 struct ActionFacts {
     QString money = {}, invoice = {}, merchant = {}, provider = {}, payer = {}, collection = {};
     QString objectId = {}, object = {}; // the object in words: "invoice 45733"
     QString caseKind = {};
+    QString change = {}; // of the setup, in words
 };
 
 struct ActionText {

@@ -32,6 +32,7 @@ struct RequestHead {
     QString invoice, merchant, provider; // of a payment
     std::int64_t accountId = 0, collectionAccountId = 0;
     std::int64_t paymentMinor = 0;
+    QJsonObject about; // of a setup change: {"change": "rotate_key", "name": "shop"}
     friend bool operator==(const RequestHead&, const RequestHead&) = default;
 };
 

@@ -1,6 +1,7 @@
 // Every kind, state, reason and event that rows can hold has words; one that is not known is shown as it is written.
 #include "ui/records/actions/action_words.h"
 
+#include "ui/records/actions/setup_text.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
@@ -44,7 +45,11 @@ QString invoiceOr(const RequestHead& head)
         return Words::tr("suggested match %1").arg(head.objectId.section(u'-', 1));
     if (const QString metric = metricOfLimit(head.objectId); object == ActionObject::Limit && !metric.isEmpty())
         return metricTitle(metric);
-    return head.objectId;
+    if (object == ActionObject::Limit)
+        return limitTitle(head.objectId);
+    if (head.kind.endsWith(u"_account"_s))
+        return Words::tr("account %1").arg(head.objectId);
+    return head.about[u"name"_s].toString(head.objectId);
 }
 
 ActionFacts factsOf(const RequestHead& head)
@@ -56,7 +61,8 @@ ActionFacts factsOf(const RequestHead& head)
             .payer = QString::number(head.accountId),
             .collection = QString::number(head.collectionAccountId),
             .objectId = head.objectId,
-            .object = invoiceOr(head)};
+            .object = invoiceOr(head),
+            .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString())};
 }
 
 } // namespace
@@ -233,6 +239,8 @@ QString reasonWord(const QString& code)
         return Words::tr("File validated and reviewed");
     if (code == u"investigated"_s)
         return Words::tr("Investigated");
+    if (code == u"setup"_s)
+        return Words::tr("Setup change");
     if (code == u"policy"_s)
         return Words::tr("Policy change");
     if (code == u"left"_s)
@@ -296,6 +304,9 @@ QString warningWords(const QString& code)
             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
     if (code == u"uses_suspense"_s)
         return Words::tr("Suspense is used because the account is unknown, closed or short of funds.");
+    if (code == u"requester_knows_password"_s)
+        return Words::tr(
+            "The requester knows this password and could sign in with it. Confirm with the operator first.");
     if (code == u"few_deciders"_s)
         return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)

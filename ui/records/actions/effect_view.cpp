@@ -5,8 +5,8 @@
 #include "core/base/currency.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/provider_evidence.h"
+#include "ui/records/actions/setup_text.h"
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/text/metric_text.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -67,13 +67,15 @@ public:
             settlementRows();
         else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
             matchRows();
+        else if (m_head.kind.startsWith(u"change_"_s))
+            m_view.changes = setupRows(m_effect);
         else
             plainRows();
         accountRows();
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
-        m_view.warnings << evidenceLines(m_effect);
+        m_view.warnings << evidenceLines(m_effect) << setupNotes(m_effect);
         return m_view;
     }
 
@@ -123,6 +125,8 @@ private:
             return Words::tr("collection");
         if (purpose == u"clearing"_s)
             return Words::tr("clearing");
+        if (purpose == u"funding"_s)
+            return Words::tr("funding");
         if (purpose == u"suspense"_s)
             return Words::tr("suspense");
         if (purpose == u"loss"_s)
@@ -262,14 +266,6 @@ private:
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
-        if (const QString metric = metricOfLimit(after.value(u"limitId"_s).toString()); !metric.isEmpty()) {
-            const auto text = [&metric](const QJsonValue& value) {
-                return thresholdText(metric, value.isDouble() ? std::optional(int64Of(value)) : std::nullopt);
-            };
-            m_view.changes << ChangeRow{metricTitle(metric),
-                                        {text(before.value(u"value"_s)), text(after.value(u"value"_s))}};
-            return;
-        }
         for (auto one = after.begin(); one != after.end(); ++one)
             m_view.changes << ChangeRow{plainWord(one.key()),
                                         {plainWord(before.value(one.key()).toVariant().toString()),

@@ -69,7 +69,7 @@ RequestHead headOf(const Row& row)
     head.version = static_cast<int>(row.int64(4));
     head.effectHash = row.text(5);
     head.objectVersion = row.int64(6);
-    if (!row.isNull(7) && !row.isNull(8))
+    if (!row.isNull(7) && !row.isNull(8) && head.kind != u"change_limit"_s) // a limit is not in minor units
         head.amount = Amount{row.int64(7), static_cast<int>(row.int64(9)), row.text(8)};
     head.maker = row.text(10);
     head.isMine = !row.isNull(11) && row.boolean(11);
@@ -85,6 +85,7 @@ RequestHead headOf(const Row& row)
     head.accountId = row.int64Or(21, 0);
     head.collectionAccountId = row.int64Or(22, 0);
     head.paymentMinor = row.int64Or(23, 0);
+    head.about = objectOf(row.text(24));
     return head;
 }
 
@@ -98,8 +99,8 @@ RequestLists listsOf(const Answer& answer)
     for (const Row& row : answer.rows.at(2)) {
         RequestRecord ended;
         ended.head = headOf(row);
-        ended.code = row.text(24);
-        lists.news << RequestNews{ended, row.int64(25)};
+        ended.code = row.text(25);
+        lists.news << RequestNews{ended, row.int64(26)};
     }
     return lists;
 }
@@ -127,16 +128,16 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
     const Row& row = answer.rows.at(0).front();
     RequestRecord record;
     record.head = headOf(row);
-    record.reasonCode = row.text(24);
-    record.reason = row.text(25);
-    const QJsonObject evidence = objectOf(row.text(26));
+    record.reasonCode = row.text(25);
+    record.reason = row.text(26);
+    const QJsonObject evidence = objectOf(row.text(27));
     record.evidenceKind = evidence.value(u"kind"_s).toString();
     record.evidenceText = evidence.value(u"text"_s).toString();
-    record.effect = objectOf(row.text(27));
-    record.code = row.text(28);
-    record.facts = objectOf(row.text(31));
-    record.askedInADay = static_cast<int>(row.int64(29));
-    record.engineExecutes = row.boolean(30);
+    record.effect = objectOf(row.text(28));
+    record.code = row.text(29);
+    record.facts = objectOf(row.text(32));
+    record.askedInADay = static_cast<int>(row.int64(30));
+    record.engineExecutes = row.boolean(31);
     for (const Row& event : answer.rows.at(1))
         record.events << RequestEvent{event.int64(0), event.text(1), event.text(2), event.text(3)};
     if (!answer.rows.at(2).isEmpty())

@@ -213,6 +213,7 @@ void FormDialog::showEvent(QShowEvent* event)
 {
     QDialog::showEvent(event);
     resize(px(m_width), wantedHeight());
+    grow();
 }
 
 void FormDialog::paintEvent(QPaintEvent*)

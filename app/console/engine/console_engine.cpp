@@ -1,8 +1,11 @@
 // One thread at a time: coming up, or going down. The window reads a copy of the status.
-#include "app/console/console_engine.h"
+#include "app/console/engine/console_engine.h"
 
+#include "app/console/engine/workspace_settings.h"
 #include "core/recovery/left_behind.h"
+#include "core/setup/changes.h"
 
+#include <QJsonDocument>
 #include <spdlog/sinks/rotating_file_sink.h>
 #include <spdlog/spdlog.h>
 
@@ -52,9 +55,10 @@ ui::EngineStatus::Phase phaseOf(workspace::WorkspacePhase phase)
 
 } // namespace
 
-ConsoleEngine::ConsoleEngine(std::filesystem::path directory, bool demo)
-    : m_directory(std::move(directory)), m_demo(demo)
+ConsoleEngine::ConsoleEngine(std::filesystem::path directory, bool demo, ListenOverrides listen)
+    : m_directory(std::move(directory)), m_demo(demo), m_listen(std::move(listen))
 {
+    m_status.settings = readSettings(m_directory);
     connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::count);
 }
 
@@ -68,7 +72,7 @@ ConsoleEngine::~ConsoleEngine()
 void ConsoleEngine::start()
 {
     m_second.start(1000);
-    runOnThread(&ConsoleEngine::bringUp);
+    runOnThread([this] { bringUp(); });
 }
 
 // Between Running and drain() no other thread changes m_engine or m_demonstration.
@@ -89,7 +93,7 @@ void ConsoleEngine::retry()
         now.phase = ui::EngineStatus::Phase::Starting;
         now.problem.clear();
     });
-    runOnThread(&ConsoleEngine::bringUp);
+    runOnThread([this] { bringUp(); });
 }
 
 void ConsoleEngine::drain()
@@ -98,16 +102,93 @@ void ConsoleEngine::drain()
         return;
     m_draining = true;
     set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Draining; });
-    runOnThread(&ConsoleEngine::bringDown);
+    runOnThread([this] { bringDown(); });
 }
 
-void ConsoleEngine::runOnThread(void (ConsoleEngine::*work)())
+bool ConsoleEngine::applySettings(const ui::WorkspaceSettings& settings)
+{
+    const ui::EngineStatus before = status();
+    if (m_draining || !before.databaseReady || !writeSettings(m_directory, settings))
+        return false;
+    const ui::WorkspaceSettings old = before.settings.value_or(settings);
+    const bool hasNewPorts = old.port != settings.port || old.adminPort != settings.adminPort;
+    // A demo's traffic keeps the address that it started with.
+    const bool restarts = before.phase == ui::EngineStatus::Phase::Failed
+                          || (hasNewPorts && !m_demo && before.phase != ui::EngineStatus::Phase::Joined);
+    set([&](ui::EngineStatus& now) {
+        now.settings = settings;
+        if (hasNewPorts)
+            m_listen = {};
+        if (restarts)
+            now.phase = ui::EngineStatus::Phase::Starting;
+    });
+    if (restarts)
+        runOnThread([this] {
+            stopEngine();
+            bringUp();
+        });
+    return true;
+}
+
+void ConsoleEngine::firstSetup(const QJsonArray& changes, bool onlyCheck)
+{
+    if (m_draining)
+        return;
+    runOnThread([this, json = QJsonDocument(changes).toJson().toStdString(), onlyCheck] {
+        auto owner = db::Connection::open(m_workspace->dsn("tekil_owner"), {.applicationName = "tekil setup"});
+        const std::string by = "guided setup, uid " + std::to_string(::getuid());
+        const auto text = owner ? setup::firstSetup(*owner, json, onlyCheck, by) : Result<std::string>(owner.error());
+        const QJsonObject answer = text ? QJsonDocument::fromJson(QByteArray::fromStdString(*text)).object()
+                                        : QJsonObject{
+                                              {QStringLiteral("message"), QString::fromStdString(text.error().detail)}};
+        if (!onlyCheck)
+            followSetup(true);
+        QMetaObject::invokeMethod(this, [this, answer] { Q_EMIT setupAnswered(answer); }, Qt::QueuedConnection);
+    });
+}
+
+void ConsoleEngine::sendPayment(const QString& apiKey, const QString& idempotencyKey, const QString& body)
+{
+    if (m_draining)
+        return;
+    const TestPayment payment{status().httpUrl.toStdString(), apiKey.toStdString(), idempotencyKey.toStdString(),
+                              body.toStdString()};
+    runOnThread([this, payment] {
+        const std::pair<int, std::string> response = sendTestPayment(payment);
+        QMetaObject::invokeMethod(
+            this, [this, response] { Q_EMIT paymentAnswered(response.first, QString::fromStdString(response.second)); },
+            Qt::QueuedConnection);
+    });
+}
+
+// Reads whether the guided setup is still needed, and starts the simulated bank if a provider uses it.
+bool ConsoleEngine::followSetup(bool runsBank)
+{
+    auto owner = db::Connection::open(m_workspace->dsn("tekil_owner"), {.applicationName = "tekil start"});
+    const auto state = owner ? setup::localState(*owner) : Result<setup::LocalState>(owner.error());
+    if (!state) {
+        fail(state.error());
+        return false;
+    }
+    set([&](ui::EngineStatus& now) { now.needsSetup = state->hasNoOperator && !m_demo; });
+    if (!runsBank || !state->usesSimulatedBank || m_bank)
+        return true;
+    auto started = SimulatedBank::start(*owner, m_workspace->directory());
+    if (!started) {
+        fail(started.error());
+        return false;
+    }
+    m_bank = std::move(started).value();
+    return true;
+}
+
+void ConsoleEngine::runOnThread(std::function<void()> work)
 {
     // The next piece waits for the one before on the new thread, never on the window's.
-    m_thread = std::thread([this, work, before = std::move(m_thread)]() mutable {
+    m_thread = std::thread([work = std::move(work), before = std::move(m_thread)]() mutable {
         if (before.joinable())
             before.join();
-        (this->*work)();
+        work();
     });
 }
 
@@ -211,6 +292,13 @@ bool ConsoleEngine::startEngine()
     engine::EngineOptions options;
     options.dsn = m_workspace->dsn("tekil_engine");
     options.program = "tekil";
+    {
+        const std::lock_guard lock(m_mutex);
+        const ui::WorkspaceSettings settings = m_status.settings.value_or(ui::WorkspaceSettings());
+        options.listen = m_listen.api.empty() ? "127.0.0.1:" + std::to_string(settings.port) : m_listen.api;
+        options.adminListen = m_listen.admin.empty() ? "127.0.0.1:" + std::to_string(settings.adminPort)
+                                                     : m_listen.admin;
+    }
     options.niceness = kNiceness;
     auto audit = audit::filesIn(m_workspace->directory());
     if (!audit) {
@@ -247,7 +335,10 @@ void ConsoleEngine::bringUp()
 {
     if (!openWorkspace())
         return;
-    if (isUsedByOthers())
+    const bool joins = isUsedByOthers();
+    if (!followSetup(!joins))
+        return;
+    if (joins)
         return set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Joined; });
     if (!startEngine() || !startDemo())
         return;
@@ -259,10 +350,8 @@ void ConsoleEngine::bringUp()
     });
 }
 
-void ConsoleEngine::bringDown()
+void ConsoleEngine::stopEngine()
 {
-    if (m_demonstration)
-        m_demonstration->stopTraffic();
     std::unique_ptr<engine::Engine> engine;
     {
         const std::lock_guard lock(m_mutex);
@@ -270,8 +359,15 @@ void ConsoleEngine::bringDown()
     }
     if (engine && !engine->drain(kDrainTime))
         spdlog::warn("some payments keep their lease; another engine goes on with them");
-    engine.reset();
+}
+
+void ConsoleEngine::bringDown()
+{
+    if (m_demonstration)
+        m_demonstration->stopTraffic();
+    stopEngine();
     m_demonstration.reset();
+    m_bank.reset();
     m_keeper.reset();
     if (m_workspace) {
         if (const auto closed = m_workspace->close(); !closed)
@@ -292,6 +388,8 @@ void ConsoleEngine::count()
     if (!m_engine)
         return;
     const engine::EngineCounts counts = m_engine->counts();
+    if (!m_requests.empty() && counts.requests < m_requests.back())
+        m_requests.clear(); // the engine was restarted
     m_requests.push_back(counts.requests);
     if (m_requests.size() > kSamples)
         m_requests.pop_front();

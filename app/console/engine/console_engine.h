@@ -1,6 +1,7 @@
 // The console's own engine: opens the local workspace and runs the engine on a thread of its own.
 #pragma once
 
+#include "app/console/engine/local_sandbox.h"
 #include "core/engine/engine.h"
 #include "core/sandbox/demo.h"
 #include "core/workspace/server_keeper.h"
@@ -17,9 +18,14 @@
 
 namespace tekil::console {
 
+// Addresses from the command line, which override the workspace's ports.
+struct ListenOverrides {
+    std::string api = {}, admin = {};
+};
+
 class ConsoleEngine : public ui::EmbeddedEngine {
 public:
-    ConsoleEngine(std::filesystem::path directory, bool demo);
+    ConsoleEngine(std::filesystem::path directory, bool demo, ListenOverrides listen = {});
     ~ConsoleEngine() override; // waits for what runs
 
     void start();
@@ -30,14 +36,19 @@ public:
     void playDemo(DemoScenario scenario) override;
     void retry() override;
     void drain() override;
+    bool applySettings(const ui::WorkspaceSettings& settings) override;
+    void firstSetup(const QJsonArray& changes, bool onlyCheck) override;
+    void sendPayment(const QString& apiKey, const QString& idempotencyKey, const QString& body) override;
 
 private:
-    void runOnThread(void (ConsoleEngine::*work)());
+    void runOnThread(std::function<void()> work);
     void bringUp();  // on the thread
     void bringDown(); // on the thread
     bool openWorkspace();
     void countLeftBehind();
+    void stopEngine();
     bool startEngine();
+    bool followSetup(bool runsBank);
     bool startDemo();
     bool isUsedByOthers() const;
     void set(const std::function<void(ui::EngineStatus&)>& change);
@@ -46,12 +57,14 @@ private:
 
     const std::filesystem::path m_directory;
     const bool m_demo;
+    ListenOverrides m_listen; // guarded by m_mutex
     mutable std::mutex m_mutex; // guards the status and the engine's pointer
     ui::EngineStatus m_status;
     std::optional<workspace::Workspace> m_workspace;
     std::unique_ptr<workspace::ServerKeeper> m_keeper; // ends before the workspace is left
     std::unique_ptr<engine::Engine> m_engine;
     std::unique_ptr<sandbox::Demo> m_demonstration;
+    std::unique_ptr<SimulatedBank> m_bank;
     std::thread m_thread;
     bool m_draining = false;
     QTimer m_second;

@@ -1,0 +1,7 @@
+-- The names that setup forms offer, by field.
+select 'provider', v.name from console.provider v
+union all
+select 'merchant', m.id from console.setup_entries('merchant') m
+union all
+select 'profile', p.name from console.settlement_profile p
+order by 1, 2

@@ -1,0 +1,203 @@
+// The Setup page: every form reaches the database, problems are marked at their field, and approvers see the change.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
+#include "tests/support/ui_setup.h"
+#include "ui/actions/request_detail.h"
+#include "ui/setup/setup_dialog.h"
+#include "ui/setup/setup_page.h"
+#include "ui/setup/setup_panel.h"
+#include "ui/shell/appearance.h"
+#include "ui/widgets/tables/change_table.h"
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+
+class SetupPageTest : public ConsoleTest {
+    Q_OBJECT
+    using Values = QVector<std::pair<QString, QString>>;
+
+    setup::SetupPanel* tab(const QString& noun) const
+    {
+        auto* page = static_cast<setup::SetupPage*>(m_window->page(u"setup"_s));
+        page->tabs()->setCurrentIndex(static_cast<int>(setup::setupNounIds().indexOf(noun)));
+        return static_cast<setup::SetupPanel*>(page->current());
+    }
+    setup::SetupDialog* openForm(const QString& noun, const QString& id, const QString& action) const
+    {
+        setup::SetupPanel* panel = tab(noun);
+        panel->refreshNow();
+        settle();
+        if (!id.isEmpty())
+            panel->open(id);
+        settle();
+        click(panel->acts()->button(action));
+        return openDialog<setup::SetupDialog>();
+    }
+    // Sends the form, and has finance approve it where that is needed. Returns the secret that was shown.
+    QString change(const QString& noun, const QString& id, const QString& action, const Values& values = {}) const
+    {
+        const QPointer<setup::SetupDialog> dialog = openForm(noun, id, action);
+        const bool needsApproval = dialog->findChild<QLineEdit*>(u"reason"_s) != nullptr;
+        fill(dialog, needsApproval ? values + Values{{u"reason"_s, u"needed"_s}} : values);
+        click(dialog->actButton());
+        settle();
+        QString secret;
+        if (const auto* box = dialog ? dialog->findChild<CopyBox*>() : nullptr) {
+            secret = box->text();
+            click(dialog->cancelButton());
+        }
+        [&] {
+            QVERIFY2(!dialog || !dialog->isVisible(),
+                     qPrintable(noun + u' ' + action + (dialog ? textsUnder(dialog) : QString())));
+            const std::string request = m_console->sql(
+                "select max(request_id::text) from tekil.action_request where state = 'pending'");
+            QCOMPARE(!request.empty(), needsApproval);
+            if (needsApproval) {
+                m_console->seed().approve("finance1", request);
+                QCOMPARE(m_console->seed().executeActions(), "executed");
+            }
+        }();
+        return secret;
+    }
+    std::string setting(const std::string& id, const std::string& name) const
+    {
+        return m_console->sql("select string_agg(settings ->> '" + name + "', '') from tekil.setup_entry where id = '"
+                              + id + "'");
+    }
+
+private Q_SLOTS:
+    void merchantsAccountsAndWebhooks()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        change(u"account"_s, {}, u"add"_s, {{u"currency"_s, u"KWD"_s}, {u"owner"_s, u"<b>Çağla</b>"_s}});
+        const QString account = QString::fromStdString(m_console->sql("select max(account_id) from tekil.account"));
+        change(u"account"_s, account, u"edit"_s, {{u"owner"_s, u"Çağla Öz"_s}});
+        const QString key = change(
+            u"merchant"_s, {}, u"add"_s,
+            {{u"name"_s, u"kiosk"_s}, {u"provider"_s, u"bank"_s}, {u"defaultAccountId"_s, u"101"_s}});
+        const auto ownerOf = [this](const QString& apiKey) {
+            return m_console->sql("select max(name) from tekil.merchant where api_key_hash = sha256('"
+                                  + apiKey.toStdString() + "')");
+        };
+        QCOMPARE(ownerOf(key), "kiosk");
+        change(u"merchant"_s, u"kiosk"_s, u"edit"_s, {{u"limit"_s, u"1,500.50"_s}});
+        QCOMPARE(setting("kiosk", "limit"), "1500.5");
+        QCOMPARE(ownerOf(change(u"merchant"_s, u"kiosk"_s, u"rotate"_s)), "kiosk");
+        change(u"merchant"_s, u"kiosk"_s, u"grant"_s, {{u"accountId"_s, account}});
+        change(u"merchant"_s, u"kiosk"_s, u"revokeGrant"_s, {{u"accountId"_s, account}});
+        for (const QString& action : {u"revokeOld"_s, u"revokeAll"_s, u"disable"_s, u"enable"_s})
+            change(u"merchant"_s, u"kiosk"_s, action);
+        const QString secret = change(
+            u"webhook"_s, {}, u"add"_s,
+            {{u"merchant"_s, u"kiosk"_s}, {u"webhookUrl"_s, u"https://kiosk.example/h?t=1"_s}});
+        QCOMPARE(m_console->sql("select 'whsec_' || encode(secret, 'base64') from tekil.webhook_secret"),
+                 secret.toStdString());
+        change(u"webhook"_s, u"kiosk"_s, u"edit"_s, {{u"allowPrivate"_s, u"yes"_s}});
+        QCOMPARE(m_console->sql("select url from tekil.webhook_endpoint where allow_private"),
+                 "https://kiosk.example/h?t=1");
+        change(u"webhook"_s, u"kiosk"_s, u"rotate"_s);
+        change(u"webhook"_s, u"kiosk"_s, u"remove"_s);
+        change(u"account"_s, account, u"close"_s);
+        QCOMPARE(m_console->sql("select owner_name || status from tekil.account where account_id = "
+                                + account.toStdString()),
+                 "Çağla Özclosed");
+        QCOMPARE(m_console->seed().problems(), std::string());
+    }
+
+    void providersOperatorsAndLimitsInTurkish()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        setLanguage(Language::Turkish);
+        change(u"provider"_s, {}, u"add"_s,
+               {{u"name"_s, u"pos"_s}, {u"url"_s, u"https://pos.example"_s}, {u"capability"_s, u"inquiry"_s}});
+        change(u"provider"_s, u"pos"_s, u"edit"_s, {{u"timeoutMs"_s, u"9"_s}, {u"definiteRefusals"_s, u"400, 422"_s}});
+        QCOMPARE(setting("pos", "timeoutMs") + setting("pos", "definiteRefusals"), "9000[400, 422]");
+        change(u"provider"_s, u"pos"_s, u"settlement"_s, {{u"feePercent"_s, u"1,79"_s}, {u"feeFixed"_s, u"0"_s}});
+        QCOMPARE(setting("pos", "feePercent") + " " + setting("pos", "feeFixed"), "1.79 0");
+        QCOMPARE(change(u"provider"_s, u"pos"_s, u"rotate"_s, {{u"givenSecret"_s, u"from the provider's panel"_s}}),
+                 QString());
+        change(u"provider"_s, u"pos"_s, u"disable"_s);
+        change(u"provider"_s, u"pos"_s, u"enable"_s);
+        m_console->sql("create role \"page.known\" login");
+        change(u"operator"_s, {}, u"adopt"_s, {{u"existingLogin"_s, u"page.known"_s}, {u"role"_s, u"support"_s}});
+        QVERIFY(
+            !change(u"operator"_s, {}, u"add"_s, {{u"login"_s, u"page.new"_s}, {u"role"_s, u"support"_s}}).isEmpty());
+        change(u"operator"_s, u"page.new"_s, u"role"_s, {{u"role"_s, u"auditor"_s}});
+        for (const QString& action : {u"reset"_s, u"disable"_s, u"enable"_s})
+            change(u"operator"_s, u"page.new"_s, action);
+        QCOMPARE(setting("page.new", "role"), "auditor");
+        change(u"limit"_s, u"two_deciders_above.fund_account"_s, u"edit"_s,
+               {{u"value"_s, u"2.500"_s}, {u"limitCurrency"_s, u"USD"_s}});
+        QCOMPARE(setting("two_deciders_above.fund_account.USD", "value"), "2500");
+        change(u"account"_s, u"101"_s, u"fund"_s, {{u"amount"_s, u"1.250,05"_s}});
+        QCOMPARE(m_console->sql("select amount_minor from tekil.action_request where kind = 'fund_account'"), "125005");
+    }
+
+    void aProblemIsMarkedAtItsFieldAndNothingIsLost()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        setup::SetupDialog* dialog = openForm(u"provider"_s, {}, u"add"_s);
+        fill(dialog, {{u"name"_s, u"bank"_s}, {u"url"_s, u"pos.example"_s}, {u"timeoutMs"_s, u"soon"_s}});
+        click(dialog->actButton());
+        QCOMPARE(dialog->form()->problemAt(u"timeoutMs"_s), u"Enter a whole number."_s);
+        QCOMPARE(dialog->form()->problemAt(u"reason"_s), u"Enter a value."_s);
+        fill(dialog, {{u"capability"_s, u"none"_s}, {u"timeoutMs"_s, u"500"_s}, {u"reason"_s, u"new bank"_s}});
+        const auto expectAt = [dialog](const QString& field, const QString& text, const QString& correction) {
+            click(dialog->actButton());
+            settle();
+            QVERIFY2(dialog->form()->problemAt(field).contains(text),
+                     qPrintable(field + dialog->form()->problemAt(field)));
+            fill(dialog, {{field, correction}});
+        };
+        expectAt(u"name"_s, u"already in use"_s, u"pos"_s);
+        expectAt(u"url"_s, u"https://"_s, u"https://pos.example"_s);
+        expectAt(u"timeoutMs"_s, u"from 100 ms to 2 min"_s, u"5"_s);
+        click(dialog->actButton());
+        settle();
+        QCOMPARE(m_console->sql("select object_id || reason from tekil.action_request"), "posnew bank");
+    }
+
+    void theApproverSeesTheWholeChange()
+    {
+        const QString url = u"https://payments.eu-central.a-provider-with-a-long-name.example/api/v2"_s;
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        setup::SetupDialog* dialog = openForm(u"provider"_s, u"bank"_s, u"edit"_s);
+        fill(dialog, {{u"url"_s, url}, {u"reason"_s, u"moved"_s}});
+        click(dialog->actButton());
+        settle();
+        actions::ApprovalsPage* page = WholeConsole::approvals(m_console->signInAt(u"approvals"_s, u"finance1"_s));
+        page->open(QString::fromStdString(m_console->sql("select request_id from tekil.action_request")));
+        settle();
+        const QString texts = textsUnder(page->detail());
+        QVERIFY2(texts.contains(u"Edit provider: bank"_s) && texts.contains(url)
+                     && texts.contains(u"not be sent again"_s),
+                 qPrintable(texts));
+        QCOMPARE(page->detail()->findChild<ChangeTable*>()->rows().size(), 2);
+    }
+
+    void otherRolesOnlyRead()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"operations1"_s);
+        setup::SetupPanel* merchants = tab(u"merchant"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(merchants->model()->rowOf(u"shop"_s), 0, kWait);
+        merchants->open(u"shop"_s);
+        settle();
+        for (const setup::SetupAction& action : setup::setupNoun(u"merchant"_s).actions)
+            QVERIFY(!merchants->acts()->button(action.id)->isEnabled());
+    }
+
+    void everyProblemOfTheDatabaseHasASentence()
+    {
+        const QStringList codes = QString::fromStdString(
+                                      m_console->sql("select string_agg(problem, ' ') from tekil.setup_problem_text"))
+                                      .split(u' ');
+        QVERIFY(codes.contains(u"taken"_s));
+        for (const QString& code : codes)
+            QVERIFY2(!setupProblemText({{u"problem"_s, code}}).isEmpty(), qPrintable(code));
+    }
+};
+
+TEKIL_TEST(SetupPageTest)
+#include "setup_page_test.moc"

@@ -1,0 +1,19 @@
+// The Setup page. Every role can read it; admin and finance operators change it.
+#pragma once
+
+#include "ui/db/session.h"
+#include "ui/lists/tabbed_page.h"
+
+namespace tekil::ui::setup {
+
+class SetupPage : public TabbedPage {
+    Q_OBJECT
+public:
+    explicit SetupPage(Session* session);
+
+    QString id() const override { return QStringLiteral("setup"); }
+    QString word() const override { return tr("Setup"); }
+    Icon icon() const override { return Icon::Setup; }
+};
+
+} // namespace tekil::ui::setup

@@ -1,0 +1,206 @@
+#include "ui/setup/setup_panel.h"
+
+#include "sql_console.h"
+#include "ui/records/actions/setup_text.h"
+#include "ui/setup/setup_dialog.h"
+#include "ui/widgets/text/format.h"
+
+#include <QBoxLayout>
+#include <QJsonArray>
+#include <QScrollArea>
+
+namespace tekil::ui::setup {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kListedAccounts = 100; // of a merchant; sql/routines/setup/setup_entry.sql returns one more
+
+ListQuery listOf(const QString& noun)
+{
+    if (noun == u"account"_s)
+        return ListQuery(sql::console::setup::accounts);
+    return ListQuery(sql::console::setup::entries).value(u":noun"_s, noun).value(u":kind"_s, u"change_"_s + noun);
+}
+
+// Accounts come in pages, the other lists whole.
+class SetupSource : public ListSource {
+public:
+    SetupSource(Session* session, const SetupNoun& noun) : ListSource(session), m_noun(noun.id), m_cells(noun.cells) {}
+
+    void request(const PageRequest& request) override
+    {
+        ListSource::request(
+            isPaged() ? request
+                      : PageRequest{request.id, request.query, PageRequest::Place::Head, {}, KeysetModel::kWindowRows});
+    }
+
+private:
+    bool isPaged() const { return m_noun == u"account"_s; }
+
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override
+    {
+        ListQuery list = listOf(m_noun);
+        const QString& filter = request.query.filter;
+        if (isPaged() && filter.toLongLong() > 0)
+            list.where(u"id"_s, {{u":id"_s, filter.toLongLong()}});
+        else if (!filter.isEmpty())
+            list.where(u"text"_s, {{u":text"_s, QString(u'%' + likeEscaped(filter) + u'%')}});
+        return QVector{isPaged() ? paged(list, request, {u":cursor"_s})
+                                 : list.value(u":limit"_s, request.limit + 1).build()};
+    }
+
+    RecordRow rowOf(const Row& row) const override
+    {
+        const SetupEntry entry = SetupEntry::from(row);
+        return {entry.id, entry.id, m_cells(entry)};
+    }
+
+    const QString m_noun;
+    QVector<QVariant> (*m_cells)(const SetupEntry&);
+};
+
+ListSpec specOf(Session* session, const SetupNoun& noun)
+{
+    ListSpec spec{.id = u"setup-"_s + noun.id,
+                  .columns = noun.columns,
+                  .source = new SetupSource(session, noun),
+                  .detail = new SetupDetail(session, noun.id)};
+    if (noun.id == u"account"_s || noun.id == u"merchant"_s)
+        spec.syntax = FilterSyntax{[](const QString& typed, std::int64_t) { return ParsedFilter{typed.trimmed()}; },
+                                   [] { return QStringList(); }};
+    for (const SetupAction& action : noun.actions)
+        spec.actions << action.id;
+    return spec;
+}
+
+} // namespace
+
+SetupDetail::SetupDetail(Session* session, QString noun)
+    : RecordInspector(session), m_noun(std::move(noun)), m_head(new RecordHead), m_facts(new FactsList),
+      m_request(new Button({}))
+{
+    body()->addWidget(m_head);
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(px(16), px(12), px(16), px(12));
+    column->setSpacing(px(12));
+    column->addWidget(m_request, 0, Qt::AlignLeft);
+    column->addWidget(m_facts);
+    column->addStretch(1);
+    body()->addWidget(scrolled(content), 1);
+    connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
+    connect(m_request, &Button::clicked, this,
+            [this] { Q_EMIT recordWanted(u"approvals"_s, m_entry.value_or(SetupEntry()).requestId); });
+    SetupDetail::retranslate();
+}
+
+QVector<Query> SetupDetail::queries() const
+{
+    return {listOf(m_noun).where(u"id"_s, {{u":id"_s, recordId()}}).value(u":limit"_s, 1).build()};
+}
+
+void SetupDetail::received(const Answer& answer)
+{
+    const Rows& rows = answer.rows.front();
+    const auto entry = rows.isEmpty() ? std::nullopt : std::optional(SetupEntry::from(rows.front()));
+    if (entry && entry == m_entry)
+        return showBody();
+    m_entry = entry;
+    retranslate();
+    Q_EMIT changed();
+}
+
+void SetupDetail::retranslate()
+{
+    if (!m_entry)
+        return showNotice(tr("Nothing selected."), tr("Select a row to see its settings."));
+    showBody();
+    const QJsonObject& settings = m_entry->settings;
+    QVector<Fact> facts;
+    for (const QString& id : setupNoun(m_noun).facts) {
+        const bool isCut = settings[id].toArray().size() > kListedAccounts;
+        facts << Fact{setupField(id).label, setupValueText(id, settings[id]) + (isCut ? u", …"_s : QString())};
+    }
+    const bool isLimit = m_noun == u"limit"_s;
+    if (isLimit)
+        facts = {{setupField(u"value"_s).label, actions::limitValueText(m_entry->id, settings[u"value"_s]), true},
+                 {tr("ID"), m_entry->id, false, true}};
+    m_head->setFace({m_entry->status(), {}, isLimit ? actions::limitTitle(m_entry->id) : m_entry->id, {}, {}});
+    m_facts->setFacts(facts);
+    m_request->setText(tr("Show pending request"));
+    m_request->setVisible(!m_entry->requestId.isEmpty());
+}
+
+SetupPanel::SetupPanel(Session* session, const SetupNoun& noun) : ListPage(session, specOf(session, noun)), m_noun(noun)
+{
+    // The actions follow the current settings, even while the inspector is closed.
+    connect(model(), &RecordModel::dataChanged, spec().detail, &DetailView::refresh);
+    start();
+}
+
+EmptyText SetupPanel::emptyText() const
+{
+    if (!filter().isEmpty())
+        return {EmptyText::Kind::NothingMatches, tr("Nothing matches “%1”.").arg(filter()), {}, tr("Clear filter")};
+    return {EmptyText::Kind::NothingYet, m_noun.empty, m_noun.emptyNextStep, {}};
+}
+
+QString SetupPanel::countText(std::int64_t count, bool /*isExact*/) const
+{
+    return u"%1: %2"_s.arg(m_noun.title, formatter().count(count));
+}
+
+void SetupPanel::retranslate()
+{
+    m_noun = setupNoun(m_noun.id);
+    for (const SetupAction& action : std::as_const(m_noun.actions))
+        acts()->button(action.id)->setText(action.button);
+    if (filterBar())
+        filterField()->setPlaceholderText(m_noun.id == u"account"_s ? tr("Account number or holder") : tr("Name"));
+}
+
+// The detail view keeps the previous entry until the selected one is read.
+const SetupEntry* SetupPanel::selected() const
+{
+    const std::optional<SetupEntry>& entry = static_cast<SetupDetail*>(spec().detail)->entry();
+    return entry && entry->id == table()->currentId() ? &*entry : nullptr;
+}
+
+void SetupPanel::updateActions()
+{
+    const QString& role = session()->facts().role;
+    const QString why = role != u"admin"_s && role != u"finance"_s
+                            ? tr("Only admin and finance operators change the setup.")
+                        : !session()->state().reads() ? tr("Not connected.")
+                                                      : QString();
+    const SetupEntry* entry = selected();
+    for (const SetupAction& action : std::as_const(m_noun.actions)) {
+        acts()->setOffered(action.id, !action.isOffered || action.isOffered(entry ? entry->settings : QJsonObject()));
+        acts()->setAllowed(action.id, why.isEmpty() && (entry || action.addsEntry()));
+    }
+    acts()->setReason(why);
+}
+
+void SetupPanel::trigger(const QString& id)
+{
+    const SetupAction action = *std::ranges::find(std::as_const(m_noun.actions), id, &SetupAction::id);
+    const SetupEntry* entry = selected();
+    if (!entry && !action.addsEntry())
+        return;
+    auto* dialog = new SetupDialog(session(), action, action.addsEntry() ? SetupEntry() : *entry, this);
+    connect(dialog, &SetupDialog::changed, this, [this](const QJsonObject& answer) {
+        const QJsonValue account = answer[u"facts"_s][u"accountId"_s];
+        if (answer[u"request"_s].isObject())
+            showResult(MessageBand::Kind::Pending, tr("Approval requested."), tr("Follow it under Approvals."));
+        else
+            showResult(MessageBand::Kind::Quiet,
+                       account.isDouble() ? tr("Account %1 opened.").arg(account.toInteger()) : tr("Change saved."));
+        refreshRows();
+        spec().detail->refresh();
+    });
+    dialog->open();
+}
+
+} // namespace tekil::ui::setup

@@ -1,0 +1,72 @@
+// The guided setup of a workspace without operators. Nothing is stored in the database until the last form is complete.
+#pragma once
+
+#include "ui/shell/setup/test_payment_step.h"
+#include "ui/shell/setup/workspace_form.h"
+
+#include <QJsonArray>
+
+#include <array>
+
+class QStackedWidget;
+
+namespace tekil::ui {
+
+class FirstRunPage : public QWidget {
+    Q_OBJECT
+public:
+    enum Step : std::uint8_t { Workspace, Operators, Provider, Merchant, TestPayment };
+
+    explicit FirstRunPage(EmbeddedEngine* engine, QWidget* parent = nullptr);
+
+    Step step() const { return m_step; }
+    Button* nextButton() const { return m_next; }
+    Button* skipButton() const { return m_skip; }
+    MessageBand* band() const { return m_band; }
+
+Q_SIGNALS:
+    void finished(const QString& login); // of the admin; empty if the setup was left
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    // One change of tekil.first_setup, and the form that shows its problems.
+    struct Change {
+        QJsonObject json;
+        Step step;
+        SetupForm* form;
+        QString nameField;
+    };
+    void buildLayout();
+    QWidget* buildOperators();
+    void showStep(Step step);
+    void next();
+    void skip();
+    bool readOperators();
+    bool readProvider();
+    bool readMerchant();
+    void send(bool onlyCheck);
+    void onAnswer(const QJsonObject& answer);
+    void setBusy(bool busy);
+    void fail(const QString& sentence, const QString& detail);
+    void retranslate();
+
+    EmbeddedEngine* m_engine;
+    QStackedWidget* m_steps;
+    Label *m_progress, *m_title, *m_intro;
+    MessageBand* m_band;
+    Button *m_back, *m_skip, *m_next;
+    WorkspaceForm* m_workspace;
+    std::array<SetupForm*, 4> m_operators{};
+    std::array<Label*, 4> m_roles{};
+    SetupForm *m_provider, *m_merchant;
+    Step m_step = Workspace;
+    QVector<Change> m_changes;
+    FirstRunResult m_result;
+    QString m_adminLogin;
+    bool m_isApplying = false;
+};
+
+} // namespace tekil::ui

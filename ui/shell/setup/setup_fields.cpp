@@ -1,0 +1,262 @@
+#include "ui/shell/setup/setup_fields.h"
+
+#include "core/base/currency.h"
+#include "ui/shell/top_bar.h"
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QJsonArray>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+using enum SetupField::Type;
+
+namespace {
+
+struct Texts {
+    Q_DECLARE_TR_FUNCTIONS(SetupFields)
+};
+
+using Fields = QHash<QString, SetupField>;
+
+Fields merchantFields()
+{
+    return {{u"name"_s,
+             {Text, Texts::tr("Name"), Texts::tr("Lower-case letters, digits, _ and -. It cannot be changed later.")}},
+            {u"merchant"_s, {Choice, Texts::tr("Merchant")}},
+            {u"defaultAccountId"_s,
+             {Whole, Texts::tr("Default account"),
+              Texts::tr("The number of the account to debit when a payment names none.")}},
+            {u"provider"_s, {Choice, Texts::tr("Default provider")}},
+            {u"limit"_s, {Decimal, Texts::tr("Largest payment"), Texts::tr("Leave empty for no limit."), true}},
+            {u"rate"_s, {Whole, Texts::tr("Requests per second"), Texts::tr("Leave empty for no limit."), true}},
+            {u"refunds"_s, {Flag, Texts::tr("May refund through the API")}},
+            {u"accountId"_s, {Whole, Texts::tr("Account number")}},
+            {u"accountIds"_s, {Statuses, Texts::tr("May debit accounts")}},
+            {u"apiKey"_s, {Choice, Texts::tr("API key")}},
+            {u"oldKeys"_s, {Choice, Texts::tr("Previous API keys")}},
+            {u"keyCreatedAt"_s, {Time, Texts::tr("API key created")}},
+            {u"oldKeyExpiresAt"_s, {Time, Texts::tr("Previous key expires")}},
+            {u"overlapMs"_s,
+             {Duration, Texts::tr("Overlap"),
+              Texts::tr("How long the previous one still works after approval. Enter 0 to end it at once.")}},
+            {u"disabled"_s, {Flag, Texts::tr("Disabled")}},
+            {u"webhookUrl"_s,
+             {Text, Texts::tr("Endpoint URL"), Texts::tr("Receives the events that are created from now on.")}},
+            {u"allowPrivate"_s, {Flag, Texts::tr("Allow private addresses")}},
+            {u"secret"_s, {Choice, Texts::tr("Signing secret")}},
+            {u"secretCreatedAt"_s, {Time, Texts::tr("Signing secret created")}},
+            {u"oldSecretExpiresAt"_s, {Time, Texts::tr("Previous secret expires")}}};
+}
+
+Fields providerFields()
+{
+    return {
+        {u"bank"_s, {Choice, Texts::tr("Provider type")}},
+        {u"simulated"_s, {Flag, Texts::tr("Simulated bank")}},
+        {u"url"_s, {Text, Texts::tr("Base URL"), Texts::tr("For example https://api.example.com/v1")}},
+        {u"sameAccount"_s,
+         {Flag, Texts::tr("Same provider account"),
+          Texts::tr("Select only if the provider still knows every earlier request. Otherwise, open payments are never "
+                    "sent again after the URL or the capabilities change.")}},
+        {u"capability"_s,
+         {Choice, Texts::tr("Capabilities"),
+          Texts::tr("Claiming a capability that the provider lacks can charge a customer twice.")}},
+        {u"timeoutMs"_s, {Duration, Texts::tr("Timeout")}},
+        {u"keyWindowMs"_s,
+         {Duration, Texts::tr("Idempotency key retention"), Texts::tr("How long the provider remembers a key.")}},
+        {u"inquiryGraceMs"_s,
+         {Duration, Texts::tr("Inquiry delay"),
+          Texts::tr("How long a charge may take to appear in status inquiries.")}},
+        {u"notFoundFinal"_s,
+         {Flag, Texts::tr("“Not found” is final"),
+          Texts::tr("After the inquiry delay, “not found” fails the payment and releases its reservation.")}},
+        {u"maxConcurrency"_s, {Whole, Texts::tr("Simultaneous calls")}},
+        {u"definiteRefusals"_s,
+         {Statuses, Texts::tr("Definite refusals"),
+          Texts::tr("HTTP statuses that prove that nothing was charged, such as 400, 422."), true}},
+        {u"profile"_s, {Choice, Texts::tr("Settlement profile"), {}, true}},
+        {u"cutOff"_s,
+         {Text, Texts::tr("Cut-off time"), Texts::tr("When the provider's day begins, such as 23:00."), true}},
+        {u"zone"_s, {Text, Texts::tr("Time zone"), Texts::tr("For example Europe/Istanbul"), true}},
+        {u"folder"_s,
+         {Text, Texts::tr("Watched folder"),
+          Texts::tr("A folder on the engine's computer. Its files are applied without approval."), true}},
+        {u"feePercent"_s,
+         {Decimal, Texts::tr("Agreed fee, percent"), Texts::tr("Leave both fees empty to skip the fee check."), true}},
+        {u"feeFixed"_s, {Decimal, Texts::tr("Agreed fee, per charge"), {}, true}},
+        {u"givenSecret"_s,
+         {Password, Texts::tr("Secret from the provider"), Texts::tr("Leave empty to generate one."), true}}};
+}
+
+Fields otherFields()
+{
+    return {{u"currency"_s, {Choice, Texts::tr("Currency")}},
+            {u"accountKind"_s, {Choice, Texts::tr("Account type")}},
+            {u"owner"_s, {Text, Texts::tr("Account holder"), {}, true}},
+            {u"status"_s, {Choice, Texts::tr("Status")}},
+            {u"amount"_s, {Decimal, Texts::tr("Amount")}},
+            {u"balance"_s,
+             {Decimal, Texts::tr("Opening balance"),
+              Texts::tr("A payment is declined if the account does not cover it."), true}},
+            {u"login"_s, {Text, Texts::tr("Login"), Texts::tr("Lower-case letters, digits, _ and dots.")}},
+            {u"existingLogin"_s,
+             {Text, Texts::tr("Database login"), Texts::tr("It keeps its password and its other rights.")}},
+            {u"role"_s, {Choice, Texts::tr("Role")}},
+            {u"external"_s, {Flag, Texts::tr("Existing database login")}},
+            {u"hasLogin"_s, {Flag, Texts::tr("Linked to its login")}},
+            {u"createdAt"_s, {Time, Texts::tr("Added")}},
+            {u"password"_s, {Choice, Texts::tr("Password")}},
+            {u"givenPassword"_s, {Password, Texts::tr("Password"), Texts::tr("Leave empty to generate one."), true}},
+            {u"currentPassword"_s, {Password, Texts::tr("Current password")}},
+            {u"newPassword"_s,
+             {Password, Texts::tr("New password"),
+              Texts::tr("At least 12 characters. Spaces and any letters are allowed.")}},
+            {u"repeatedPassword"_s, {Password, Texts::tr("Repeat the new password")}},
+            {u"value"_s, {Whole, Texts::tr("Value"), {}, true}},
+            {u"limitCurrency"_s, {Choice, Texts::tr("Only for this currency"), {}, true}},
+            {u"reason"_s, {Text, Texts::tr("Reason"), Texts::tr("Shown to the approver and kept with the request.")}},
+            {u"label"_s, {Choice, Texts::tr("Workspace label"), Texts::tr("Shown in every window and dialog.")}},
+            {u"port"_s, {Whole, Texts::tr("Merchant API port"), Texts::tr("On 127.0.0.1. Enter 0 for any free port.")}},
+            {u"adminPort"_s, {Whole, Texts::tr("Health and metrics port")}}};
+}
+
+QString durationText(std::int64_t ms)
+{
+    for (const DurationUnit& unit : durationUnits())
+        if (ms % unit.ms == 0 && ms > 0)
+            return formatter().count(ms / unit.ms) + u' ' + unit.name;
+    return u"0"_s;
+}
+
+QString rangeText(const QJsonObject& facts)
+{
+    if (!facts.contains(u"atMost"_s))
+        return Texts::tr("This value is too large.");
+    const auto bound = [&facts](const QString& name) {
+        return setupValueText(facts[u"field"_s].toString(), facts[name]);
+    };
+    return Texts::tr("Enter a value from %1 to %2.").arg(bound(u"atLeast"_s), bound(u"atMost"_s));
+}
+
+} // namespace
+
+SetupField setupField(const QString& id)
+{
+    for (const auto fields : {merchantFields, providerFields, otherFields})
+        if (const Fields some = fields(); some.contains(id))
+            return some[id];
+    return {Text, id};
+}
+
+QStringList fixedChoices(const QString& id)
+{
+    if (id == u"currency"_s || id == u"limitCurrency"_s) {
+        QStringList codes;
+        for (const Currency& currency : allCurrencies())
+            codes << QString::fromLatin1(currency.code().data(), 3);
+        return codes;
+    }
+    static const QHash<QString, QStringList> choices{
+        {u"capability"_s, {u"none"_s, u"inquiry"_s, u"idempotent"_s, u"idempotent,inquiry"_s}},
+        {u"accountKind"_s, {u"customer"_s, u"merchant"_s}},
+        {u"role"_s, {u"support"_s, u"operations"_s, u"finance"_s, u"auditor"_s, u"admin"_s}},
+        {u"bank"_s, {u"simulated"_s, u"own"_s}},
+        {u"label"_s, {u"test"_s, u"prod"_s}}};
+    return choices.value(id);
+}
+
+QString choiceText(const QString& id, const QString& code)
+{
+    if (id == u"role"_s)
+        return roleWord(code);
+    if (id == u"provider"_s || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s))
+        return code;
+    const QHash<QString, QString> texts{{u"none"_s, Texts::tr("Neither idempotency nor status inquiry")},
+                                        {u"inquiry"_s, Texts::tr("Status inquiry")},
+                                        {u"idempotent"_s, Texts::tr("Idempotency keys")},
+                                        {u"idempotent,inquiry"_s, Texts::tr("Idempotency keys and status inquiry")},
+                                        {u"customer"_s, Texts::tr("Customer")},
+                                        {u"merchant"_s, Texts::tr("Merchant")},
+                                        {u"simulated"_s, Texts::tr("Simulated bank (moves no real money)")},
+                                        {u"own"_s, Texts::tr("A provider at a URL")},
+                                        {u"test"_s, Texts::tr("TEST: trials, no real money")},
+                                        {u"prod"_s, Texts::tr("PROD: real money")},
+                                        {u"open"_s, Texts::tr("Open", "an account's status")},
+                                        {u"closed"_s, Texts::tr("Closed")},
+                                        {u"active"_s, Texts::tr("Current")},
+                                        {u"revoked"_s, Texts::tr("Revoked")},
+                                        {u"new"_s, Texts::tr("New")}};
+    return texts.value(code, code);
+}
+
+QString setupValueText(const QString& id, const QJsonValue& value)
+{
+    if (value.isNull() || value.isUndefined() || (value.isArray() && value.toArray().isEmpty()))
+        return u"–"_s;
+    QString text = value.toVariant().toString();
+    switch (setupField(id).type) {
+    case Flag: return value.toBool() ? Texts::tr("Yes") : Texts::tr("No");
+    case Choice: return choiceText(id, text);
+    case Duration: return durationText(value.toInteger());
+    case Decimal: return formatter().language() == Language::Turkish ? text.replace(u'.', u',') : text;
+    case Statuses: return value.toVariant().toStringList().join(u", "_s);
+    case Time: return formatter().full(QDateTime::fromString(text, Qt::ISODateWithMs).toMSecsSinceEpoch() * 1'000);
+    case Text:
+    case Password:
+    case Whole: break;
+    }
+    return text;
+}
+
+QString setupProblemText(const QJsonObject& facts)
+{
+    const QHash<QString, QString> texts{
+        {u"required"_s, Texts::tr("Enter a value.")},
+        {u"unknown_field"_s,
+         Texts::tr("The database does not know this setting. Update the console and the engines to one version.")},
+        {u"choice"_s, Texts::tr("Select one of the listed values.")},
+        {u"range"_s, rangeText(facts)},
+        {u"amount"_s, Texts::tr("Enter an amount above zero, with at most 4 decimals.")},
+        {u"text"_s, Texts::tr("Use at most 200 characters, on one line.")},
+        {u"name"_s, Texts::tr("Use up to 63 of a–z, 0–9, _ and -, starting with a letter or a digit.")},
+        {u"login"_s,
+         Texts::tr("Use up to 63 of a–z, 0–9, _ and dots, starting with a letter. System names are reserved.")},
+        {u"taken"_s, Texts::tr("This name is already in use.")},
+        {u"url"_s, Texts::tr("Enter an http:// or https:// URL without credentials or a query.")},
+        {u"webhook_url"_s, Texts::tr("Enter the whole http:// or https:// URL, in ASCII and without credentials.")},
+        {u"private_address"_s, Texts::tr("This is a private address. Allow private addresses if that is intended.")},
+        {u"statuses"_s, Texts::tr("List HTTP statuses from 400 to 499, except 408, 409, 425 and 429.")},
+        {u"time"_s, Texts::tr("Enter a time such as 23:00.")},
+        {u"zone"_s, Texts::tr("Enter a time zone such as Europe/Istanbul.")},
+        {u"folder"_s, Texts::tr("Enter an absolute path that no other provider uses.")},
+        {u"currency"_s, Texts::tr("Select a currency.")},
+        {u"no_account"_s, Texts::tr("There is no open customer or merchant account with this number.")},
+        {u"default_account"_s,
+         Texts::tr("This is the merchant's default account. Choose another default account first.")},
+        {u"not_empty"_s, Texts::tr("The account still has a balance, a reservation or an open refund.")},
+        {u"no_provider"_s, Texts::tr("There is no provider with this name.")},
+        {u"no_profile"_s, Texts::tr("There is no settlement profile with this name.")},
+        {u"no_old_key"_s, Texts::tr("No previous API key is still valid.")},
+        {u"no_webhook"_s, Texts::tr("This merchant has no webhook.")},
+        {u"has_webhook"_s, Texts::tr("This merchant already has a webhook.")},
+        {u"no_login"_s, Texts::tr("The database has no login with this name.")},
+        {u"privileged_login"_s,
+         Texts::tr("This login has administrative rights or belongs to a service. Use a personal login.")},
+        {u"external_login"_s,
+         Texts::tr("Tekil does not manage this login's password. Ask your database administrator.")},
+        {u"secret"_s, Texts::tr("Enter a secret of 16 to 1,024 characters.")}};
+    return texts.value(facts[u"problem"_s].toString());
+}
+
+QVector<DurationUnit> durationUnits()
+{
+    return {{3'600'000, Texts::tr("h", "hours")},
+            {60'000, Texts::tr("min", "minutes")},
+            {1'000, Texts::tr("s", "seconds")},
+            {1, Texts::tr("ms", "milliseconds")}};
+}
+
+} // namespace tekil::ui
