@@ -50,7 +50,7 @@ int run(BankOptions options, const std::string& scriptFile)
     std::cout << tekil::JsonWriter().raw("ready", "true").member("http", (*bank)->url()).take() << '\n' << std::flush;
     int signal = 0;
     sigwait(&ending, &signal);
-    spdlog::info("ending on signal {}", signal);
+    spdlog::info("stopping on signal {}", signal);
     (*bank)->drain(kDrain);
     return 0;
 }
@@ -63,9 +63,9 @@ int main(int argc, char** argv)
     CLI::App app("A simulated payment provider over HTTP, scriptable, for demos and tests.", "tekil-bank");
     BankOptions options;
     std::string script;
-    app.add_option("--listen", options.listen, "address and port; port 0 takes any free one")->capture_default_str();
-    app.add_option("--script", script, "what to do wrong, as JSON (see app/bank/README.md)");
-    app.add_option("--books", options.books, "a file in which it keeps its books, so that it remembers after its end");
+    app.add_option("--listen", options.listen, "Address and port; port 0 picks a free one")->capture_default_str();
+    app.add_option("--script", script, "The faults to simulate, as JSON (see app/bank/README.md)");
+    app.add_option("--books", options.books, "A file that keeps its records across restarts");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

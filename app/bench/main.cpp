@@ -28,7 +28,7 @@ std::vector<Measurement> allMeasurements()
 {
     std::vector<Measurement> all(measurements().begin(), measurements().end());
 #ifdef TEKIL_UI
-    all.push_back({"console", "how long a person waits for the window over the payments of --workspace (see seed)",
+    all.push_back({"console", "console response times over the payments of --workspace (see seed)",
                    measureConsole, false});
     all.push_back({"export", "peak memory of a CSV export of all payments of --workspace, against 10,000 rows",
                    measureExport, false});
@@ -39,7 +39,7 @@ std::vector<Measurement> allMeasurements()
 void addTargets(CLI::App& app, Options& options)
 {
     CLI::Option* dsn = app.add_option("--dsn", options.site.dsn,
-                                      "Measure what runs already: its database as the owner (libpq's conninfo) …");
+                                      "Measures a running system: its database as the owner (libpq's conninfo) …");
     CLI::Option* http = app.add_option("--http", options.site.http, "… its engine's URL on this machine …");
     CLI::Option* bank = app.add_option("--bank", options.site.bank, "… and the URL of a tekil-bank for it");
     dsn->needs(http)->needs(bank);
@@ -62,7 +62,7 @@ void addLoad(CLI::App& app, Options& options)
     app.add_option("--merchants", options.site.merchants, "Merchants that these accounts are dealt out to")
         ->check(CLI::Range(1, 10'000))
         ->capture_default_str();
-    app.add_option("--patience", options.site.patience, "Seconds that payments may take to end after the load")
+    app.add_option("--patience", options.site.patience, "Seconds that payments may take to finish after the load")
         ->check(CLI::Range(1, 3600))
         ->capture_default_str();
     app.add_flag("--hot", options.hot, "One account of one merchant instead");
@@ -128,9 +128,7 @@ int main(int argc, char** argv)
     bool json = false;
     bool list = false;
     CLI::App app{
-        "Measures Tekil, in a throw-away workspace with a real tekild, tekil-bank and PostgreSQL of its own, or "
-        "what --dsn, --http and --bank name.\nNo figure is told unless every payment has ended, `verify` holds "
-        "and the bank booked each once.",
+        "Measures Tekil, in a throw-away workspace with a real tekild, tekil-bank and PostgreSQL of its own, or what --dsn, --http and --bank name.\nNo figure is reported unless every payment is final, `verify` passes and the bank booked each once.",
         "tekil-bench"};
     app.set_version_flag("--version", TEKIL_VERSION);
     app.add_flag("--list", list, "Names the measurements");

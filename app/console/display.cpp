@@ -89,7 +89,7 @@ std::optional<std::string> missingDisplay()
                "run it in a desktop session, or use tekild for an engine without a window";
     if ((!wayland.empty() && answersWayland(wayland)) || (!x11.empty() && answersX11(x11)))
         return std::nullopt;
-    return "the display " + (x11.empty() ? wayland : x11) + " does not answer; look at DISPLAY and WAYLAND_DISPLAY";
+    return "the display " + (x11.empty() ? wayland : x11) + " does not respond; check DISPLAY and WAYLAND_DISPLAY";
 }
 
 } // namespace tekil::console

@@ -44,11 +44,11 @@ std::optional<int> readOptions(int argc, char** argv, Options& options)
     auto* workspace
         = app.add_option("--workspace", options.workspace, "Directory of the local workspace")->type_name("DIR");
     auto* connect = app.add_option("--connect", options.connect,
-                                   "A database elsewhere: libpq key words, URI or service=…")
+                                   "Connects to a database server: libpq keywords, a URI or service=…")
                         ->type_name("CONNINFO");
-    app.add_option("--login", options.login, "Who signs in")->type_name("NAME");
-    auto* demo = app.add_flag("--demo", options.demo, "Adds a simulated bank with faults, people and live traffic");
-    app.add_option("--open", options.open, "Opens this payment after the sign-in")->type_name("ID");
+    app.add_option("--login", options.login, "The login to sign in with")->type_name("NAME");
+    auto* demo = app.add_flag("--demo", options.demo, "Adds a simulated bank with faults, operators and live traffic");
+    app.add_option("--open", options.open, "Opens this payment after sign-in")->type_name("ID");
     app.add_option("--lang", options.language, "Language of this run")
         ->check(CLI::IsMember({"en", "tr"}))
         ->type_name("en|tr");

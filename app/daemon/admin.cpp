@@ -19,7 +19,7 @@ namespace tekil::daemon {
 
 namespace {
 
-constexpr char kIdIsAUuid[] = "--id: must be a UUID of your own; the same one again changes nothing";
+constexpr char kIdIsAUuid[] = "--id: must be a UUID; repeating a command with the same ID changes nothing";
 
 // What a command did: its answer, and what the audit log tells of it.
 struct Done {
@@ -85,7 +85,7 @@ int openAccount(const TargetOptions& target, const AdminOptions& options, bool j
     if (!currency)
         return usage("--currency: " + currency.error().detail);
     if (options.kind == "system")
-        return usage("--kind: system accounts open themselves when first needed; open a customer's or a merchant's");
+        return usage("--kind: system accounts are opened automatically; use customer or merchant");
     if (options.kind != "customer" && options.kind != "merchant")
         return usage("--kind: must be customer or merchant");
     JsonWriter fields;
@@ -227,7 +227,7 @@ int addMerchant(const TargetOptions& target, const AdminOptions& options, bool j
         if (options.rate)
             facts.number("rate", *options.rate);
         return Done{JsonWriter().number("merchantId", added->id).member("apiKey", added->apiKey).take(),
-                    "added merchant " + options.name + "\nits API key, told this once: " + added->apiKey, facts.take()};
+                    "added merchant " + options.name + "\nAPI key, shown only once: " + added->apiKey, facts.take()};
     };
     return audited(target, "merchant.add", "merchant " + options.name, json, add);
 }
@@ -253,7 +253,7 @@ int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool 
             return fail(id.error());
         return tell(json, JsonWriter().number("merchantId", *id).boolean("refunds", options.on).take(),
                     options.name
-                        + (options.on ? " may ask for refunds itself" : " may no longer ask for refunds itself"));
+                        + (options.on ? " may refund through the API" : " may no longer refund through the API"));
     });
 }
 
@@ -268,12 +268,12 @@ int setSettlement(const TargetOptions& target, const AdminOptions& options, bool
                                            .feePercent = {},
                                            .feeFixed = {}};
     if (settings.cutOff && !reconciliation::readCutOff(*settings.cutOff))
-        return usage("--cut-off: \"" + *settings.cutOff + "\" is no time of the day such as 23:00");
+        return usage("--cut-off: \"" + *settings.cutOff + "\" is not a time of day such as 23:00");
     if (settings.zone)
         if (const auto zone = reconciliation::Zone::fromName(*settings.zone); !zone)
             return usage("--zone: " + zone.error().detail);
     if (settings.folder && (!settings.folder->starts_with('/') || !std::filesystem::is_directory(*settings.folder)))
-        return usage("--folder: " + *settings.folder + " must be the whole path of a folder that exists");
+        return usage("--folder: " + *settings.folder + " must be the absolute path of an existing folder");
     if (!options.grace.empty()) {
         const auto grace = readDuration(options.grace);
         if (!grace)
@@ -289,7 +289,7 @@ int setSettlement(const TargetOptions& target, const AdminOptions& options, bool
         const auto percent = minorFromDecimal(*settings.feePercent, kDecimals);
         const auto fixed = minorFromDecimal(*settings.feeFixed, kDecimals);
         if (!percent || !fixed || *percent < 0 || *percent > kWhole || *fixed < 0 || *fixed > 100 * kWhole)
-            return usage("--fee: \"" + options.fee + "\" is no commission such as 1.79 (percent) or 2.9+0.30");
+            return usage("--fee: \"" + options.fee + "\" is not a fee such as 1.79 (percent) or 2.9+0.30");
     }
     return withOwner(target, [&](db::Connection& connection) {
         if (const auto known = reconciliation::findProfile(connection, options.profile); !known)
@@ -299,8 +299,8 @@ int setSettlement(const TargetOptions& target, const AdminOptions& options, bool
         if (!id)
             return fail(id.error());
         return tell(json, JsonWriter().number("providerId", *id).take(),
-                    "settlement files of " + options.name + " are read as " + options.profile
-                        + (settings.folder ? ", and taken from " + *settings.folder : ""));
+                    "settlement files of " + options.name + " are read with the profile " + options.profile
+                        + (settings.folder ? ", and imported from " + *settings.folder : ""));
     });
 }
 
@@ -329,7 +329,7 @@ int addOperator(const TargetOptions& target, const AdminOptions& options, bool j
         if (made)
             answer.member("password", password);
         return Done{answer.take(),
-                    "added operator " + options.login + (made ? "\nits password, told this once: " + password : ""),
+                    "added operator " + options.login + (made ? "\npassword, shown only once: " + password : ""),
                     JsonWriter().member("role", options.role).take()};
     };
     return audited(target, "operator.add", "operator " + options.login, json, add);

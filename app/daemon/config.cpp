@@ -149,7 +149,7 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
         else if (!readLimit(name, node, run, fits))
             return wrong(file, "\"" + name + "\" is not an option of tekild run");
         if (!fits)
-            return wrong(file, "\"" + name + "\" has a value that does not fit"
+            return wrong(file, "\"" + name + "\" has an invalid value"
                                    + (name == "lease" ? ": write a duration from 2s to 10m" : ""));
         if (name == "demo")
             run.demo = run.demo || *node.value_exact<bool>();
@@ -157,7 +157,7 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
     if (run.dispatch != "inline" && run.dispatch != "queue")
         return wrong(file, R"("dispatch" must be "inline" or "queue")");
     if (run.tlsCertificate.empty() != run.tlsKey.empty())
-        return wrong(file, "\"tls_certificate\" and \"tls_key\" belong together");
+        return wrong(file, "\"tls_certificate\" and \"tls_key\" must be given together");
     if (!target.workspace.empty() && !target.dsn.empty())
         return wrong(file, "\"workspace\" and \"dsn\" exclude each other");
     return checkRoles(file, run.roles);

@@ -63,19 +63,19 @@ void setUpLog(bool json)
 void addRun(CLI::App& app, Options& options, Command& chosen)
 {
     CLI::App* run = app.add_subcommand(
-        "run", "Serves payments until SIGTERM or SIGINT; creates its workspace where there is none.");
-    run->add_option("--listen", options.run.listen, "Address of the merchant API; port 0 takes any free one")
+        "run", "Processes payments until SIGTERM or SIGINT. Creates the workspace if it does not exist.");
+    run->add_option("--listen", options.run.listen, "Address of the merchant API; port 0 picks a free one")
         ->capture_default_str();
     run->add_option("--admin-listen", options.run.adminListen, "Address of /healthz, /readyz and /metrics")
         ->capture_default_str();
-    run->add_option("--roles", options.run.roles, "What this instance does, separated by commas; all by default")
+    run->add_option("--roles", options.run.roles, "This engine's roles, separated by commas; all by default")
         ->delimiter(',')
         ->check(CLI::IsMember(engine::roleNames()));
-    run->add_option("--config", options.configFile, "A TOML file with the same options; the command line wins")
+    run->add_option("--config", options.configFile, "A TOML file with the same options; command-line options override it")
         ->check(CLI::ExistingFile);
     run->add_option(
         "--tls-certificate", options.run.tlsCertificate,
-        "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reads it again");
+        "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reloads it");
     run->add_option("--tls-key", options.run.tlsKey, "The certificate's key, a PEM file");
     run->add_option("--broker", options.run.broker, "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL")
         ->capture_default_str();
@@ -85,7 +85,7 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
                     "inline: this engine sends the payments that it accepts; queue: a worker sends them")
         ->check(CLI::IsMember({"inline", "queue"}))
         ->capture_default_str();
-    run->add_flag("--demo", options.run.demo, "Adds a simulated bank with faults, merchants, people and live traffic");
+    run->add_flag("--demo", options.run.demo, "Adds a simulated bank with faults, merchants, operators and live traffic");
     run->callback([run, &options, &chosen] {
         chosen = [run, &options] {
             if (!options.configFile.empty()) {
@@ -100,25 +100,24 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
 
 void addWorkspace(CLI::App& app, Options& options, Command& chosen)
 {
-    CLI::App* workspace = app.add_subcommand("workspace", "Looks after a local workspace.");
+    CLI::App* workspace = app.add_subcommand("workspace", "Manages a local workspace.");
     workspace->require_subcommand(1);
-    workspace->add_subcommand("status", "Tells its state, versions, size, users, socket and last unclean end.")
+    workspace->add_subcommand("status", "Shows the status, versions, size, users, socket and last unclean shutdown.")
         ->callback(
             [&options, &chosen] { chosen = [&options] { return workspaceStatus(options.target, options.json); }; });
-    workspace->add_subcommand("stop", "Stops its server where nobody uses it.")->callback([&options, &chosen] {
+    workspace->add_subcommand("stop", "Stops the workspace's PostgreSQL if no program is using it.")->callback([&options, &chosen] {
         chosen = [&options] { return workspaceStop(options.target, options.json); };
     });
-    CLI::App* backup = workspace->add_subcommand("backup", "Writes its database into a new file; it may be in use.");
+    CLI::App* backup = workspace->add_subcommand("backup", "Backs up the database to a new file. The workspace may be in use.");
     backup->add_option("FILE", options.file, "The file to write; it must not exist")->required();
     backup->callback([&options, &chosen] {
         chosen = [&options] { return workspaceBackup(options.target, options.file, options.json); };
     });
     CLI::App* restore = workspace->add_subcommand(
-        "restore", "Brings a backup back as a new workspace. Charges made after the backup are not in it:\n"
-                   "compare with your providers before merchants send again.");
+        "restore", "Restores a backup as a new workspace. Charges made after the backup are missing:\nreconcile with your providers before merchants retry.");
     restore->add_option("FILE", options.file, "A file that workspace backup wrote")->required();
     restore->add_flag("--replace", options.replace,
-                      "In place of the workspace that is there; its data is set aside as DIR/before-restore-…");
+                      "Replaces the existing workspace, whose data is kept in DIR/before-restore-…");
     restore->callback([&options, &chosen] {
         chosen = [&options] { return workspaceRestore(options.target, options.file, options.replace, options.json); };
     });
@@ -137,19 +136,19 @@ void addServer(CLI::App& app, Options& options, Command& chosen)
 
 void addSettlement(CLI::App& app, Options& options, Command& chosen)
 {
-    CLI::App* settlement = app.add_subcommand("settlement", "Settlement files of providers, statements of banks.");
+    CLI::App* settlement = app.add_subcommand("settlement", "Providers' settlement files and bank statements.");
     settlement->require_subcommand(1);
-    CLI::App* import = settlement->add_subcommand("import", "Reads a file; what it is, is told from its content.");
+    CLI::App* import = settlement->add_subcommand("import", "Imports a file. The format is detected from its content.");
     SettlementOptions& o = options.settlement;
     import
         ->add_option("FILE", o.file,
                      "An .xlsx workbook; or CSV, camt.052/053/054, MT940, MT942 or BAI2, also in gzip or zip")
         ->required();
-    import->add_option("--profile", o.profile, "How the file is written: a profile's name, or a TOML file");
-    import->add_option("--provider", o.provider, "Whose file it is, where it does not tell itself");
+    import->add_option("--profile", o.profile, "The file's format: a profile name or a TOML file");
+    import->add_option("--provider", o.provider, "The file's provider, if it cannot be detected");
     import->add_option("--sheet", o.sheet, "The workbook's sheet to import, if several fit");
-    import->add_flag("--preview", o.preview, "Does all of it, tells what it found, and takes it back");
-    import->add_flag("--hold", o.hold, "What follows for payments waits until two people have decided it");
+    import->add_flag("--preview", o.preview, "Dry run: imports the file, prints the results and rolls back");
+    import->add_flag("--hold", o.hold, "Holds the file's effects on payments for dual approval");
     import->callback([&options, &chosen] {
         chosen = [&options] { return importSettlement(options.target, options.settlement, options.json); };
     });
@@ -162,18 +161,18 @@ std::string checkNumber(const std::string& text)
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error == std::errc() && end == text.data() + text.size() && value > 0)
         return {};
-    return "\"" + text + "\" is no whole number from 1 to " + std::to_string(std::numeric_limits<std::int64_t>::max());
+    return "\"" + text + "\" is not a whole number from 1 to " + std::to_string(std::numeric_limits<std::int64_t>::max());
 }
 
 void addVerify(CLI::App& app, Options& options, Command& chosen)
 {
-    CLI::App* verify = app.add_subcommand("verify", "Recomputes the books and says what does not hold.");
+    CLI::App* verify = app.add_subcommand("verify", "Recomputes the ledger and reports every inconsistency.");
     verify
         ->add_option("--audit-keys", options.seals.keys,
-                     "The public keys of the audit log's seals, as audit key printed them; a workspace has its own")
+                     "The public keys of the audit log's seals, as printed by audit key; a workspace has its own")
         ->check(CLI::ExistingFile);
     verify
-        ->add_option("--audit-head", options.seals.head, "A file with a remembered head, such as FILE.head of a server")
+        ->add_option("--audit-head", options.seals.head, "A file with a saved head of the audit chain, such as a server's FILE.head")
         ->check(CLI::ExistingFile);
     verify->callback([&options, &chosen] {
         chosen = [&options] { return daemon::verify(options.target, options.seals, options.json); };
@@ -183,23 +182,23 @@ void addVerify(CLI::App& app, Options& options, Command& chosen)
 void addAudit(CLI::App& app, Options& options, Command& chosen)
 {
     AuditOptions& o = options.audit;
-    CLI::App* audit = app.add_subcommand("audit", "The audit log outside the database.")->require_subcommand(1);
+    CLI::App* audit = app.add_subcommand("audit", "Exports and checks the audit log.")->require_subcommand(1);
     CLI::App* out = audit->add_subcommand("export", "Writes sealed entries and their signed heads into a new file.");
     out->add_option("--from", o.from, "The first entry's number")->check(checkNumber);
-    out->add_option("--to", o.to, "The last one's; the export goes on to the end of its seal")->check(checkNumber);
+    out->add_option("--to", o.to, "The last entry's number; the export continues to the end of its seal")->check(checkNumber);
     out->add_option("--out", o.out, "The file to write; it must not exist")->required();
     out->callback([&options, &chosen] {
         chosen = [&options] { return auditExport(options.target, options.audit, options.json); };
     });
     CLI::App* check = audit->add_subcommand("check", "Checks an export, without a database.");
     check->add_option("FILE", o.file, "A file that audit export wrote")->required();
-    check->add_option("--key", o.keys, "The public keys, as audit key printed them")
+    check->add_option("--key", o.keys, "The public keys, as printed by audit key")
         ->required()
         ->check(CLI::ExistingFile);
     check->callback([&options, &chosen] { chosen = [&options] { return auditCheck(options.audit, options.json); }; });
     CLI::App* key = audit->add_subcommand("key", "Prints the public keys that the audit log's seals are checked with.");
     key->add_option("--file", o.key, "A server's private key, as audit_key in its configuration names it");
-    key->add_option("--make", o.key, "Makes a new private key in this file first")->excludes("--file");
+    key->add_option("--make", o.key, "Creates a new private key in this file first")->excludes("--file");
     key->callback([key, &options, &chosen] {
         options.audit.make = key->count("--make") > 0;
         chosen = [&options] { return auditKey(options.target, options.audit); };
@@ -221,32 +220,32 @@ void addAccounts(CLI::App& admin, Options& options, Command& chosen)
     CLI::App* account = admin.add_subcommand("account", "Accounts of customers and merchants.")->require_subcommand(1);
     CLI::App* open = account->add_subcommand("open", "Opens an account.");
     open->add_option("--currency", o.currency, "ISO 4217 code, such as TRY")->required();
-    open->add_option("--owner", o.owner, "Whose it is, in words");
-    open->add_option("--kind", o.kind, "customer or merchant; system accounts open themselves")->capture_default_str();
+    open->add_option("--owner", o.owner, "The account holder's name");
+    open->add_option("--kind", o.kind, "customer or merchant; system accounts are opened automatically")->capture_default_str();
     choose(open, daemon::openAccount, options, chosen);
-    CLI::App* credit = account->add_subcommand("credit", "Credits an account from funding, once for each id.");
+    CLI::App* credit = account->add_subcommand("credit", "Credits an account from funding, once per ID.");
     credit->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
     credit->add_option("--amount", o.amount, "Major units of the account's currency, such as 2000.00")->required();
-    credit->add_option("--id", o.id, "A UUID of your own; the same id again changes nothing")->required();
+    credit->add_option("--id", o.id, "A UUID; repeating the command with the same ID changes nothing")->required();
     choose(credit, daemon::creditAccount, options, chosen);
     CLI::App* move = account->add_subcommand("move",
-                                             "Moves money between two accounts of one currency, once for each id.");
-    move->add_option("--from", o.fromAccount, "The number of the account that gives")->required()->check(checkNumber);
-    move->add_option("--to", o.toAccount, "The number of the account that takes")->required()->check(checkNumber);
+                                             "Moves money between two accounts of one currency, once per ID.");
+    move->add_option("--from", o.fromAccount, "The account to debit")->required()->check(checkNumber);
+    move->add_option("--to", o.toAccount, "The account to credit")->required()->check(checkNumber);
     move->add_option("--amount", o.amount, "Major units of their currency, such as 2000.00")->required();
-    move->add_option("--id", o.id, "A UUID of your own; the same id again changes nothing")->required();
+    move->add_option("--id", o.id, "A UUID; repeating the command with the same ID changes nothing")->required();
     choose(move, daemon::moveMoney, options, chosen);
-    CLI::App* mode = account->add_subcommand("mode", "Switches how a hot account is posted to, while it is used.");
+    CLI::App* mode = account->add_subcommand("mode", "Changes the posting mode of a busy account, while it is in use.");
     mode->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
-    mode->add_option("--mode", o.mode, "plain, sharded (for many that pay in and out) or append-only (that pay in)")
+    mode->add_option("--mode", o.mode, "plain, sharded (many debits and credits) or append-only (mostly credits)")
         ->required()
         ->check(CLI::IsMember({"plain", "sharded", "append-only"}));
-    mode->add_option("--shards", o.shards, "Of a sharded one: 2 to 64; 8 by default")->check(CLI::Range(2, 64));
-    mode->add_option("--id", o.id, "A UUID of your own; the same id again changes nothing")->required();
+    mode->add_option("--shards", o.shards, "The number of shards: 2 to 64; 8 by default")->check(CLI::Range(2, 64));
+    mode->add_option("--id", o.id, "A UUID; repeating the command with the same ID changes nothing")->required();
     choose(mode, daemon::setPostingMode, options, chosen);
-    CLI::App* close = account->add_subcommand("close", "Closes an empty account, once for each id.");
+    CLI::App* close = account->add_subcommand("close", "Closes an empty account, once per ID.");
     close->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
-    close->add_option("--id", o.id, "A UUID of your own; the same id again changes nothing")->required();
+    close->add_option("--id", o.id, "A UUID; repeating the command with the same ID changes nothing")->required();
     choose(close, daemon::closeAccount, options, chosen);
 }
 
@@ -271,66 +270,63 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     AdminOptions& o = options.admin;
     CLI::App* provider = admin.add_subcommand("provider", "Payment providers.")->require_subcommand(1);
     CLI::App* addP = provider->add_subcommand("add", "Adds a provider.");
-    addP->add_option("--name", o.name, "Its name here: a-z, 0-9, _ and -")->required();
-    addP->add_option("--url", o.url, "Its base URL; https:// in earnest")->required();
-    addP->add_option("--capability", o.capability, "What it can do")
+    addP->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
+    addP->add_option("--url", o.url, "The base URL; use https:// in production")->required();
+    addP->add_option("--capability", o.capability, "Whether the provider supports idempotency keys and status inquiries")
         ->required()
         ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"}));
-    addP->add_option("--timeout", o.timeout, "How long to wait for its answer")->capture_default_str();
-    addP->add_option("--key-window", o.keyWindow, "How long it remembers a key")->capture_default_str();
-    addP->add_option("--inquiry-grace", o.inquiryGrace, "How long a charge may take to be found")
+    addP->add_option("--timeout", o.timeout, "How long to wait for a response")->capture_default_str();
+    addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")->capture_default_str();
+    addP->add_option("--inquiry-grace", o.inquiryGrace, "How long a charge may take to appear in status inquiries")
         ->capture_default_str();
-    addP->add_flag("--not-found-final", o.notFoundFinal, "Its \"not found\" after the grace is a guarantee");
+    addP->add_flag("--not-found-final", o.notFoundFinal, "\"Not found\" after that time proves that nothing was charged");
     choose(addP, daemon::addProvider, options, chosen);
 
     CLI::App* settlement = provider->add_subcommand(
         "settlement",
-        "Says how a provider's settlement files are read, when its day begins and where they are put. Each "
-        "call says all of it anew: what it does not name is gone, but for the grace.");
+        "Sets a provider's settlement profile, cut-off time, watched folder and fee. Omitted options are cleared, except --grace.");
     settlement->add_option("--name", o.name, "The provider")->required();
     settlement->add_option("--profile", o.profile, "A profile's name, or a TOML file")->required();
     CLI::Option* cutOff = settlement->add_option(
-        "--cut-off", o.cutOff, "When its day begins, such as 23:00; from noon on it is the next day that begins");
+        "--cut-off", o.cutOff, "Start of the business day, such as 23:00; a time from noon on starts the next day");
     CLI::Option* zone = settlement->add_option("--zone", o.zone,
-                                               "The time zone of that clock, such as Europe/Istanbul");
+                                               "The time zone of the cut-off, such as Europe/Istanbul");
     cutOff->needs(zone);
     zone->needs(cutOff);
     settlement
         ->add_option("--folder", o.folder,
-                     "Files that are put there are imported, then moved to its done or refused; the path is the "
-                     "engine's, one folder a provider")
+                     "A folder on the engine's host, one per provider. Its files are imported, then moved to done or refused")
         ->type_name("DIR");
-    settlement->add_option("--grace", o.grace, "How far its clock and its books may be from ours, such as 1m");
+    settlement->add_option("--grace", o.grace, "Allowed clock difference and booking delay, such as 1m");
     settlement->add_option("--fee", o.fee,
-                           "The agreed commission of each charge, such as 1.79 (percent) or 2.9+0.30; other ones are a "
-                           "case. Without it they are not checked");
+                           "The agreed fee per charge, such as 1.79 (percent) or 2.9+0.30. A different fee opens a case; without this option fees are not checked");
     choose(settlement, daemon::setSettlement, options, chosen);
 
-    CLI::App* merchant = admin.add_subcommand("merchant", "Merchants and what they may debit.")->require_subcommand(1);
-    CLI::App* addM = merchant->add_subcommand("add", "Adds a merchant and tells its API key, once.");
-    addM->add_option("--name", o.name, "Its name here: a-z, 0-9, _ and -")->required();
-    addM->add_option("--default-account", o.account, "The payer's account where a request names none")
+    CLI::App* merchant = admin.add_subcommand("merchant", "Merchants, their API keys and their accounts.")->require_subcommand(1);
+    CLI::App* addM = merchant->add_subcommand("add", "Adds a merchant and shows its API key once.");
+    addM->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
+    addM->add_option("--default-account", o.account, "The account to debit if a request names none")
         ->required()
         ->check(checkNumber);
-    addM->add_option("--provider", o.provider, "The provider where a request names none")->required();
-    addM->add_option("--limit", o.limit, "The most one payment may be, in major units");
-    addM->add_option("--rate", o.rate, "The most requests a second")->check(checkNumber);
+    addM->add_option("--provider", o.provider, "The provider to use if a request names none")->required();
+    addM->add_option("--limit", o.limit, "The largest payment, in major units");
+    addM->add_option("--rate", o.rate, "The most requests per second")->check(checkNumber);
     choose(addM, daemon::addMerchant, options, chosen);
     CLI::App* grant = merchant->add_subcommand("grant", "Lets a merchant debit one more account.");
     grant->add_option("--name", o.name, "The merchant")->required();
     grant->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
     choose(grant, daemon::grantAccount, options, chosen);
-    CLI::App* refunds = merchant->add_subcommand("refunds", "Lets a merchant ask for refunds itself, or no longer.");
+    CLI::App* refunds = merchant->add_subcommand("refunds", "Allows or forbids refunds through the API.");
     refunds->add_option("--name", o.name, "The merchant")->required();
-    refunds->add_flag("--on,!--off", o.on, "Whether it may")->required();
+    refunds->add_flag("--on,!--off", o.on, "Allows or forbids them")->required();
     choose(refunds, daemon::allowRefunds, options, chosen);
     addWebhook(*merchant, options, chosen);
 
-    CLI::App* people = admin.add_subcommand("operator", "The people at the console.")->require_subcommand(1);
+    CLI::App* people = admin.add_subcommand("operator", "Console operators.")->require_subcommand(1);
     CLI::App* addO = people->add_subcommand("add",
-                                            "Makes a login; without a password file its password is told, once.");
+                                            "Adds an operator. Without a password file, a generated password is shown once.");
     addO->add_option("--login", o.login, "a-z, 0-9, _ and .")->required();
-    addO->add_option("--role", o.role, "What the person is")
+    addO->add_option("--role", o.role, "The operator's role")
         ->required()
         ->check(CLI::IsMember({"support", "operations", "finance", "auditor", "admin"}));
     addO->add_option("--password-file", o.passwordFile, "A file whose first line is the password")
@@ -338,15 +334,15 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     addO->add_flag("--existing", o.existing, "Uses a login that PostgreSQL already has, with its own password")
         ->excludes("--password-file");
     choose(addO, daemon::addOperator, options, chosen);
-    CLI::App* disable = people->add_subcommand("disable", "Takes a person's rights, at once; the login stays.");
-    disable->add_option("--login", o.login, "The person's login")->required();
+    CLI::App* disable = people->add_subcommand("disable", "Removes an operator's access immediately.");
+    disable->add_option("--login", o.login, "The operator's login")->required();
     choose(disable, daemon::disableOperator, options, chosen);
-    CLI::App* enable = people->add_subcommand("enable", "Gives a disabled person the rights of the role again.");
-    enable->add_option("--login", o.login, "The person's login")->required();
+    CLI::App* enable = people->add_subcommand("enable", "Restores a disabled operator's access.");
+    enable->add_option("--login", o.login, "The operator's login")->required();
     choose(enable, daemon::enableOperator, options, chosen);
-    CLI::App* role = people->add_subcommand("role", "Gives a person another role.");
-    role->add_option("--login", o.login, "The person's login")->required();
-    role->add_option("--role", o.role, "What the person is from now on")
+    CLI::App* role = people->add_subcommand("role", "Changes an operator's role.");
+    role->add_option("--login", o.login, "The operator's login")->required();
+    role->add_option("--role", o.role, "The new role")
         ->required()
         ->check(CLI::IsMember({"support", "operations", "finance", "auditor", "admin"}));
     choose(role, daemon::setOperatorRole, options, chosen);
@@ -369,13 +365,13 @@ int main(int argc, char** argv)
         = app.add_option("--workspace", options.target.workspace,
                          "The local workspace's directory. Only run, workspace restore and the console create one")
               ->type_name("DIR");
-    app.add_option("--dsn", options.target.dsn, "A database instead, as libpq's conninfo or service=NAME")
+    app.add_option("--dsn", options.target.dsn, "A database server instead: a libpq connection string or service=NAME")
         ->type_name("CONNINFO")
         ->excludes(workspace);
-    app.add_flag("--json", options.json, "Answers in JSON");
+    app.add_flag("--json", options.json, "Prints results as JSON");
     app.add_flag("--log-json", options.logJson, "Logs JSON lines");
     addRun(app, options, chosen);
-    app.add_subcommand("migrate", "Brings the database to this program's schema.")->callback([&] {
+    app.add_subcommand("migrate", "Upgrades the database to this program's schema.")->callback([&] {
         chosen = [&] { return migrate(options.target, options.json); };
     });
     addVerify(app, options, chosen);
@@ -383,8 +379,7 @@ int main(int argc, char** argv)
     addWorkspace(app, options, chosen);
     addServer(app, options, chosen);
     addSettlement(app, options, chosen);
-    CLI::App* admin = app.add_subcommand("admin", "Sets up accounts, providers, merchants and people, in a workspace "
-                                                  "that exists.");
+    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits and webhooks, in an existing workspace or database.");
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
     addParties(*admin, options, chosen);
@@ -403,7 +398,7 @@ int main(int argc, char** argv)
         const std::vector<std::string> left = app.remaining(true);
         if (left.empty())
             return app.exit(error) == 0 ? 0 : 2;
-        std::fprintf(stderr, "there is no command \"%s\" here; --help tells what there is\n", left.front().c_str());
+        std::fprintf(stderr, "unknown command \"%s\"; --help lists the commands\n", left.front().c_str());
         return 2;
     } catch (const CLI::ParseError& error) {
         return app.exit(error) == 0 ? 0 : 2;

@@ -76,9 +76,9 @@ int waitForEnd(const sigset_t& signals, engine::Engine& engine, bool tls)
     int signal = 0;
     while (sigwait(&signals, &signal) == 0 && signal == SIGHUP && tls) {
         if (const auto read = engine.reloadTls(); !read)
-            spdlog::error("the TLS files stay as they were read before: {}", read.error().detail);
+            spdlog::error("cannot reload the TLS files; keeping the previous ones: {}", read.error().detail);
         else
-            spdlog::info("the TLS files were read again");
+            spdlog::info("reloaded the TLS files");
     }
     return signal;
 }
@@ -107,9 +107,9 @@ void tellLeftBehind(const Target& target)
     const auto left = connection ? recovery::findLeftBehind(*connection, living)
                                  : Result<recovery::LeftBehind>(connection.error());
     if (!left)
-        spdlog::warn("what the last end has left could not be counted: {}", left.error().detail);
+        spdlog::warn("cannot count the payments left by the last shutdown: {}", left.error().detail);
     else if (target.workspace()->report().uncleanEnd || !left->engines.empty())
-        spdlog::warn("recovering after an unclean end: {}", left->text());
+        spdlog::warn("recovering after an unclean shutdown: {}", left->text());
 }
 
 } // namespace
@@ -117,11 +117,11 @@ void tellLeftBehind(const Target& target)
 int run(const TargetOptions& targetOptions, const RunOptions& options)
 {
     if (options.tlsCertificate.empty() != options.tlsKey.empty())
-        return usage("--tls-certificate and --tls-key belong together");
+        return usage("--tls-certificate and --tls-key must be given together");
     if (options.demo && !options.tlsCertificate.empty())
-        return usage("--demo has a merchant of its own, without TLS; leave TLS out");
+        return usage("--demo cannot be combined with TLS, because its traffic uses plain HTTP");
     if (options.demo && !targetOptions.dsn.empty())
-        return usage("--demo works in a local workspace only; leave --dsn out");
+        return usage("--demo needs a local workspace; omit --dsn");
     if (const auto broker = messages::openBroker(options.broker); !broker)
         return usage(broker.error().detail);
     const auto redis = cache::RedisAddress::fromUrl(options.cache);
@@ -163,12 +163,12 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     tellReady(**engine, target->dsn("tekil_engine"));
 
     const int signal = waitForEnd(signals, **engine, !options.tlsCertificate.empty());
-    spdlog::info("signal {}: ending what is in flight", signal);
+    spdlog::info("signal {}: finishing the payments in flight", signal);
     // A database that is silent may hold a thread for longer than is left. Nothing is lost by going: what is not ended
     // keeps its lease, and another engine goes on with it.
     std::thread([] {
         std::this_thread::sleep_for(kEndTime);
-        spdlog::warn("something does not answer; leaving what is in flight to its leases");
+        spdlog::warn("shutdown timed out; another engine continues the payments in flight when their leases expire");
         spdlog::shutdown();
         std::_Exit(0);
     }).detach();

@@ -79,7 +79,7 @@ Result<RestoredServer> prepareServer(const std::string& dsn)
         return transaction.error();
     const auto payments = recovery::treatAfterRestore(*connection);
     if (!payments && payments.error().code == ErrorCode::PermissionDenied)
-        return Error{ErrorCode::PermissionDenied, "this login may not do that; connect as tekil_owner"};
+        return Error{ErrorCode::PermissionDenied, "permission denied; connect as tekil_owner"};
     if (!payments)
         return payments.error();
     auto operators = people::rebindOperators(*connection);

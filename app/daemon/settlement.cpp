@@ -72,7 +72,7 @@ void tell(const FileReport& report)
                 static_cast<long long>(report.lines), static_cast<long long>(report.skipped),
                 static_cast<long long>(report.rejected));
     if (report.provisional > 0)
-        std::printf("%lld lines are provisional: they are shown, and nothing is concluded from them\n",
+        std::printf("%lld lines are provisional and have no effect\n",
                     static_cast<long long>(report.provisional));
     for (const auto& [code, sums] : report.sums) {
         const auto currency = Currency::fromCode(code);
@@ -81,7 +81,7 @@ void tell(const FileReport& report)
                     decimalFromMinor(sums.gross, exponent).c_str(), decimalFromMinor(sums.fee, exponent).c_str(),
                     decimalFromMinor(sums.net, exponent).c_str());
     }
-    std::printf("proof: %s, %s\n", std::string(nameOf(report.proof)).c_str(),
+    std::printf("control totals: %s, %s\n", std::string(nameOf(report.proof)).c_str(),
                 std::string(nameOf(report.completeness)).c_str());
     for (const Finding& finding : report.findings)
         if (!finding.holds)
@@ -110,7 +110,7 @@ std::string_view ruleInWords(std::string_view rule)
         {"R6", "by the acquirer's reference"},
         {"R7", "as instalments"},
         {"R8", "as one of several captures"},
-        {"R9", "but for one minor unit of rounding"},
+        {"R9", "with a rounding difference of one minor unit"},
     }};
     const auto* known = std::find_if(kWords.begin(), kWords.end(),
                                      [rule](const auto& each) { return each.first == rule; });
@@ -121,12 +121,12 @@ std::string_view ruleInWords(std::string_view rule)
 void tellConsequences(const std::map<std::string, std::int64_t>& counts, const char* when)
 {
     for (const auto& [name, count] : counts) {
-        const std::string what = name == "charged"          ? "payments of unknown outcome completed"
-                                 : name == "not_charged"    ? "payments of unknown outcome failed as not charged"
-                                 : name == "refunded"       ? "refunds of unknown outcome completed"
-                                 : name == "wait"           ? "to be looked at again: something is still under way"
-                                 : name == "ask"            ? "to be asked for at the provider first"
-                                 : name == "payout_arrived" ? "payouts found on bank accounts"
+        const std::string what = name == "charged"          ? "Unknown payments completed"
+                                 : name == "not_charged"    ? "Unknown payments failed as not charged"
+                                 : name == "refunded"       ? "Unknown refunds completed"
+                                 : name == "wait"           ? "deferred: an operation is still in flight"
+                                 : name == "ask"            ? "waiting for a status inquiry"
+                                 : name == "payout_arrived" ? "payouts matched to bank deposits"
                                                             : "cases: " + name;
         if (name != "settled")
             std::printf("%s%lld %s\n", when, static_cast<long long>(count), what.c_str());
@@ -139,7 +139,7 @@ void tell(const ImportReport& report, bool preview)
     if (report.state == ImportState::KnownContent) {
         std::printf("the same content was imported before, as file %lld (%s); %s\n",
                     static_cast<long long>(report.fileId), report.known.c_str(),
-                    report.released ? "what was held takes effect" : "nothing changed");
+                    report.released ? "its held effects are applied" : "nothing changed");
         return;
     }
     if (report.state == ImportState::Quarantined)
@@ -158,11 +158,10 @@ void tell(const ImportReport& report, bool preview)
         std::printf("matched: none\n");
     if (report.lacking > 0)
         std::printf(
-            "it lacks %lld completed payments of the time that it says to cover: these are to be looked at, and "
-            "it proves of none that it was not charged\n",
+            "the file omits %lld completed payments of its period: they get cases, and no payment is failed as not charged\n",
             static_cast<long long>(report.lacking));
     if (!report.why.empty())
-        std::printf("it waits for two people: %s\n", report.why.c_str());
+        std::printf("approval required: %s\n", report.why.c_str());
 }
 
 // Everything that is due of one file. What has to wait is an engine's, which looks again.
@@ -192,9 +191,9 @@ int readOnly(int fd, const Profile* profile, const SettlementOptions& options, b
     else
         tell(*report);
     if (const auto sound = acceptable(*report); !sound)
-        return fail(Error{sound.error().code, options.file + ": not to be relied on: " + sound.error().detail});
+        return fail(Error{sound.error().code, options.file + ": validation failed: " + sound.error().detail});
     if (!json)
-        std::printf("there is no workspace here, so nothing was matched\n");
+        std::printf("there is no workspace, so nothing was matched\n");
     return 0;
 }
 
@@ -222,7 +221,7 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
         auto all = fresh ? applyAll(connection, report->fileId) : fresh.error();
         if (!all)
             return fail(
-                Error{all.error().code, "imported, and an engine with the role reconcile goes on with what follows: "
+                Error{all.error().code, "imported; an engine with the role reconcile will apply the remaining effects: "
                                             + all.error().detail});
         applied = *std::move(all);
     }
@@ -232,10 +231,10 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
         std::printf("%s,\"%s\":%s}\n", text.c_str(), applies ? "applied" : "wouldApply", countsJson(applied).c_str());
     } else {
         tell(*report, options.preview);
-        tellConsequences(applied, applies ? "" : options.preview ? "would be: " : "waits for two people: ");
+        tellConsequences(applied, applies ? "" : options.preview ? "would be: " : "approval required: ");
     }
     if (report->state == ImportState::Quarantined)
-        return fail(Error{ErrorCode::Refused, options.file + ": kept aside, no line of it counts: " + report->why});
+        return fail(Error{ErrorCode::Refused, options.file + ": quarantined, no line was applied: " + report->why});
     return 0;
 }
 

@@ -26,10 +26,10 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
         return workspace.error();
     target.m_workspace.emplace(*std::move(workspace));
     if (target.m_workspace->report().uncleanEnd)
-        spdlog::warn("the last end of this workspace was not in order: {}; its data is recovered",
+        spdlog::warn("this workspace had an unclean shutdown: {}; its data is recovered",
                      target.m_workspace->report().uncleanWhat);
     if (!target.m_workspace->report().backupFile.empty())
-        spdlog::info("the workspace as it was before its upgrade is saved in {}",
+        spdlog::info("saved a backup before the upgrade: {}",
                      target.m_workspace->report().backupFile);
     return target;
 }

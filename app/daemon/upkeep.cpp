@@ -157,7 +157,7 @@ int verify(const TargetOptions& options, const SealOptions& seals, bool json)
     }
     if (const auto closed = target->close(); !closed)
         return fail(closed.error());
-    return problems == 0 ? 0 : fail(Error{ErrorCode::Refused, std::to_string(problems) + " rows do not hold"});
+    return problems == 0 ? 0 : fail(Error{ErrorCode::Refused, std::to_string(problems) + " rows are inconsistent"});
 }
 
 } // namespace tekil::daemon

@@ -17,7 +17,7 @@ namespace {
 
 int onlyLocal()
 {
-    return usage("tekild workspace looks after a local workspace: name it with --workspace, and leave --dsn out");
+    return usage("tekild workspace manages a local workspace: use --workspace instead of --dsn");
 }
 
 // One word for a script.
@@ -61,14 +61,14 @@ void printStatus(const std::string& directory, const workspace::WorkspaceStatus&
     if (status.running)
         std::printf("running, server pid %d, socket in %s\n", status.serverPid, status.socketDirectory.c_str());
     else if (!status.users.empty())
-        std::printf("its server has ended; its users start it again\n");
+        std::printf("PostgreSQL has stopped; the programs that use it will restart it\n");
     else
-        std::printf(status.stoppedInOrder ? "stopped\n" : "ended uncleanly; the next start recovers it\n");
+        std::printf(status.stoppedInOrder ? "stopped\n" : "unclean shutdown; the next start recovers it\n");
     std::printf("  tekil %s, PostgreSQL %d, schema %s, %llu MB\n", TEKIL_VERSION, status.postgresMajor,
                 status.schemaVersion ? std::to_string(*status.schemaVersion).c_str() : "not known",
                 static_cast<unsigned long long>(status.sizeBytes / 1'000'000));
     if (status.lastUncleanEnd)
-        std::printf("  last unclean end, found %s: %s\n", status.lastUncleanEnd->foundAt.c_str(),
+        std::printf("  last unclean shutdown, detected %s: %s\n", status.lastUncleanEnd->foundAt.c_str(),
                     status.lastUncleanEnd->what.c_str());
     for (const workspace::WorkspaceUser& user : status.users)
         std::printf("  used by %s, pid %d\n", user.program.c_str(), user.pid);
@@ -156,9 +156,9 @@ Result<void> prepare(const std::string& ownerDsn, const std::string& file, Resto
         return checks.error();
     for (const ledger::VerifiedCheck& check : *checks)
         if (!check.problems.empty())
-            return Error{ErrorCode::Refused, "the books in the backup do not hold (" + check.name + ": "
+            return Error{ErrorCode::Refused, "the backup fails the ledger integrity check (" + check.name + ": "
                                                  + check.problems.front().subject + " " + check.problems.front().what
-                                                 + "): name another file. Nothing was changed"};
+                                                 + "): choose another file. Nothing was changed"};
     return {};
 }
 
@@ -190,20 +190,20 @@ void printRestored(const std::string& file, const workspace::RestoreReport& repo
 {
     std::printf("restored %s, schema %d\n", file.c_str(), report.migration.to);
     if (!report.setAside.empty())
-        std::printf("what was there before is kept, as a workspace of its own, in %s\n", report.setAside.c_str());
-    std::printf("%lld payments were under way and %lld unknown: their providers are asked before anything is sent\n",
+        std::printf("the previous data is kept, as a separate workspace, in %s\n", report.setAside.c_str());
+    std::printf("%lld payments were in flight and %lld Unknown: each gets a status inquiry before anything is sent\n",
                 static_cast<long long>(restored.treated.processing), static_cast<long long>(restored.treated.unknown));
     if (restored.treated.kept > 0)
-        std::printf("%lld requests could not be accepted and are kept for people\n",
+        std::printf("%lld requests could not be accepted and are kept for operators\n",
                     static_cast<long long>(restored.treated.kept));
     std::printf(
-        "charges made after the backup are not in it: compare with your providers before merchants send again\n");
+        "charges made after the backup are missing: reconcile with your providers before merchants retry\n");
     for (const std::string& key : restored.trusted)
         std::printf("its audit log was sealed with the key %s, which is trusted here from now on: compare it with what "
                     "tekild audit key prints where the backup was made\n",
                     key.c_str());
     for (const people::RemadeLogin& login : restored.logins)
-        std::printf("new password of %s, told this once: %s\n", login.login.c_str(), login.password.c_str());
+        std::printf("new password of %s, shown only once: %s\n", login.login.c_str(), login.password.c_str());
 }
 
 } // namespace
@@ -237,7 +237,7 @@ int workspaceStop(const TargetOptions& options, bool json)
 int workspaceBackup(const TargetOptions& options, const std::string& file, bool json)
 {
     if (!options.dsn.empty())
-        return usage("tekild workspace backup saves a local workspace: leave --dsn out, and use pg_dump for a server");
+        return usage("tekild workspace backup is for a local workspace: omit --dsn, or use pg_dump for a server");
     auto target = Target::open(options);
     if (!target)
         return fail(target.error());
@@ -252,7 +252,7 @@ int workspaceRestore(const TargetOptions& options, const std::string& file, bool
 {
     if (!options.dsn.empty())
         return usage(
-            "tekild workspace restore fills a local workspace: leave --dsn out, and use pg_restore for a server");
+            "tekild workspace restore is for a local workspace: omit --dsn, or use pg_restore for a server");
     const std::string directory = workspaceDirectory(options);
     Restored restored;
     const auto before = rememberedIn(directory);
@@ -266,8 +266,7 @@ int workspaceRestore(const TargetOptions& options, const std::string& file, bool
     if (!report)
         return fail(report.error());
     if (const auto moved = moveAuditOn(directory, report->setAside, restored); !moved)
-        return fail(Error{moved.error().code, "the data is restored and in use; what the audit log is checked with is "
-                                              "not: "
+        return fail(Error{moved.error().code, "the data is restored, but the audit log's keys and head are not: "
                                                   + moved.error().detail});
     if (json)
         std::printf("%s\n", restoredJson(file, *report, restored).c_str());

@@ -31,7 +31,7 @@ Result<jobs::NextRun> Executor::step(db::Connection& connection)
         const auto done = execute(connection, taken->uuid(row, 0), taken->int64(row, 1), taken->text(row, 2));
         // Somebody holds what it needs: it is tried again, and the others need not wait for that.
         if (!done && done.error().code == ErrorCode::SerializationFailed)
-            spdlog::warn("request {} waits: {}", taken->uuid(row, 0).text(), done.error().detail);
+            spdlog::warn("request {} is deferred: {}", taken->uuid(row, 0).text(), done.error().detail);
         else if (!done)
             return done.error();
     }
@@ -65,7 +65,7 @@ Result<bool> Executor::execute(db::Connection& connection, Uuid request, std::in
     }
     if (done.error().code != ErrorCode::ConstraintViolated)
         return done.error();
-    spdlog::error("request {}, {}, is refused by the books: {}", request.text(), kind, done.error().detail);
+    spdlog::error("request {}, {}, was refused by the ledger: {}", request.text(), kind, done.error().detail);
     const auto failed = connection.run(sql::actions::fail,
                                        db::Params().add(request).add(epoch).add(m_instance).add(done.error().detail));
     if (!failed)

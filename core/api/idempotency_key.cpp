@@ -23,10 +23,10 @@ Result<std::string> readQuoted(std::string_view text)
     while (at < text.size() && text[at] != '"') {
         char c = text[at++];
         if (!isPrintable(c))
-            return invalid("the key may hold printable ASCII characters only");
+            return invalid("the key may contain only printable ASCII characters");
         if (c == '\\') {
             if (at == text.size() || (text[at] != '"' && text[at] != '\\'))
-                return invalid("in a quoted key a backslash stands before a quotation mark or a backslash only");
+                return invalid("in a quoted key, a backslash may escape only a quotation mark or a backslash");
             c = text[at++];
         }
         key += c;
@@ -34,7 +34,7 @@ Result<std::string> readQuoted(std::string_view text)
     if (at == text.size())
         return invalid("the quoted key is not terminated");
     if (at + 1 != text.size())
-        return invalid("the header must hold one key, without parameters and not as a list");
+        return invalid("the header must contain one key, without parameters and not as a list");
     return key;
 }
 
@@ -42,9 +42,9 @@ Result<std::string> readBare(std::string_view text)
 {
     for (const char c : text) {
         if (!isPrintable(c))
-            return invalid("the key may hold printable ASCII characters only");
+            return invalid("the key may contain only printable ASCII characters");
         if (c == '"' || c == ',' || c == ';')
-            return invalid("send a key that holds a comma, a semicolon or a quotation mark in the quoted form");
+            return invalid("quote a key that contains a comma, a semicolon or a quotation mark");
     }
     return std::string(text);
 }
@@ -55,8 +55,7 @@ Result<std::string> readIdempotencyKey(const std::vector<std::string_view>& line
 {
     if (lines.empty())
         return Error{ErrorCode::KeyMissing,
-                     "send the header Idempotency-Key with a value of your own that names this operation, "
-                     "and the same value with every retry of it"};
+                     "send the header Idempotency-Key with a value that is unique to this operation, and reuse it for every retry"};
     if (lines.size() > 1)
         return invalid("send the header Idempotency-Key once");
     const std::string_view text = http::trimmed(lines.front());

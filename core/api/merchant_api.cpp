@@ -118,21 +118,21 @@ http::Response responseOf(const Answer& answer)
     }
     case Answer::Kind::InFlight:
         return withLocation(http::problem(ProblemType::KeyInFlight,
-                                          "the first request with this key has not ended; ask again later",
+                                          "the first request with this key is still being processed; retry later",
                                           retryAfter(answer.retryAfterSeconds)),
                             answer);
     case Answer::Kind::Mismatch:
         return http::problem(ProblemType::PayloadMismatch,
-                             "this key was used for another request; send another operation with a key of its own");
+                             "this key was used for a different request; use a new key for a new operation");
     case Answer::Kind::Expired:
         return http::problem(ProblemType::KeyExpired,
-                             "this key was used and its answer is no longer kept; it is never executed again");
+                             "this key was used and its response has expired; the request is never executed again");
     case Answer::Kind::Duplicate: {
         const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(answer.operationId.text())
                                                   + ",\"location\":" + quoteJson(locationOf(answer)),
                                        .headers = {}};
         return withLocation(http::problem(ProblemType::DuplicateOperation,
-                                          "this invoice has a payment that did not fail; look at its location", extra),
+                                          "this invoice already has a payment that did not fail; see its location", extra),
                             answer);
     }
     case Answer::Kind::Refused: {
@@ -202,7 +202,7 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
         return;
     }
     if (m_draining) {
-        refuse(exchange, Error{ErrorCode::Draining, "this engine is being shut down; send again"});
+        refuse(exchange, Error{ErrorCode::Draining, "this engine is shutting down; retry"});
         return;
     }
     const auto key = readApiKey(request.headers);
@@ -333,7 +333,7 @@ void MerchantApi::get(const http::Request& request, const Exchange& exchange, co
     } else {
         const auto keys = request.queryValues("idempotencyKey");
         if (keys.size() != 1 || request.query.size() != 1) {
-            refuse(exchange, Error{ErrorCode::RequestInvalid, "ask with one query member: idempotencyKey=<key>"});
+            refuse(exchange, Error{ErrorCode::RequestInvalid, "send one query parameter: idempotencyKey=<key>"});
             return;
         }
         auto key = readIdempotencyKey({keys.front()});

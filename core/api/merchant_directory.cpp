@@ -25,14 +25,14 @@ std::string bytesOf(const Sha256& hash)
 Admitted MerchantDirectory::admit(Entry& entry)
 {
     if (!entry.known)
-        return {Error{ErrorCode::Forbidden, "the merchant's API key is not known"}};
+        return {Error{ErrorCode::Forbidden, "invalid API key"}};
     if (entry.disabled)
         return {Error{ErrorCode::Forbidden, "this merchant is disabled"}};
     if (entry.ratePerSecond > 0) {
         const auto wait = entry.bucket.take(entry.ratePerSecond, bootTime());
         if (wait.count() > 0)
             return {Error{ErrorCode::RateLimited,
-                          "this merchant may send " + std::to_string(entry.ratePerSecond) + " requests a second"},
+                          "this merchant may send " + std::to_string(entry.ratePerSecond) + " requests per second"},
                     wait};
     }
     return {entry.merchant};
@@ -84,7 +84,7 @@ void MerchantDirectory::read(const Sha256& hash, OnMerchant onMerchant)
     };
     const auto failed = [onMerchant](const Error& error) { onMerchant({error}); };
     if (!m_pipeline.pushLookUp(jobs::Chore{run, failed}))
-        failed(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
+        failed(Error{ErrorCode::Overloaded, "too many requests are queued; retry later"});
 }
 
 } // namespace tekil::api

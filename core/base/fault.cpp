@@ -78,12 +78,12 @@ bool reached(Point point)
 
 Error away()
 {
-    return Error{ErrorCode::DatabaseUnavailable, "a fault that was asked for: the database is away"};
+    return Error{ErrorCode::DatabaseUnavailable, "injected fault: the database is unavailable"};
 }
 
 Error inDoubt()
 {
-    return Error{ErrorCode::CommitInDoubt, "a fault that was asked for: the commit's answer was lost"};
+    return Error{ErrorCode::CommitInDoubt, "injected fault: the commit's response was lost"};
 }
 
 } // namespace tekil::fault

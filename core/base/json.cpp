@@ -46,7 +46,7 @@ public:
         if (!hasDuplicate(m_open.back().value.members, name))
             return close();
         m_open.back().name = std::move(name);
-        return refuse("is there twice", ec);
+        return refuse("appears twice", ec);
     }
     bool on_key_part(boost::json::string_view part, std::size_t, JsonError&) { return append(part); }
     bool on_key(boost::json::string_view part, std::size_t, JsonError& ec)
@@ -165,7 +165,7 @@ const char* describe(const JsonError& ec)
         || ec == error::expected_utf16_escape)
         return "has half of a surrogate pair";
     if (ec == error::exponent_overflow)
-        return "has an exponent beyond reason";
+        return "has an exponent that is out of range";
     return "is not valid JSON in UTF-8";
 }
 
@@ -219,7 +219,7 @@ Result<JsonValue> parseJson(std::string_view bytes)
     if (bytes.find_first_not_of(" \t\r\n") == std::string_view::npos)
         return invalid({}, "is empty");
     if (bytes.starts_with("\xEF\xBB\xBF"))
-        return invalid({}, "begins with a byte order mark: leave it out");
+        return invalid({}, "begins with a byte order mark; remove it");
     boost::json::parse_options options;
     options.max_depth = kMaxJsonDepth;
     boost::json::basic_parser<Builder> parser(options);

@@ -89,15 +89,15 @@ Result<std::int64_t> minorFromDecimal(std::string_view text, int exponent)
     const std::int64_t zeros = exponent - decimal->scale;
     constexpr std::int64_t kMaxDigits = 19;
     if (static_cast<std::int64_t>(digits.size()) + zeros > kMaxDigits)
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return Error{ErrorCode::AmountOverflow, "the amount is too large"};
     digits.append(static_cast<std::size_t>(zeros), '0');
     std::int64_t minor = 0;
     for (const char digit : digits) {
         if (__builtin_mul_overflow(minor, 10, &minor) || __builtin_sub_overflow(minor, digit - '0', &minor))
-            return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+            return Error{ErrorCode::AmountOverflow, "the amount is too large"};
     }
     if (!decimal->negative && __builtin_sub_overflow(std::int64_t{0}, minor, &minor))
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return Error{ErrorCode::AmountOverflow, "the amount is too large"};
     return minor;
 }
 
@@ -129,7 +129,7 @@ Result<Money> Money::plus(Money other) const
         return Error{ErrorCode::CurrencyMixed, "a sum of two currencies"};
     std::int64_t sum = 0;
     if (__builtin_add_overflow(m_minor, other.m_minor, &sum))
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return Error{ErrorCode::AmountOverflow, "the amount is too large"};
     return Money(sum, m_currency);
 }
 
@@ -139,7 +139,7 @@ Result<Money> Money::minus(Money other) const
         return Error{ErrorCode::CurrencyMixed, "a difference of two currencies"};
     std::int64_t difference = 0;
     if (__builtin_sub_overflow(m_minor, other.m_minor, &difference))
-        return Error{ErrorCode::AmountOverflow, "beyond what an amount can hold"};
+        return Error{ErrorCode::AmountOverflow, "the amount is too large"};
     return Money(difference, m_currency);
 }
 

@@ -365,7 +365,7 @@ Error Connection::Wire::lost(const PGresult* answer, bool mayHaveCommitted)
     if (detail.empty() && conn != nullptr)
         detail = firstLine(PQerrorMessage(conn));
     if (detail.empty())
-        detail = "no answer from the database within the time limit";
+        detail = "the database timed out";
     const std::string sqlState = answer != nullptr ? field(answer, PG_DIAG_SQLSTATE) : std::string();
     disconnect(); // whatever still comes over it belongs to nobody
     return {mayHaveCommitted ? ErrorCode::CommitInDoubt : ErrorCode::DatabaseUnavailable, std::move(detail), sqlState};
@@ -427,7 +427,7 @@ Result<Rows> Connection::Wire::run(const sql::Statement& statement, const Params
     if (params.firstInvalid() != 0)
         return Error{ErrorCode::RequestInvalid, std::string(statement.name) + ": parameter "
                                                     + std::to_string(params.firstInvalid())
-                                                    + " contains a NUL character, which a text cannot hold"};
+                                                    + " contains a NUL character, which text cannot contain"};
     const bool mayCommit = mode == Mode::Writes && !inTransaction();
     if (Result<void> known = prepare(statement); !known)
         return known.error();

@@ -28,7 +28,7 @@ Result<Listener> Listener::open(std::string_view conninfo, std::vector<std::stri
         return connection.error();
     const int wakeFd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     if (wakeFd < 0)
-        return Error{ErrorCode::IoFailed, "no event descriptor is left for this process"};
+        return Error{ErrorCode::IoFailed, "this process is out of file descriptors"};
     Listener listener(std::move(*connection), std::move(channels), wakeFd);
     if (Result<void> listening = listener.listen(); !listening)
         return listening.error();

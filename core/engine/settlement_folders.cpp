@@ -26,13 +26,13 @@ std::string number(std::int64_t count)
 std::string wordsFor(const reconciliation::ImportReport& report)
 {
     if (report.state == reconciliation::ImportState::KnownContent)
-        return (report.released ? "what was held takes effect" : "nothing changed")
+        return (report.released ? "its held effects are applied" : "nothing changed")
                + std::string(": the same content was imported before, as ") + report.known;
     return "imported as file " + number(report.fileId) + " (" + report.file.profile + ", "
            + std::string(nameOf(report.file.proof)) + ", " + std::string(nameOf(report.file.completeness)) + "): read "
            + number(report.file.read) + " = new " + number(report.inserted) + " + known " + number(report.alreadyKnown)
            + " + skipped " + number(report.file.skipped) + " + rejected " + number(report.file.rejected)
-           + (report.held ? "; what follows waits for two people" : "")
+           + (report.held ? "; approval required" : "")
            + (report.why.empty() ? "" : ", since " + report.why);
 }
 
@@ -90,7 +90,7 @@ WatchedFolder::Outcome SettlementFolders::take(db::Connection& connection, const
     if (!source.profile.empty()) {
         auto named = reconciliation::findProfile(connection, source.profile);
         if (!named) {
-            spdlog::warn("{} of {} waits: {}", name, source.provider, named.error().detail);
+            spdlog::warn("{} of {} is deferred: {}", name, source.provider, named.error().detail);
             return {WatchedFolder::Fate::Later, {}};
         }
         profile = *std::move(named);
@@ -101,7 +101,7 @@ WatchedFolder::Outcome SettlementFolders::take(db::Connection& connection, const
     }
     const auto report = reconciliation::importFile(connection, fd, options);
     if (!report && !reconciliation::isTheFiles(report.error().code)) {
-        spdlog::warn("{} of {} waits and is tried again: {}", name, source.provider, report.error().detail);
+        spdlog::warn("{} of {} will be retried: {}", name, source.provider, report.error().detail);
         return {WatchedFolder::Fate::Later, {}};
     }
     const bool sound = report && report->state != reconciliation::ImportState::Quarantined;
@@ -115,7 +115,7 @@ void SettlementFolders::tell(const std::string& folder, const std::string& probl
 {
     std::string& told = m_told[folder];
     if (!problem.empty() && problem != told)
-        spdlog::warn("settlement files wait: {}", problem);
+        spdlog::warn("cannot import settlement files yet: {}", problem);
     told = problem;
 }
 

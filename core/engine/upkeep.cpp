@@ -67,9 +67,9 @@ Result<jobs::NextRun> LedgerCheck::check(db::Connection& connection)
         return jobs::NextRun();
     const std::int64_t problems = rows->int64(0, 0);
     if (problems > 0 && problems != m_problems)
-        spdlog::critical("the books do not balance: {} problems, the first: {}", problems, rows->text(0, 1));
+        spdlog::critical("ledger integrity check failed: {} problems, the first: {}", problems, rows->text(0, 1));
     else if (problems == 0 && m_problems > 0)
-        spdlog::info("the books balance again");
+        spdlog::info("ledger integrity check passes again");
     m_problems = problems;
     return jobs::NextRun();
 }

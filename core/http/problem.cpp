@@ -63,7 +63,7 @@ constexpr std::string_view kKeyDocumentation
 std::string_view publicDetail(ProblemType type, std::string_view detail)
 {
     switch (type) {
-    case T::Internal: return "Send the same request with the same key again; what was done already is not done twice.";
+    case T::Internal: return "Retry the same request with the same key; it takes effect at most once.";
     case T::DatabaseUnavailable: return "Send the same request with the same key again after Retry-After.";
     default: return detail;
     }

@@ -415,8 +415,8 @@ void Session::handle()
 void Session::answer(Response response)
 {
     if (!headersAreClean(response.headers)) {
-        spdlog::error("http: an answer had a malformed header and was replaced by 500");
-        response = problem(ProblemType::Internal, "The answer could not be written.");
+        spdlog::error("http: a response had a malformed header and was replaced by 500");
+        response = problem(ProblemType::Internal, "The response could not be written.");
     }
     // The flags were set before the handler was called and stay until it has answered.
     const bool closes = !m_keepAlive || m_server->draining;
@@ -434,7 +434,7 @@ void Session::answerDropped()
 {
     if (m_server->stopping) // its connections are closed, and the loop may be gone any moment
         return;
-    spdlog::error("http: a request was dropped without an answer");
+    spdlog::error("http: a request was dropped without a response");
     answer(problem(ProblemType::Internal, "The request was dropped inside the server: send it with the same key."));
 }
 
@@ -591,7 +591,7 @@ void Session::expire()
         m_server->timedOut.fetch_add(1, std::memory_order_relaxed);
     if (m_phase == Phase::Head || m_phase == Phase::Body) {
         m_socket.cancel(ec); // the wait; its handler sees the new phase
-        return refuse(ProblemType::RequestTimeout, "The request did not arrive in time: send it in one go.");
+        return refuse(ProblemType::RequestTimeout, "The request did not arrive in time: send it without pauses.");
     }
     if (m_phase == Phase::Writing) // what the client does not take is not kept for it
         m_socket.set_option(asio::socket_base::linger(true, 0), ec);
@@ -668,7 +668,7 @@ Result<void> Server::Impl::listen(const tcp::endpoint& endpoint)
     std::string detail = "cannot listen on " + textOf(endpoint) + ": ";
     if (ec == asio::error::address_in_use) {
         const std::string holder = holderOfPort(endpoint.port());
-        detail += "the port is taken" + (holder.empty() ? "" : " by " + holder) + "; choose another or end it";
+        detail += "the port is taken" + (holder.empty() ? "" : " by " + holder) + "; choose another port or stop that program";
     } else {
         detail += ec.message();
     }
@@ -697,7 +697,7 @@ void Server::Impl::acceptLater(const SystemError& ec)
     const Clock::time_point now = Clock::now();
     if (now - toldAt >= kTellPause) {
         toldAt = now;
-        spdlog::warn("http: no further connection can be taken: {}", ec.message());
+        spdlog::warn("http: cannot accept more connections: {}", ec.message());
     }
     makeRoom();
     loop.after(kAcceptPause, [self = shared_from_this()] {

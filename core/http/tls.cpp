@@ -142,7 +142,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
         return wrong("TLS key", files.key, lastError());
     if (SSL_CTX_check_private_key(context) != 1) {
         ERR_clear_error();
-        return wrong("TLS key", files.key, "it does not belong to the certificate " + files.certificate);
+        return wrong("TLS key", files.key, "it does not match the certificate " + files.certificate);
     }
     warnOfDates(context, files.certificate);
     return loaded;

@@ -69,7 +69,7 @@ void LaneCore::countCarried(std::size_t rows)
         return;
     m_carriedAtPlan = m_carried;
     if (const auto done = m_connection->run(sql::db::forgetPlans, {}, db::Mode::Reads); !done)
-        spdlog::debug("{}: plans stay as they are: {}", m_options.name, done.error().detail);
+        spdlog::debug("{}: cannot discard cached plans: {}", m_options.name, done.error().detail);
 }
 
 Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
@@ -104,7 +104,7 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
         if (m_stopping || !(conflict || (away && patient)))
             return done;
         if (away && wait == kFirstPause)
-            spdlog::warn("{}: the database is away, trying again: {}", m_options.name, done.error().detail);
+            spdlog::warn("{}: the database is unavailable, retrying: {}", m_options.name, done.error().detail);
         pause(wait);
         wait = std::min(wait * 2, kLongestPause);
     }

@@ -170,7 +170,7 @@ private:
         if (!rest.empty() && m_options.runsRestOnStop && connected())
             process(rest);
         else if (!rest.empty())
-            m_refuse(rest, Error{ErrorCode::Draining, "this engine is being shut down"});
+            m_refuse(rest, Error{ErrorCode::Draining, "this engine is shutting down"});
     }
 
     // The lane rests, and the next batch grows.

@@ -30,25 +30,25 @@ Result<void> resultOf(std::string_view outcome, Uuid id, const std::string& acco
     if (outcome == "done" || outcome == "repeated")
         return {};
     if (outcome == "other")
-        return Error{ErrorCode::AlreadyExists, "the id " + id.text() + " was used for something else; take a new one"};
+        return Error{ErrorCode::AlreadyExists, "the id " + id.text() + " was used for a different command; use a new one"};
     if (outcome == "no_account")
-        return Error{ErrorCode::NotFound, "there is no account " + accounts + " of a customer or merchant"};
+        return Error{ErrorCode::NotFound, "there is no account " + accounts + " that belongs to a customer or merchant"};
     if (outcome == "closed")
         return Error{ErrorCode::AccountUnusable, "account " + accounts + " is closed"};
     if (outcome == "insufficient")
-        return Error{ErrorCode::InsufficientFunds, "the account has too little available; nothing was moved"};
+        return Error{ErrorCode::InsufficientFunds, "insufficient funds; nothing was moved"};
     if (outcome == "same_account")
-        return Error{ErrorCode::InvalidArgument, "both are one account"};
+        return Error{ErrorCode::InvalidArgument, "the two accounts are the same"};
     if (outcome == "currency")
         return Error{ErrorCode::InvalidArgument, "the accounts have different currencies"};
     if (outcome == "not_empty")
-        return Error{ErrorCode::Refused, "account " + accounts + " is not empty: move its money first"};
+        return Error{ErrorCode::Refused, "account " + accounts + " is not empty: move its balance first"};
     if (outcome == "reserved")
         return Error{ErrorCode::Refused,
-                     "account " + accounts + " has money reserved: wait until its payments have ended"};
+                     "account " + accounts + " has reserved funds: wait until its payments are final"};
     if (outcome == "open_refund")
-        return Error{ErrorCode::Refused, "account " + accounts + " has a refund on its way: wait until that has ended"};
-    TEKIL_CHECK(!"a routine answered with an outcome that is not in its list");
+        return Error{ErrorCode::Refused, "account " + accounts + " has an open refund: wait until it is final"};
+    TEKIL_CHECK(!"a database function returned an unexpected outcome");
     return {};
 }
 
@@ -72,7 +72,7 @@ Result<Currency> currencyOf(db::Connection& connection, std::int64_t accountId)
         return rows.error();
     if (rows->count() == 0)
         return Error{ErrorCode::NotFound,
-                     "there is no account " + std::to_string(accountId) + " of a customer or merchant"};
+                     "there is no account " + std::to_string(accountId) + " that belongs to a customer or merchant"};
     return Currency::fromCode(rows->text(0, 0));
 }
 

@@ -44,7 +44,7 @@ Result<void> CommitWatch::beat(db::Connection& connection)
         return {};
     }
     if (rows->int64(0, 0) < beats || rows->int64(0, 1) < heartbeatUs)
-        lose("heartbeat " + std::to_string(beats) + " was confirmed, the row tells "
+        lose("heartbeat " + std::to_string(beats) + " was confirmed, but the row has "
                  + std::to_string(rows->int64(0, 0)),
              beatAt - std::chrono::microseconds(heartbeatUs - rows->int64(0, 1)));
     const std::lock_guard lock(m_mutex);
@@ -71,8 +71,7 @@ void CommitWatch::lose(std::string what, std::optional<std::chrono::nanoseconds>
     const std::lock_guard lock(m_mutex);
     if (m_lost)
         return;
-    spdlog::critical("the database has lost commits that it had confirmed: {}; nothing is sent until what this engine "
-                     "remembers has been asked for",
+    spdlog::critical("the database has lost commits that it had confirmed: {}; nothing is sent until this engine's recent payments have had a status inquiry",
                      what);
     m_what = std::move(what);
     m_lostSince = since;

@@ -10,7 +10,7 @@ namespace {
 
 Error noAccount(std::int64_t id)
 {
-    return Error{ErrorCode::NotFound, "there is no account " + std::to_string(id) + " of a customer or merchant"};
+    return Error{ErrorCode::NotFound, "there is no account " + std::to_string(id) + " that belongs to a customer or merchant"};
 }
 
 } // namespace
@@ -22,7 +22,7 @@ Result<AddedMerchant> addMerchant(db::Connection& connection, const NewMerchant&
     if (merchant.limit) {
         const auto limit = minorFromDecimal(*merchant.limit, kLimitDecimals);
         if (!limit || *limit <= 0)
-            return Error{ErrorCode::InvalidArgument, "a limit is an amount greater than zero, such as 5000.00"};
+            return Error{ErrorCode::InvalidArgument, "the limit must be an amount above zero, such as 5000.00"};
     }
     AddedMerchant added;
     added.apiKey = merchant.apiKey.empty() ? "tk_" + randomToken(kKeyBytes) : merchant.apiKey;

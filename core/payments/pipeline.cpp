@@ -159,9 +159,9 @@ void Pipeline::releaseLeft(Batch left)
                                          db::Params().add(idsOf(left)).add(epochsOf(left)).add(m_options.instance));
         return done ? Result<void>() : done.error();
     };
-    const auto failed = [](const Error& error) { spdlog::warn("leases end by themselves: {}", error.detail); };
+    const auto failed = [](const Error& error) { spdlog::warn("cannot release leases; they will expire: {}", error.detail); };
     if (!m_chores.push(jobs::Chore{release, failed}))
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
+        failed(Error{ErrorCode::Overloaded, "the queue is full"});
 }
 
 void Pipeline::tellTheDue()
@@ -180,7 +180,7 @@ void Pipeline::tellTheDue()
             answerPending(operation);
         else // it stands still before the money was reserved: the database is away or far behind
             operation->answer(refused(databaseUp() ? ErrorCode::Overloaded : ErrorCode::DatabaseUnavailable,
-                                      "the request is not yet accepted; send it again"));
+                                      "the request is not accepted yet; retry"));
     }
     pollQueued();
     m_loop.after(kDueTick, [this] { tellTheDue(); });
@@ -197,7 +197,7 @@ void Pipeline::answerPending(const OperationPtr& operation)
                 if (!view)
                     operation->answer({.kind = Answer::Kind::Refused, .error = view.error()});
                 else if (!*view)
-                    operation->answer(refused(ErrorCode::Overloaded, "the request is being worked on; send again"));
+                    operation->answer(refused(ErrorCode::Overloaded, "the request is being processed; retry"));
                 else if ((*view)->status == "Completed" || (*view)->status == "Failed")
                     operation->answer({.kind = Answer::Kind::Ended,
                                        .status = (*view)->status == "Completed" ? 201 : 402,
@@ -216,7 +216,7 @@ void Pipeline::lookUp(PaymentQuery query)
 {
     const OnPaymentView onView = query.onView;
     if (!m_views.push(std::move(query)))
-        onView(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
+        onView(Error{ErrorCode::Overloaded, "too many requests are queued; retry later"});
 }
 
 Result<void> Pipeline::view(db::Connection& connection, std::vector<PaymentQuery>& queries)
@@ -304,9 +304,9 @@ std::optional<Answer> Pipeline::notTakenOn(std::int64_t providerId) const
         return std::nullopt;
     const providers::Sender sender = m_providers.find(providerId);
     Answer answer = refused(ErrorCode::Overloaded,
-                            "too many payments of this provider are in flight; send again later");
+                            "too many payments of this provider are in flight; retry later");
     if (sender && !sender.gate().mayAccept())
-        answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable at present; send again"};
+        answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable; retry later"};
     answer.retryAfterSeconds = retryAfter(providerId, {});
     return answer;
 }
@@ -363,7 +363,7 @@ void Pipeline::tick()
     for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
         lane->setRest(rest);
     renewLeases();
-    const auto failed = [](const Error& error) { spdlog::warn("upkeep failed: {}", error.detail); };
+    const auto failed = [](const Error& error) { spdlog::warn("maintenance failed: {}", error.detail); };
     bool taken = m_chores.push(
         jobs::Chore{[this](db::Connection& connection) { return flushEvents(connection); }, failed});
     if (++m_ticks % kProviderTicks == 0)
@@ -371,7 +371,7 @@ void Pipeline::tick()
                     jobs::Chore{[this](db::Connection& connection) { return m_providers.refresh(connection); }, failed})
                 && taken;
     if (!taken)
-        spdlog::warn("upkeep waits: too much to do");
+        spdlog::warn("maintenance is deferred: the task queue is full");
     m_loop.after(kTick, [this] { tick(); });
 }
 
@@ -406,9 +406,9 @@ void Pipeline::renewLeases()
             operation->lost = true;
         return {};
     };
-    const auto failed = [](const Error& error) { spdlog::warn("leases could not be renewed: {}", error.detail); };
+    const auto failed = [](const Error& error) { spdlog::warn("cannot renew leases: {}", error.detail); };
     if (!m_chores.push(jobs::Chore{run, failed}))
-        spdlog::warn("leases could not be renewed: too much waits");
+        spdlog::warn("cannot renew leases: the task queue is full");
 }
 
 } // namespace tekil::payments

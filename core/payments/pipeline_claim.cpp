@@ -55,7 +55,7 @@ void Pipeline::submit(Submission submission)
     operation->started = bootTime();
     operation->due = operation->submission().wait.count() == 0;
     if (halted()) {
-        operation->answer(refused(ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"));
+        operation->answer(refused(ErrorCode::DatabaseUnavailable, "the database has lost committed data"));
         return;
     }
     const auto late = delay();
@@ -79,9 +79,8 @@ void Pipeline::submit(Submission submission)
 // Before the claim: no key is burned.
 void Pipeline::refuseAsOverloaded(const OperationPtr& operation) const
 {
-    Answer answer = databaseUp() ? refused(ErrorCode::Overloaded, "more payments wait than this engine can take now; "
-                                                                  "send again after Retry-After")
-                                 : refused(ErrorCode::DatabaseUnavailable, "the database does not answer");
+    Answer answer = databaseUp() ? refused(ErrorCode::Overloaded, "this engine is overloaded; retry after Retry-After")
+                                 : refused(ErrorCode::DatabaseUnavailable, "the database is not responding");
     answer.retryAfterSeconds = Admission::retryAfterSeconds(delay());
     operation->answer(std::move(answer));
 }
@@ -106,7 +105,7 @@ Result<void> Pipeline::replay(db::Connection& connection, const Batch& batch)
 Result<void> Pipeline::claim(db::Connection& connection, Batch& batch)
 {
     if (halted()) { // found while these waited: one may be the retry of a payment whose record was lost
-        refuseClaims(batch, {ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"});
+        refuseClaims(batch, {ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
         return {};
     }
     if (fault::at(fault::ClaimBefore))
@@ -185,7 +184,7 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
         m_recorder.conflicted(operation->submission().merchantId);
         answerByRecord(operation, rows, row);
     } else if (!rows.boolean(row, 9)) {
-        operation->answer(refused(ErrorCode::Forbidden, "this merchant may not pay"));
+        operation->answer(refused(ErrorCode::Forbidden, "this merchant is disabled"));
     } else if (!rows.boolean(row, 10)) {
         operation->answer(refused(ErrorCode::NotFound, "accountId: this merchant has no such account"));
     } else if (rows.text(row, 12) != operation->request().amount.currency().code()) {
@@ -204,7 +203,7 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
     } else if (++operation->tries < kMaxTries && m_claims.push(operation)) {
         return; // what stood in the way has gone meanwhile
     } else {
-        operation->answer(refused(ErrorCode::Overloaded, "the key is being worked on; send again"));
+        operation->answer(refused(ErrorCode::Overloaded, "a request with this key is being processed; retry"));
     }
     m_recorder.claimed(operation->submission().merchantId, first.has_value());
     leave(operation);
@@ -250,7 +249,7 @@ void Pipeline::refuseClaims(const Batch& batch, const Error& error)
     for (const OperationPtr& operation : batch) {
         if (error.code == ErrorCode::ConstraintViolated) {
             spdlog::warn("a request was refused by the database: {}", error.detail);
-            operation->answer(refused(ErrorCode::RequestInvalid, "the request cannot be stored as it is"));
+            operation->answer(refused(ErrorCode::RequestInvalid, "the database refused to store the request"));
         } else {
             operation->answer({.kind = Answer::Kind::Refused, .error = error});
         }
@@ -262,7 +261,7 @@ void Pipeline::toAccept(const OperationPtr& operation)
 {
     operation->tries = 0;
     if (!m_accepts.push(operation)) {
-        operation->answer(refused(ErrorCode::Draining, "this engine is being shut down; send again"));
+        operation->answer(refused(ErrorCode::Draining, "this engine is shutting down; retry"));
         leave(operation);
     }
 }
@@ -308,9 +307,9 @@ Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
             operation->answer({.kind = Answer::Kind::Duplicate, .operationId = rows->uuid(row, 2)});
         } else if (outcome == "again") {
             dropClaim(operation, "too_busy",
-                      refused(ErrorCode::Overloaded, "the invoice is being worked on; send again"));
+                      refused(ErrorCode::Overloaded, "a request for this invoice is being processed; retry"));
         } else {
-            operation->answer(refused(ErrorCode::Overloaded, "another engine works on it; send again"));
+            operation->answer(refused(ErrorCode::Overloaded, "another engine is processing this request; retry"));
         }
         leave(operation);
     }
@@ -323,7 +322,7 @@ void Pipeline::refuseAccepts(const Batch& batch, const Error& error)
     for (const OperationPtr& operation : batch) {
         if (error.code == ErrorCode::ConstraintViolated) {
             dropClaim(operation, "cannot_be_booked",
-                      refused(ErrorCode::RequestInvalid, "the payment cannot be booked as it is"));
+                      refused(ErrorCode::RequestInvalid, "the ledger refused the payment"));
         } else if (error.code == ErrorCode::SerializationFailed && !operation->recovered) {
             // Nothing of it happened, and its client is told to come again: the key is free for that.
             dropClaim(operation, "too_busy", {.kind = Answer::Kind::Refused, .error = error});
@@ -337,8 +336,8 @@ void Pipeline::refuseAccepts(const Batch& batch, const Error& error)
 void Pipeline::dropClaim(const OperationPtr& operation, std::string_view why, Answer answer)
 {
     const auto stays = [operation](const Error& error) {
-        spdlog::warn("claim {} stays until its lease ends: {}", operation->id.text(), error.detail);
-        operation->answer(refused(ErrorCode::Overloaded, "the request is being worked on; send it again"));
+        spdlog::warn("claim {} remains until its lease expires: {}", operation->id.text(), error.detail);
+        operation->answer(refused(ErrorCode::Overloaded, "the request is being processed; retry"));
     };
     jobs::Chore chore{
         .run = [this, operation, why, answer = std::move(answer)](db::Connection& connection) -> Result<void> {
@@ -352,7 +351,7 @@ void Pipeline::dropClaim(const OperationPtr& operation, std::string_view why, An
         },
         .failed = stays};
     if (!m_chores.push(std::move(chore)))
-        stays(Error{ErrorCode::Overloaded, "too much waits"});
+        stays(Error{ErrorCode::Overloaded, "the queue is full"});
 }
 
 } // namespace tekil::payments

@@ -87,7 +87,7 @@ void Pipeline::afterFinish(const OperationPtr& operation, const db::Rows& rows, 
 
 void Pipeline::refuseFinishes(const Batch& batch, const Error& error)
 {
-    spdlog::error("outcomes could not be booked: {}", error.detail);
+    spdlog::error("cannot record outcomes: {}", error.detail);
     for (const OperationPtr& operation : batch) {
         // The provider has answered; what cannot be booked is not known to the books, and people must see it.
         if (error.code == ErrorCode::ConstraintViolated && operation->proof != "unknown") {

@@ -55,7 +55,7 @@ void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& us
                                                  },
                                                  failed});
     if (!taken)
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
+        failed(Error{ErrorCode::Overloaded, "the queue is full"});
 }
 
 void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& sender)

@@ -54,7 +54,7 @@ Result<std::string> readText(std::string_view member, const JsonValue& value, st
     if (length == 0 || length > maxLength)
         return wrong(member, "must have 1 to " + std::to_string(maxLength) + " characters");
     if (hasControl(value.text))
-        return wrong(member, "must not hold control characters");
+        return wrong(member, "must not contain control characters");
     return value.text;
 }
 
@@ -123,7 +123,7 @@ Result<std::string> readPaymentType(const JsonValue& value)
         return type;
     for (const char c : *type)
         if (!((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == '-'))
-            return wrong("paymentType", "may hold a-z, 0-9, _ and - only");
+            return wrong("paymentType", "may contain only a-z, 0-9, _ and -");
     return type;
 }
 

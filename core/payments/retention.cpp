@@ -28,7 +28,7 @@ Result<jobs::NextRun> expireKeys(db::Connection& connection)
         return rows.error();
     const std::int64_t shrunk = rows->int64(0, 0), deleted = rows->int64(0, 1);
     if (shrunk + deleted > 0)
-        spdlog::info("retention: {} keys shrank to tombstones, {} tombstones went", shrunk, deleted);
+        spdlog::info("retention: {} keys expired to tombstones, {} tombstones were deleted", shrunk, deleted);
     const std::chrono::nanoseconds pause = std::max<std::chrono::nanoseconds>(
         kPause, 2 * (std::chrono::steady_clock::now() - began));
     return shrunk + deleted >= kBatch ? jobs::NextRun(pause) : std::nullopt;

@@ -50,7 +50,7 @@ Result<void> changeOperator(db::Connection& owner, std::string_view login, Opera
     if (outcome == "no_such_object")
         return Error{ErrorCode::NotFound, "no operator has the login " + std::string(login)};
     if (outcome == "no_change")
-        return Error{ErrorCode::AlreadyExists, std::string(login) + " is so already"};
+        return Error{ErrorCode::AlreadyExists, std::string(login) + " already has this status or role"};
     if (outcome == "login_unbound")
         return Error{ErrorCode::Refused, std::string(login) + " is not bound to its login; run tekild server restored"};
     const std::string remedy = "; run tekild server restored as a superuser, then repeat this command";
@@ -61,7 +61,7 @@ Result<void> changeOperator(db::Connection& owner, std::string_view login, Opera
         spdlog::warn("{} can no longer act, but PostgreSQL kept some of the login's rights, so it may still read{}",
                      login, remedy);
     else if (outcome != "done")
-        return Error{ErrorCode::InvalidArgument, "the change is not one that can be made"};
+        return Error{ErrorCode::InvalidArgument, "invalid change"};
     return {};
 }
 

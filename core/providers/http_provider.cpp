@@ -9,7 +9,7 @@ namespace tekil::providers {
 
 namespace {
 
-const http::Outcome kLost = http::NoAnswer{"a fault that was asked for: no answer"};
+const http::Outcome kLost = http::NoAnswer{"injected fault: no answer"};
 
 std::string pathOf(Call call)
 {
@@ -96,7 +96,7 @@ void HttpProvider::acquire(OnSlot onSlot)
 {
     m_client->acquire([row = m_row, onSlot = std::move(onSlot)](Result<http::Lease> lease) {
         if (lease.ok() && fault::at(fault::SlotAcquired))
-            lease = Error{ErrorCode::NotSent, "a fault that was asked for: no connection"};
+            lease = Error{ErrorCode::NotSent, "injected fault: no connection"};
         if (!lease) {
             onSlot(lease.error());
             return;

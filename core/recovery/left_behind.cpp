@@ -8,7 +8,7 @@ namespace tekil::recovery {
 
 std::string LeftBehind::text() const
 {
-    std::string out = std::to_string(processing) + " payments under way, of which " + std::to_string(maybeSent)
+    std::string out = std::to_string(processing) + " payments in flight, of which " + std::to_string(maybeSent)
                       + " may have reached their provider; " + std::to_string(unknown) + " unknown; "
                       + std::to_string(claimed) + " requests not yet accepted";
     for (std::size_t i = 0; i < engines.size(); ++i)

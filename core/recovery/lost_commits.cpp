@@ -54,8 +54,7 @@ Result<void> LostCommits::step(db::Connection& connection)
         m_isRestored = true;
         if (!m_pipeline.watch().remembersAll())
             spdlog::critical(
-                "more was lost than this engine remembers: it sends nothing any more; compare the provider's "
-                "settlement with the payments, then start it again");
+                "more commits were lost than this engine remembers, so it has stopped sending; reconcile the providers' settlement files, then restart it");
     }
     const auto unasked = connection.run(sql::recovery::countUnasked, db::Params().add(m_toAsk), db::Mode::Reads);
     if (!unasked)
@@ -69,7 +68,7 @@ Result<void> LostCommits::step(db::Connection& connection)
     }
     if (!m_pipeline.watch().remembersAll())
         return {};
-    spdlog::critical("all {} payments that this engine remembers have been asked for; it goes on", m_toAsk.size());
+    spdlog::critical("all {} recent payments have had a status inquiry; resuming", m_toAsk.size());
     m_isTold = m_isRestored = m_refundsRestored = false;
     m_toAsk.clear();
     m_pipeline.watch().recovered();

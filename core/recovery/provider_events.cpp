@@ -78,7 +78,7 @@ void ProviderEvents::handle(const http::Request& request, const http::Responder&
                                      return store(connection, name, request, responder);
                                  },
                                  failed}))
-        failed(Error{ErrorCode::Overloaded, "too many events wait; send again later"});
+        failed(Error{ErrorCode::Overloaded, "too many events are queued; retry later"});
 }
 
 Result<void> ProviderEvents::store(db::Connection& connection, const std::string& provider,
@@ -98,11 +98,11 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
     if (check != SignatureCheck::Good) {
         responder.answer(notSigned(check == SignatureCheck::Stale
                                        ? "its time is more than five minutes from this server's"
-                                       : "sign \"t.body\" with the secret that was agreed on: t=<unix>,v1=<hex>"));
+                                       : "sign \"t.body\" with the agreed secret: t=<unix>,v1=<hex>"));
         return {};
     }
     if (!providers::operationOf(request.body) && !providers::reportsMovement(request.body)) {
-        responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or no UUID"}));
+        responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or not a UUID"}));
         return {};
     }
     const Sha256 hash = sha256(request.body);

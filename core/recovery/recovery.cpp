@@ -100,7 +100,7 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
         more = more || count >= std::max(room == roomOf.end() ? TakeoverSize::kSmallest : room->second, kShutRoom + 1);
     }
     if (const auto asked = askFailed(connection); !asked)
-        spdlog::warn("failed payments were not asked for: {}", asked.error().detail);
+        spdlog::warn("status inquiries for failed payments did not run: {}", asked.error().detail);
     return jobs::NextRun(more ? kLookSoon : kLook);
 }
 

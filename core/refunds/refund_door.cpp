@@ -77,17 +77,17 @@ void RefundDoor::submit(RefundSubmission submission)
     asked->until = bootTime() + asked->submission.wait;
     const auto failed = [this, asked](const Error& error) {
         const bool cannotBe = error.code == ErrorCode::ConstraintViolated;
-        refuse(asked, cannotBe ? Error{ErrorCode::RequestInvalid, "the refund cannot be booked as it is"} : error);
+        refuse(asked, cannotBe ? Error{ErrorCode::RequestInvalid, "the ledger refused the refund"} : error);
     };
     if (!m_lane.push(
             jobs::Chore{[this, asked](db::Connection& connection) { return begin(connection, asked); }, failed}))
-        failed(Error{ErrorCode::Overloaded, "too many refunds wait; send again later"});
+        failed(Error{ErrorCode::Overloaded, "too many refunds are queued; retry later"});
 }
 
 Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked)
 {
     if (m_pipeline.halted()) {
-        refuse(asked, {ErrorCode::DatabaseUnavailable, "the database has lost what it had confirmed"});
+        refuse(asked, {ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
         return {};
     }
     const RefundSubmission& submission = asked->submission;
@@ -99,7 +99,7 @@ Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked
     // A key that was used gets its stored response, whatever has changed since.
     const bool isUsedKey = rows->count() > 0 && rows->boolean(0, 3);
     if (!isUsedKey && (rows->count() == 0 || !rows->boolean(0, 0))) {
-        refuse(asked, {ErrorCode::Forbidden, "refunds of this merchant are asked for by its operators"});
+        refuse(asked, {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
         return {};
     }
     if (rows->isNull(0, 1)) {
@@ -145,12 +145,12 @@ Result<void> RefundDoor::start(db::Connection& connection, const AskedPtr& asked
     } else if (outcome == "expired" || outcome == "mismatch") {
         finish(asked, {.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch});
     } else if (outcome == "forbidden") {
-        refuse(asked, {ErrorCode::Forbidden, "refunds of this merchant are asked for by its operators"});
+        refuse(asked, {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
     } else if (outcome == "not_completed") {
-        refuse(asked, {ErrorCode::NotRefundable, "only what a Completed payment took can be given back"});
+        refuse(asked, {ErrorCode::NotRefundable, "only a Completed payment can be refunded"});
     } else if (outcome == "exceeds") {
         refuse(asked,
-               {ErrorCode::RefundExceeds, "amount: more than is left of the payment, what is on its way included"});
+               {ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds"});
     } else {
         refuse(asked, {ErrorCode::NotFound, "this merchant has no such payment"});
     }
@@ -165,7 +165,7 @@ Result<void> RefundDoor::answerKnown(db::Connection& connection, const AskedPtr&
     if (!rows)
         return rows.error();
     if (rows->count() == 0) {
-        refuse(asked, {ErrorCode::Overloaded, "the key is being worked on; send again"});
+        refuse(asked, {ErrorCode::Overloaded, "a request with this key is being processed; retry"});
         return {};
     }
     const Uuid first = rows->uuid(0, 0);
@@ -233,7 +233,7 @@ void RefundDoor::poll()
                                      return {};
                                  },
                                  failed}))
-        failed(Error{ErrorCode::Overloaded, "too much waits"});
+        failed(Error{ErrorCode::Overloaded, "the queue is full"});
 }
 
 Result<void> RefundDoor::tellEnded(db::Connection& connection)
@@ -286,7 +286,7 @@ void RefundDoor::lookUp(RefundQuery query)
         return {};
     };
     if (!m_lane.push(jobs::Chore{run, failed}))
-        failed(Error{ErrorCode::Overloaded, "too many requests wait; send again later"});
+        failed(Error{ErrorCode::Overloaded, "too many requests are queued; retry later"});
 }
 
 } // namespace tekil::refunds

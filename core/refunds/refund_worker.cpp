@@ -268,7 +268,7 @@ void RefundWorker::toFinish(const HeldPtr& held, Ending ending)
     push(
         held, [this, held, shared](db::Connection& connection) { return finish(connection, held, *shared); },
         [this, held, shared](const Error& error) {
-            spdlog::error("the end of refund {} could not be booked: {}", held->id.text(), error.detail);
+            spdlog::error("cannot record the outcome of refund {}: {}", held->id.text(), error.detail);
             // The provider has answered; what cannot be booked is not known to the books, and people must see it.
             if (error.code == ErrorCode::ConstraintViolated && shared->proof != "unknown") {
                 shared->proof = "unknown";

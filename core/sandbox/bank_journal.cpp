@@ -144,7 +144,7 @@ Result<BankJournal> BankJournal::open(const std::filesystem::path& file, BankBoo
 void BankJournal::write(const BankEntry& entry)
 {
     if (m_out && !(m_out << lineOf(entry) << '\n' << std::flush))
-        spdlog::error("the bank's books cannot be written any more: it will have forgotten this after its next start");
+        spdlog::error("cannot write the bank's records; this entry is lost at its next start");
 }
 
 } // namespace tekil::sandbox

@@ -122,8 +122,7 @@ Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const proce
     const std::string name = "PostgreSQL " + std::to_string(*made);
     if (*made < kOldestMajor)
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
-                                             + ", which this program does not work with: bring it to PostgreSQL 15 "
-                                               "with pg_upgrade, or name another directory with --workspace"};
+                                             + ", which this program does not support: upgrade it to PostgreSQL 15 with pg_upgrade, or name another directory with --workspace"};
     if (!isInstalled(*made))
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
                                              + ", which is not installed: install the package postgresql-"
@@ -214,7 +213,7 @@ Result<void> PostgresServer::clearRemains(const fs::path& socketDirectory) const
     for (std::vector<int> left = processes(); !left.empty(); left = processes()) {
         const auto now = std::chrono::steady_clock::now();
         if (now >= until)
-            return Error{ErrorCode::IoFailed, "a part of the killed server does not end: end process "
+            return Error{ErrorCode::IoFailed, "a process of the killed server is still running: stop process "
                                                   + std::to_string(left.front()) + " and start again"};
         if (!told && now >= until - kOrphansEndBy / 2) {
             for (const int pid : left) // as their server would have done
@@ -247,7 +246,7 @@ Result<void> PostgresServer::start(const fs::path& socketDirectory) const
     if (!unknown && space.available < kSpaceToStart)
         return Error{ErrorCode::IoFailed, "the disk of " + m_cluster.parent_path().string() + " is full ("
                                               + std::to_string(space.available / 1'000'000)
-                                              + " MB free): make room, at least "
+                                              + " MB free): free at least "
                                               + std::to_string(kSpaceToStart / 1'000'000) + " MB, and start again"};
     {
         const process::FilesAs as(m_account);
@@ -365,7 +364,7 @@ Result<void> PostgresServer::dump(const std::string& database, int fd) const
 {
     const std::optional<PostmasterFile> file = postmasterFile();
     if (!file)
-        return Error{ErrorCode::DatabaseUnavailable, "the server does not run"};
+        return Error{ErrorCode::DatabaseUnavailable, "the server is not running"};
     return run("pg_dump", {"-Fc", "-w", "-h", file->socketDirectory.string(), "-p", "5432", "-U", "postgres", database},
                kDumpLimit, fd);
 }
@@ -374,7 +373,7 @@ Result<void> PostgresServer::checkDump(int fd, std::string_view schema) const
 {
     const auto rewound = [fd] { return lseek(fd, 0, SEEK_SET) == 0; };
     if (!rewound())
-        return Error{ErrorCode::IoFailed, "it is no plain file"};
+        return Error{ErrorCode::IoFailed, "it is not a regular file"};
     Result<ProgramEnd> list = runProgram({m_bin / "pg_restore", {"--list"}, m_account, -1, fd}, kDumpLimit);
     if (!list)
         return list.error();
@@ -383,9 +382,9 @@ Result<void> PostgresServer::checkDump(int fd, std::string_view schema) const
         return Error{ErrorCode::Refused, "PostgreSQL " + std::to_string(m_major) + " cannot read it (" + why + ")"};
     }
     if (list->output.find(" SCHEMA - " + std::string(schema) + " ") == std::string::npos)
-        return Error{ErrorCode::Refused, "it holds another database's data"};
+        return Error{ErrorCode::Refused, "it contains another database's data"};
     if (!rewound())
-        return Error{ErrorCode::IoFailed, "it is no plain file"};
+        return Error{ErrorCode::IoFailed, "it is not a regular file"};
     // The whole of it as a script that nobody keeps: a file that was cut short is found out.
     if (Result<void> read = run("pg_restore", {"-f", "/dev/null"}, kDumpLimit, -1, fd); !read)
         return Error{ErrorCode::Refused, "it is damaged (" + read.error().detail + ")"};
@@ -396,7 +395,7 @@ Result<void> PostgresServer::load(const std::string& database, int fd) const
 {
     const std::optional<PostmasterFile> file = postmasterFile();
     if (!file || lseek(fd, 0, SEEK_SET) != 0)
-        return Error{ErrorCode::DatabaseUnavailable, "the server does not run"};
+        return Error{ErrorCode::DatabaseUnavailable, "the server is not running"};
     return run("pg_restore",
                {"--exit-on-error", "--single-transaction", "-w", "-h", file->socketDirectory.string(), "-p", "5432",
                 "-U", "postgres", "-d", database},

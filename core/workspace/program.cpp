@@ -34,7 +34,7 @@ Result<ProgramEnd> runProgram(const Program& program, std::chrono::seconds limit
         if (code)
             return ProgramEnd{std::max(*code, -1), output};
     }
-    return Error{ErrorCode::IoFailed, program.file.filename().string() + " did not end in time"};
+    return Error{ErrorCode::IoFailed, program.file.filename().string() + " timed out"};
 }
 
 } // namespace tekil::workspace

@@ -31,11 +31,11 @@ Result<void> ServerKeeper::check()
     const bool hasPaused = std::exchange(m_hasPaused, false);
     if (m_workspace.isServerAlive()) {
         if (std::exchange(m_isDown, false))
-            spdlog::info("PostgreSQL of {} runs again", directory);
+            spdlog::info("PostgreSQL of {} is running again", directory);
         return {};
     }
     if (!std::exchange(m_isDown, true))
-        spdlog::warn("PostgreSQL of {} has ended while it was in use: starting it again", directory);
+        spdlog::warn("PostgreSQL of {} stopped while in use; restarting it", directory);
     if (std::chrono::steady_clock::now() - m_startedAt >= kSound) {
         m_pause = kFirstPause;
     } else if (!hasPaused) {

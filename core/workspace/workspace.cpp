@@ -51,8 +51,7 @@ Result<void> checkPath(const fs::path& directory)
     // PostgreSQL's own programs put the path into shell commands and settings.
     const std::string path = directory.string();
     if (std::any_of(path.begin(), path.end(), [](unsigned char c) { return c < 0x20 || std::strchr("\"`$\\", c); }))
-        return refused("the path of a workspace may not hold double quotation marks, backslashes, `, $ or control "
-                       "characters: name another directory with --workspace");
+        return refused("the path of a workspace may not contain double quotation marks, backslashes, `, $ or control characters: name another directory with --workspace");
     return {};
 }
 
@@ -90,8 +89,8 @@ Result<FileLock> takeLock(const fs::path& directory, const process::Account& acc
             onWait();
         told = true;
         if (std::chrono::steady_clock::now() >= until)
-            return refused(describe(otherHolders(file)) + " is at work on " + directory.string()
-                           + " and does not come to an end: wait for it or end it");
+            return refused(describe(otherHolders(file)) + " is working on " + directory.string()
+                           + " and has not finished: wait for it or stop it");
         std::this_thread::sleep_for(milliseconds(20));
     }
     return lock;
@@ -132,7 +131,7 @@ Result<void> Workspace::State::enter(DirectoryKind kind)
     case DirectoryKind::Ours: return ensureServer();
     case DirectoryKind::Unfinished:
         report.uncleanEnd = true; // no file tells it: until the creation is complete nothing else lies here
-        report.uncleanWhat = "the workspace's creation was cut short, and is done again";
+        report.uncleanWhat = "the workspace's creation was interrupted; repeating it";
         if (Result<void> cleared = clear(); !cleared)
             return cleared;
         return create();
@@ -225,7 +224,7 @@ Result<void> Workspace::State::ensureServer()
 {
     if (server->isAlive()) {
         if (alone) // whoever used it last did not leave in order
-            noteUncleanEnd("the last program was killed; its PostgreSQL went on");
+            noteUncleanEnd("the last program was killed; its PostgreSQL kept running");
         tell(WorkspacePhase::Starting);
         const std::optional<PostmasterFile> file = server->postmasterFile();
         std::error_code ignored;
@@ -236,7 +235,7 @@ Result<void> Workspace::State::ensureServer()
         }
         const bool isStuck = server->isAlive(); // its socket was taken away, or it does not come up
         if (isStuck && !alone)
-            return refused("the server of " + directory.string() + " does not answer: end "
+            return refused("the server of " + directory.string() + " does not respond: stop "
                            + describe(otherHolders(directory / kUsersFile)) + " and start again");
         if (Result<void> stopped = isStuck ? server->stop(kStopLimit) : Result<void>(); !stopped)
             return stopped;
@@ -246,7 +245,7 @@ Result<void> Workspace::State::ensureServer()
         return inOrder.error();
     if (!*inOrder && !report.uncleanEnd)
         noteUncleanEnd(alone ? "PostgreSQL and the programs were killed, or the power was cut"
-                             : "PostgreSQL was killed under the programs that use it");
+                             : "PostgreSQL was killed while in use");
     tell(*inOrder ? WorkspacePhase::Starting : WorkspacePhase::Recovering);
     return startServer();
 }
@@ -263,8 +262,8 @@ Result<void> Workspace::State::runRoles()
 
 Error Workspace::State::othersInTheWay(int version) const
 {
-    return refused("the workspace has to be brought to schema version " + std::to_string(version) + ", and "
-                   + describe(otherHolders(directory / kUsersFile)) + " uses it: end that first");
+    return refused("the workspace must be upgraded to schema version " + std::to_string(version) + ", and "
+                   + describe(otherHolders(directory / kUsersFile)) + " uses it: stop that program first");
 }
 
 Result<void> Workspace::State::makeCurrent()
@@ -444,7 +443,7 @@ namespace {
 Error notThere(const fs::path& directory, DirectoryKind kind)
 {
     const std::string what = kind == DirectoryKind::Missing      ? " does not exist"
-                             : kind == DirectoryKind::Unfinished ? " holds a workspace whose creation was cut short"
+                             : kind == DirectoryKind::Unfinished ? " holds a workspace whose creation was interrupted"
                                                                  : " is not a Tekil workspace";
     return {ErrorCode::NotFound, directory.string() + what
                                      + ": name an existing one with --workspace; tekild run and the console make new "
@@ -508,7 +507,7 @@ Result<void> Workspace::stop(const fs::path& directory)
         return users.error();
     if (!users->tryExclusive())
         return refused(describe(otherHolders(state.directory / kUsersFile)) + " uses " + state.directory.string()
-                       + ": end that first, the last one stops the server");
+                       + ": stop that program first; the last one to exit stops the server");
     state.users = std::move(*users);
     Result<PostgresServer> server = PostgresServer::find(state.data(), *account);
     if (!server)
@@ -563,8 +562,8 @@ Result<bool> Workspace::revive()
         return inOrder.error();
     {
         const process::FilesAs as(state.account);
-        recordUncleanEnd(state.directory, *inOrder ? "PostgreSQL was stopped under the programs that use it"
-                                                   : "PostgreSQL was killed under the programs that use it");
+        recordUncleanEnd(state.directory, *inOrder ? "PostgreSQL was stopped while in use"
+                                                   : "PostgreSQL was killed while in use");
     }
     std::error_code ignored;
     if (!fs::is_directory(state.socketDirectory, ignored))

@@ -208,14 +208,14 @@ Result<DirectoryKind> lookAt(const fs::path& directory, bool& hasLock)
     if (status.type() == fs::file_type::not_found)
         return DirectoryKind::Missing;
     if (failed)
-        return refused("cannot look at " + directory.string() + ": " + failed.message());
+        return refused("cannot inspect " + directory.string() + ": " + failed.message());
     if (status.type() != fs::file_type::directory)
         return DirectoryKind::Foreign;
     bool creating = false;
     bool other = false;
     fs::directory_iterator entries(directory, failed);
     if (failed)
-        return refused("cannot look into " + directory.string() + ": " + failed.message());
+        return refused("cannot list " + directory.string() + ": " + failed.message());
     for (const fs::directory_entry& entry : entries) {
         const std::string name = entry.path().filename().string();
         if (name == kMarkerFile)
@@ -283,8 +283,7 @@ Result<void> makeDirectory(const fs::path& directory, const process::Account& ac
     const fs::space_info space = fs::space(parent, failed);
     if (!failed && space.available < kLeastSpace)
         return refused("the disk of " + parent.string()
-                       + " has less than 200 MB free: make room, or name a directory "
-                         "on another disk with --workspace");
+                       + " has less than 200 MB free: free some space, or name a directory on another disk with --workspace");
     if (mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST)
         return refused("cannot create a directory in " + parent.string() + ": " + errorText(errno));
     struct stat about{};

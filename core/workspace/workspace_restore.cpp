@@ -47,9 +47,9 @@ Result<void> checkBackup(const PostgresServer& server, const OpenFile& file, con
     if (file.fd() < 0)
         return Error{ErrorCode::IoFailed, "cannot read " + name.string() + ": " + std::strerror(errno)};
     const Result<void> whole = file.isPlain() ? server.checkDump(file.fd(), "tekil")
-                                              : Result<void>(refused("it is no plain file"));
+                                              : Result<void>(refused("it is not a regular file"));
     if (!whole)
-        return Error{whole.error().code, name.string() + " is no backup that can be brought back: "
+        return Error{whole.error().code, name.string() + " is not a restorable backup: "
                                              + whole.error().detail + ". Nothing was changed; name another file"};
     return {};
 }
@@ -60,7 +60,7 @@ Result<void> emptyOfUsers(FileLock& users, const fs::path& directory)
     if (users.tryExclusive())
         return {};
     return refused(describe(otherHolders(directory / kUsersFile)) + " uses " + directory.string()
-                   + ": end that first. Nothing was changed");
+                   + ": stop that program first. Nothing was changed");
 }
 
 } // namespace

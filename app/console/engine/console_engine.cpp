@@ -35,7 +35,7 @@ void logInto(const std::filesystem::path& directory)
         logger->flush_on(spdlog::level::info);
         spdlog::set_default_logger(std::move(logger));
     } catch (const spdlog::spdlog_ex& error) {
-        spdlog::warn("the log stays here: {}", error.what());
+        spdlog::warn("cannot open the workspace's log file; logging to stderr: {}", error.what());
     }
 }
 
@@ -262,12 +262,12 @@ void ConsoleEngine::countLeftBehind()
     auto owner = db::Connection::open(m_workspace->dsn("tekil_owner"), {.applicationName = "tekil start"});
     const auto left = owner ? recovery::findLeftBehind(*owner, living) : Result<recovery::LeftBehind>(owner.error());
     if (!left) {
-        spdlog::warn("what the last end has left could not be counted: {}", left.error().detail);
+        spdlog::warn("cannot count the payments left by the last shutdown: {}", left.error().detail);
         return;
     }
     if (!m_workspace->report().uncleanEnd && left->engines.empty())
         return;
-    spdlog::warn("recovering after an unclean end ({}): {}", m_workspace->report().uncleanWhat, left->text());
+    spdlog::warn("recovering after an unclean shutdown ({}): {}", m_workspace->report().uncleanWhat, left->text());
     set([&](ui::EngineStatus& now) {
         now.recovering = true;
         now.recoveringPayments = left->claimed + left->processing;
@@ -343,7 +343,7 @@ void ConsoleEngine::bringUp()
     if (!startEngine() || !startDemo())
         return;
     const std::string url = m_engine->httpUrl();
-    spdlog::info("the engine takes payments at {}", url);
+    spdlog::info("the engine accepts payments at {}", url);
     set([&](ui::EngineStatus& now) {
         now.phase = ui::EngineStatus::Phase::Running;
         now.httpUrl = QString::fromStdString(url);
@@ -358,7 +358,7 @@ void ConsoleEngine::stopEngine()
         engine = std::move(m_engine);
     }
     if (engine && !engine->drain(kDrainTime))
-        spdlog::warn("some payments keep their lease; another engine goes on with them");
+        spdlog::warn("some payments are still in flight; another engine continues them when their leases expire");
 }
 
 void ConsoleEngine::bringDown()
@@ -371,9 +371,9 @@ void ConsoleEngine::bringDown()
     m_keeper.reset();
     if (m_workspace) {
         if (const auto closed = m_workspace->close(); !closed)
-            spdlog::error("the workspace was not left in order: {}", closed.error().detail);
+            spdlog::error("the workspace did not close cleanly: {}", closed.error().detail);
         m_workspace.reset();
-        spdlog::info("ended in order");
+        spdlog::info("shut down cleanly");
     }
     set([](ui::EngineStatus& now) {
         now.phase = ui::EngineStatus::Phase::Stopped;

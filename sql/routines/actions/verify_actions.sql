@@ -4,7 +4,7 @@ create or replace function tekil.verify_actions() returns table (subject text, p
     language sql stable
     set search_path = pg_catalog
 as $$
-    select 'request ' || d.request_id, 'was decided by whoever asked for it'
+    select 'request ' || d.request_id, 'was decided by its requester'
       from tekil.action_decision d join tekil.action_request r on r.request_id = d.request_id
      where d.decided_by = r.requested_by or d.decided_oid = r.requested_oid
     union all

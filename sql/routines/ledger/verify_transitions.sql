@@ -9,7 +9,7 @@ as $$
                           where c.operation_id = p.operation_id order by c.version desc limit 1) h on true
      where coalesce(h.last_status, 'Processing') <> p.status
     union all
-    select 'payment ' || c.operation_id, 'went on from ' || c.from_status || ' but was ' || c.was
+    select 'payment ' || c.operation_id, 'moved on from ' || c.from_status || ' but was ' || c.was
       from (select x.operation_id, x.from_status,
                    lag(x.to_status, 1, 'Processing') over (partition by x.operation_id order by x.version) as was
               from tekil.payment_state_change x) c

@@ -5,7 +5,7 @@ create or replace function tekil.verify_refunds() returns table (subject text, p
     language sql stable
     set search_path = pg_catalog
 as $$
-    select 'payment ' || p.operation_id, 'holds ' || p.refund_held_minor || ' and gave back ' || p.refunded_minor
+    select 'payment ' || p.operation_id, 'holds ' || p.refund_held_minor || ' and refunded ' || p.refunded_minor
                || ', its refunds say ' || coalesce(r.held, 0) || ' and ' || coalesce(r.given, 0)
       from tekil.payment p
       left join (select x.operation_id, coalesce(sum(x.amount_minor) filter (where x.status in ('Processing', 'Unknown')), 0) as held,
@@ -21,7 +21,7 @@ as $$
                 when 'Failed' then array['Released', 'none'] else array['Active'] end)
         or b.amount_minor <> r.amount_minor or b.account_id <> r.account_id
     union all
-    select 'refund ' || r.refund_id, r.status || ' with reversal entries that are not its money'
+    select 'refund ' || r.refund_id, r.status || ' with reversal entries for a different amount'
       from tekil.refund r
       left join tekil.ledger_transaction t on t.transaction_id = r.refund_id
      where (r.status = 'Completed') <> (t.transaction_id is not null)
@@ -31,7 +31,7 @@ as $$
                                                or (e.account_id <> r.account_id or r.case_id is not null) and e.amount_minor = r.amount_minor) * 10
                            + count(*) from tekil.ledger_entry e where e.transaction_id = r.refund_id) <> 22)
     union all
-    select 'reversal ' || t.transaction_id, 'is of no refund'
+    select 'reversal ' || t.transaction_id, 'belongs to no refund'
       from tekil.ledger_transaction t
      where t.kind = 'reversal' and not exists (select from tekil.refund r where r.refund_id = t.transaction_id)
     union all

@@ -18,8 +18,8 @@ as $$
     union all
     select 'match of line ' || m.line_id, case when l.line_id is null then 'has no line'
                                         when p.operation_id is null then 'has no payment'
-                                        when abs(l.amount_minor) <> m.amount_minor or l.currency <> p.currency then 'is of other money than its line'
-                                        else 'is of a payment that is ' || p.status || ', and nothing follows' end
+                                        when abs(l.amount_minor) <> m.amount_minor or l.currency <> p.currency then 'has a different amount or currency than its line'
+                                        else 'belongs to a payment that is ' || p.status || ', with no pending effect' end
       from tekil.settlement_match m
       left join tekil.settlement_line l on l.line_id = m.line_id
       left join tekil.payment p on p.operation_id = m.payment_id
@@ -37,7 +37,7 @@ as $$
     having sum(m.amount_minor) > g.money + count(*) * count(*) or count(*) > 1 and min(m.part) = 0
         or count(*) = 1 and min(m.part) = 0 and abs(sum(m.amount_minor) - g.money) > 1
     union all
-    select 'payment ' || p.operation_id, 'has ' || p.charged_back_minor || ' charged back, and files tell ' || tekil.charged_back(p)
+    select 'payment ' || p.operation_id, 'has ' || p.charged_back_minor || ' charged back, but files report ' || tekil.charged_back(p)
       from tekil.payment p
      where (p.charged_back_minor <> 0 or p.operation_id in (select l.payment_id from tekil.settlement_line l where l.kind = 'chargeback'))
        and p.charged_back_minor <> tekil.charged_back(p)
@@ -51,7 +51,7 @@ as $$
         on d.arrival_id = p.arrival_id
      where p.arrived is distinct from d.came
     union all
-    select 'deposit ' || d.line_id, 'was taken back, and is still a payout''s'
+    select 'deposit ' || d.line_id, 'was reversed, but is still matched to a payout'
       from tekil.deposit d join tekil.deposit_arrival a on a.line_id = d.line_id where d.taken_back_by is not null
     union all
     select 'deposit ' || d.line_id, 'is counted nowhere'
@@ -59,7 +59,7 @@ as $$
      where not d.is_counted and f.consequences <> 'held'
        and not exists (select from tekil.deposit o where o.name = d.name and o.place = d.place and o.is_counted)
     union all
-    select 'payout ' || p.payout_id, 'has not all arrived, and is not looked for'
+    select 'payout ' || p.payout_id, 'is not fully received, but is no longer being matched'
       from tekil.payout p join tekil.payout_standing s on s.payout_id = p.payout_id
      where s.awaited_minor > 0 and p.next_at is null
 $$;

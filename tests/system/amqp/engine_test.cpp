@@ -172,7 +172,7 @@ private Q_SLOTS:
                             " state = 'idle in transaction' and state_change < clock_timestamp() - interval '0.2 s'",
                             "1"));
         QCOMPARE(lab.engine().terminate(), 0);
-        QVERIFY(lab.engine().log().find("something does not answer") == std::string::npos);
+        QVERIFY(lab.engine().log().find("shutdown timed out") == std::string::npos);
 
         lab.restart();
         QCOMPARE(lab.sql(kOutboxSize), "2");

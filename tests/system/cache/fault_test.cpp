@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(lab.pay({}).status, 201);
         QVERIFY(lab.cacheBecomes(false));
         QCOMPARE(lab.engine().terminate(), 0);
-        QVERIFY(lab.engine().log().find("something does not answer") == std::string::npos);
+        QVERIFY(lab.engine().log().find("shutdown timed out") == std::string::npos);
     }
 
     void aFullRedisStillServesItsEntries()

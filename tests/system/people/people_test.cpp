@@ -380,7 +380,7 @@ void PeoplePathTest::theOwnersWayDisablesAtOnce()
     QVERIFY(!desk.signIn("fin2").ok());
     std::string errors;
     QCOMPARE(desk.lab.tekild({"admin", "operator", "disable", "--login", "fin2"}, &errors).exitCode, 1);
-    QVERIFY(errors.find("so already") != std::string::npos);
+    QVERIFY(errors.find("already has this status") != std::string::npos);
     QCOMPARE(desk.lab.tekild({"admin", "operator", "disable", "--login", "nobody"}, &errors).exitCode, 1);
     desk.lab.admin({"operator", "enable", "--login", "fin2"}, "login");
     desk.lab.admin({"operator", "role", "--login", "fin2", "--role", "auditor"}, "login");

@@ -64,8 +64,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("line");
         QTest::addColumn<QByteArray>("said");
         QTest::newRow("tekild") << QByteArray("") << QByteArray("--workspace DIR");
-        QTest::newRow("run") << QByteArray("run") << QByteArray("creates its workspace");
-        QTest::newRow("admin") << QByteArray("admin") << QByteArray("workspace that exists");
+        QTest::newRow("run") << QByteArray("run") << QByteArray("Creates the workspace");
+        QTest::newRow("admin") << QByteArray("admin") << QByteArray("existing workspace");
         QTest::newRow("workspace") << QByteArray("workspace") << QByteArray("restore");
         QTest::newRow("restore") << QByteArray("workspace restore") << QByteArray("--replace");
         QTest::newRow("backup") << QByteArray("workspace backup") << QByteArray("must not exist");
@@ -243,14 +243,14 @@ private Q_SLOTS:
         asOwner(engine->dsn(), "update tekil.routine_digest set digest = 'older'");
         const std::string why = place.refusal(workspace);
         QVERIFY(isOneLine(why) && has(why, "tekild (pid " + std::to_string(engine->process().pid()) + ")")
-                && has(why, "end that first"));
+                && has(why, "stop that program first"));
         QVERIFY(fs::is_empty(workspace / "backups"));
         QVERIFY(engine->terminate() == 0);
         engine = place.start(workspace);
         QVERIFY(engine);
         QCOMPARE(std::distance(fs::directory_iterator(workspace / "backups"), fs::directory_iterator()),
                  std::ptrdiff_t{1});
-        QVERIFY(has(engine->log(), "before its upgrade is saved in"));
+        QVERIFY(has(engine->log(), "saved a backup before the upgrade"));
         QVERIFY(engine->terminate() == 0);
     }
 
@@ -302,7 +302,7 @@ private Q_SLOTS:
         QVERIFY(engine && engine->terminate() == 0);
         std::ofstream(disk / "filler") << std::string(400 << 20, 'x');
         const std::string why = place.refusal(workspace);
-        QVERIFY(isOneLine(why) && has(why, "is full") && has(why, "make room"));
+        QVERIFY(isOneLine(why) && has(why, "is full") && has(why, ": free at least"));
         fs::remove(disk / "filler");
         engine = place.start(workspace);
         QVERIFY(engine);

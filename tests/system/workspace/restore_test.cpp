@@ -164,9 +164,9 @@ void RestoreTest::whatCannotBeBroughtBackChangesNothing()
     for (const auto& [file, said] : {std::pair(cut, "Nothing was changed"),
                                      {text, "cannot read it"},
                                      {newer, "newer"},
-                                     {wrong, "do not hold"},
+                                     {wrong, "fails the ledger integrity check"},
                                      {std::string("/nonexistent"), "cannot read"},
-                                     {std::string("/dev/null"), "no plain file"}}) {
+                                     {std::string("/dev/null"), "not a regular file"}}) {
         QCOMPARE(lab.tekild({"workspace", "restore", file, "--replace"}, &errors).exitCode, 1);
         QVERIFY(has(errors.substr(errors.rfind("tekild: ")), said));
         QVERIFY(treeOf(lab.workspace()) == before);

@@ -75,8 +75,8 @@ private Q_SLOTS:
             QVERIFY2(reply.status == 201 || reply.status == 202 || reply.status == 503, reply.head.c_str());
         }
         QTRY_VERIFY_WITH_TIMEOUT(isAnother(serverPid(), server), 60'000);
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->engine().log().find("runs again") != std::string::npos, 60'000);
-        QVERIFY(has(m_lab->engine().log(), "starting it again"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->engine().log().find("is running again") != std::string::npos, 60'000);
+        QVERIFY(has(m_lab->engine().log(), "restarting it"));
         QTRY_COMPARE_WITH_TIMEOUT(ready(), 200, 60'000);
         for (const auto& [body, key] : sent)
             QTRY_COMPARE_WITH_TIMEOUT(m_lab->post(body, key).status, 201, 60'000);
@@ -84,7 +84,7 @@ private Q_SLOTS:
         QCOMPARE(m_lab->bankCount("duplicates"), 0);
         QCOMPARE(m_lab->judge(), std::string());
         const std::string status = m_lab->tekild({"workspace", "status", "--json"}).output;
-        QVERIFY(has(status, how == u"fast" ? "PostgreSQL was stopped under" : "PostgreSQL was killed under"));
+        QVERIFY(has(status, how == u"fast" ? "PostgreSQL was stopped while in use" : "PostgreSQL was killed while in use"));
     }
 
     // B20: what was answered 503 is executed when it comes again.
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("engine");
         QTest::addColumn<bool>("server");
         QTest::addColumn<QString>("said");
-        QTest::newRow("the engine") << true << false << QStringLiteral("its PostgreSQL went on");
+        QTest::newRow("the engine") << true << false << QStringLiteral("its PostgreSQL kept running");
         QTest::newRow("the engine and PostgreSQL") << true << true << QStringLiteral("the power was cut");
     }
     // The last user is killed: its server goes on, or dies with it. The next start copes, tells, and stops it at its
@@ -179,8 +179,7 @@ private Q_SLOTS:
         m_lab->script("{}");
         const std::string log = m_lab->engine().log();
         QVERIFY(has(log, said.toStdString()));
-        QVERIFY(has(log, "recovering after an unclean end: 1 payments under way, of which 1 may have reached their "
-                         "provider; 0 unknown; 0 requests not yet accepted; killed: tekild (pid "
+        QVERIFY(has(log, "recovering after an unclean shutdown: 1 payments in flight, of which 1 may have reached their provider; 0 unknown; 0 requests not yet accepted; killed: tekild (pid "
                              + std::to_string(pid) + ")"));
         QVERIFY(has(m_lab->tekild({"workspace", "status", "--json"}).output, "\"lastUncleanEnd\":{\"foundAt\":\""));
         m_lab->expireLeases();
