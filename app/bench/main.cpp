@@ -127,9 +127,10 @@ int main(int argc, char** argv)
     Options options;
     bool json = false;
     bool list = false;
-    CLI::App app{
-        "Measures Tekil, in a throw-away workspace with a real tekild, tekil-bank and PostgreSQL of its own, or what --dsn, --http and --bank name.\nNo figure is reported unless every payment is final, `verify` passes and the bank booked each once.",
-        "tekil-bench"};
+    CLI::App app{"Measures Tekil, in a throw-away workspace with a real tekild, tekil-bank and PostgreSQL of its own, "
+                 "or what --dsn, --http and --bank name.\nNo figure is reported unless every payment is final, "
+                 "`verify` passes and the bank booked each once.",
+                 "tekil-bench"};
     app.set_version_flag("--version", TEKIL_VERSION);
     app.add_flag("--list", list, "Names the measurements");
     app.add_flag("--json", json, "One JSON object instead of a table");

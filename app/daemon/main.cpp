@@ -71,11 +71,11 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
     run->add_option("--roles", options.run.roles, "This engine's roles, separated by commas; all by default")
         ->delimiter(',')
         ->check(CLI::IsMember(engine::roleNames()));
-    run->add_option("--config", options.configFile, "A TOML file with the same options; command-line options override it")
+    run->add_option("--config", options.configFile,
+                    "A TOML file with the same options; command-line options override it")
         ->check(CLI::ExistingFile);
-    run->add_option(
-        "--tls-certificate", options.run.tlsCertificate,
-        "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reloads it");
+    run->add_option("--tls-certificate", options.run.tlsCertificate,
+                    "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reloads it");
     run->add_option("--tls-key", options.run.tlsKey, "The certificate's key, a PEM file");
     run->add_option("--broker", options.run.broker, "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL")
         ->capture_default_str();
@@ -85,7 +85,8 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
                     "inline: this engine sends the payments that it accepts; queue: a worker sends them")
         ->check(CLI::IsMember({"inline", "queue"}))
         ->capture_default_str();
-    run->add_flag("--demo", options.run.demo, "Adds a simulated bank with faults, merchants, operators and live traffic");
+    run->add_flag("--demo", options.run.demo,
+                  "Adds a simulated bank with faults, merchants, operators and live traffic");
     run->callback([run, &options, &chosen] {
         chosen = [run, &options] {
             if (!options.configFile.empty()) {
@@ -105,16 +106,18 @@ void addWorkspace(CLI::App& app, Options& options, Command& chosen)
     workspace->add_subcommand("status", "Shows the status, versions, size, users, socket and last unclean shutdown.")
         ->callback(
             [&options, &chosen] { chosen = [&options] { return workspaceStatus(options.target, options.json); }; });
-    workspace->add_subcommand("stop", "Stops the workspace's PostgreSQL if no program is using it.")->callback([&options, &chosen] {
-        chosen = [&options] { return workspaceStop(options.target, options.json); };
-    });
-    CLI::App* backup = workspace->add_subcommand("backup", "Backs up the database to a new file. The workspace may be in use.");
+    workspace->add_subcommand("stop", "Stops the workspace's PostgreSQL if no program is using it.")
+        ->callback(
+            [&options, &chosen] { chosen = [&options] { return workspaceStop(options.target, options.json); }; });
+    CLI::App* backup = workspace->add_subcommand("backup",
+                                                 "Backs up the database to a new file. The workspace may be in use.");
     backup->add_option("FILE", options.file, "The file to write; it must not exist")->required();
     backup->callback([&options, &chosen] {
         chosen = [&options] { return workspaceBackup(options.target, options.file, options.json); };
     });
     CLI::App* restore = workspace->add_subcommand(
-        "restore", "Restores a backup as a new workspace. Charges made after the backup are missing:\nreconcile with your providers before merchants retry.");
+        "restore", "Restores a backup as a new workspace. Charges made after the backup are missing:\nreconcile with "
+                   "your providers before merchants retry.");
     restore->add_option("FILE", options.file, "A file that workspace backup wrote")->required();
     restore->add_flag("--replace", options.replace,
                       "Replaces the existing workspace, whose data is kept in DIR/before-restore-…");
@@ -161,7 +164,8 @@ std::string checkNumber(const std::string& text)
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error == std::errc() && end == text.data() + text.size() && value > 0)
         return {};
-    return "\"" + text + "\" is not a whole number from 1 to " + std::to_string(std::numeric_limits<std::int64_t>::max());
+    return "\"" + text + "\" is not a whole number from 1 to "
+           + std::to_string(std::numeric_limits<std::int64_t>::max());
 }
 
 void addVerify(CLI::App& app, Options& options, Command& chosen)
@@ -172,7 +176,8 @@ void addVerify(CLI::App& app, Options& options, Command& chosen)
                      "The public keys of the audit log's seals, as printed by audit key; a workspace has its own")
         ->check(CLI::ExistingFile);
     verify
-        ->add_option("--audit-head", options.seals.head, "A file with a saved head of the audit chain, such as a server's FILE.head")
+        ->add_option("--audit-head", options.seals.head,
+                     "A file with a saved head of the audit chain, such as a server's FILE.head")
         ->check(CLI::ExistingFile);
     verify->callback([&options, &chosen] {
         chosen = [&options] { return daemon::verify(options.target, options.seals, options.json); };
@@ -185,7 +190,8 @@ void addAudit(CLI::App& app, Options& options, Command& chosen)
     CLI::App* audit = app.add_subcommand("audit", "Exports and checks the audit log.")->require_subcommand(1);
     CLI::App* out = audit->add_subcommand("export", "Writes sealed entries and their signed heads into a new file.");
     out->add_option("--from", o.from, "The first entry's number")->check(checkNumber);
-    out->add_option("--to", o.to, "The last entry's number; the export continues to the end of its seal")->check(checkNumber);
+    out->add_option("--to", o.to, "The last entry's number; the export continues to the end of its seal")
+        ->check(checkNumber);
     out->add_option("--out", o.out, "The file to write; it must not exist")->required();
     out->callback([&options, &chosen] {
         chosen = [&options] { return auditExport(options.target, options.audit, options.json); };
@@ -221,15 +227,15 @@ void addAccounts(CLI::App& admin, Options& options, Command& chosen)
     CLI::App* open = account->add_subcommand("open", "Opens an account.");
     open->add_option("--currency", o.currency, "ISO 4217 code, such as TRY")->required();
     open->add_option("--owner", o.owner, "The account holder's name");
-    open->add_option("--kind", o.kind, "customer or merchant; system accounts are opened automatically")->capture_default_str();
+    open->add_option("--kind", o.kind, "customer or merchant; system accounts are opened automatically")
+        ->capture_default_str();
     choose(open, daemon::openAccount, options, chosen);
     CLI::App* credit = account->add_subcommand("credit", "Credits an account from funding, once per ID.");
     credit->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
     credit->add_option("--amount", o.amount, "Major units of the account's currency, such as 2000.00")->required();
     credit->add_option("--id", o.id, "A UUID; repeating the command with the same ID changes nothing")->required();
     choose(credit, daemon::creditAccount, options, chosen);
-    CLI::App* move = account->add_subcommand("move",
-                                             "Moves money between two accounts of one currency, once per ID.");
+    CLI::App* move = account->add_subcommand("move", "Moves money between two accounts of one currency, once per ID.");
     move->add_option("--from", o.fromAccount, "The account to debit")->required()->check(checkNumber);
     move->add_option("--to", o.toAccount, "The account to credit")->required()->check(checkNumber);
     move->add_option("--amount", o.amount, "Major units of their currency, such as 2000.00")->required();
@@ -272,19 +278,22 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     CLI::App* addP = provider->add_subcommand("add", "Adds a provider.");
     addP->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
     addP->add_option("--url", o.url, "The base URL; use https:// in production")->required();
-    addP->add_option("--capability", o.capability, "Whether the provider supports idempotency keys and status inquiries")
+    addP->add_option("--capability", o.capability,
+                     "Whether the provider supports idempotency keys and status inquiries")
         ->required()
         ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"}));
     addP->add_option("--timeout", o.timeout, "How long to wait for a response")->capture_default_str();
-    addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")->capture_default_str();
+    addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")
+        ->capture_default_str();
     addP->add_option("--inquiry-grace", o.inquiryGrace, "How long a charge may take to appear in status inquiries")
         ->capture_default_str();
-    addP->add_flag("--not-found-final", o.notFoundFinal, "\"Not found\" after that time proves that nothing was charged");
+    addP->add_flag("--not-found-final", o.notFoundFinal,
+                   "\"Not found\" after that time proves that nothing was charged");
     choose(addP, daemon::addProvider, options, chosen);
 
-    CLI::App* settlement = provider->add_subcommand(
-        "settlement",
-        "Sets a provider's settlement profile, cut-off time, watched folder and fee. Omitted options are cleared, except --grace.");
+    CLI::App* settlement = provider->add_subcommand("settlement",
+                                                    "Sets a provider's settlement profile, cut-off time, watched "
+                                                    "folder and fee. Omitted options are cleared, except --grace.");
     settlement->add_option("--name", o.name, "The provider")->required();
     settlement->add_option("--profile", o.profile, "A profile's name, or a TOML file")->required();
     CLI::Option* cutOff = settlement->add_option(
@@ -294,15 +303,18 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     cutOff->needs(zone);
     zone->needs(cutOff);
     settlement
-        ->add_option("--folder", o.folder,
-                     "A folder on the engine's host, one per provider. Its files are imported, then moved to done or refused")
+        ->add_option(
+            "--folder", o.folder,
+            "A folder on the engine's host, one per provider. Its files are imported, then moved to done or refused")
         ->type_name("DIR");
     settlement->add_option("--grace", o.grace, "Allowed clock difference and booking delay, such as 1m");
     settlement->add_option("--fee", o.fee,
-                           "The agreed fee per charge, such as 1.79 (percent) or 2.9+0.30. A different fee opens a case; without this option fees are not checked");
+                           "The agreed fee per charge, such as 1.79 (percent) or 2.9+0.30. A different fee opens a "
+                           "case; without this option fees are not checked");
     choose(settlement, daemon::setSettlement, options, chosen);
 
-    CLI::App* merchant = admin.add_subcommand("merchant", "Merchants, their API keys and their accounts.")->require_subcommand(1);
+    CLI::App* merchant
+        = admin.add_subcommand("merchant", "Merchants, their API keys and their accounts.")->require_subcommand(1);
     CLI::App* addM = merchant->add_subcommand("add", "Adds a merchant and shows its API key once.");
     addM->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
     addM->add_option("--default-account", o.account, "The account to debit if a request names none")
@@ -323,8 +335,8 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     addWebhook(*merchant, options, chosen);
 
     CLI::App* people = admin.add_subcommand("operator", "Console operators.")->require_subcommand(1);
-    CLI::App* addO = people->add_subcommand("add",
-                                            "Adds an operator. Without a password file, a generated password is shown once.");
+    CLI::App* addO = people->add_subcommand(
+        "add", "Adds an operator. Without a password file, a generated password is shown once.");
     addO->add_option("--login", o.login, "a-z, 0-9, _ and .")->required();
     addO->add_option("--role", o.role, "The operator's role")
         ->required()
@@ -379,7 +391,8 @@ int main(int argc, char** argv)
     addWorkspace(app, options, chosen);
     addServer(app, options, chosen);
     addSettlement(app, options, chosen);
-    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits and webhooks, in an existing workspace or database.");
+    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits and "
+                                                  "webhooks, in an existing workspace or database.");
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
     addParties(*admin, options, chosen);

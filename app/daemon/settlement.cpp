@@ -72,8 +72,7 @@ void tell(const FileReport& report)
                 static_cast<long long>(report.lines), static_cast<long long>(report.skipped),
                 static_cast<long long>(report.rejected));
     if (report.provisional > 0)
-        std::printf("%lld lines are provisional and have no effect\n",
-                    static_cast<long long>(report.provisional));
+        std::printf("%lld lines are provisional and have no effect\n", static_cast<long long>(report.provisional));
     for (const auto& [code, sums] : report.sums) {
         const auto currency = Currency::fromCode(code);
         const int exponent = currency ? currency->exponent() : 0;
@@ -157,9 +156,9 @@ void tell(const ImportReport& report, bool preview)
     if (report.matches.empty())
         std::printf("matched: none\n");
     if (report.lacking > 0)
-        std::printf(
-            "the file omits %lld completed payments of its period: they get cases, and no payment is failed as not charged\n",
-            static_cast<long long>(report.lacking));
+        std::printf("the file omits %lld completed payments of its period: they get cases, and no payment is failed as "
+                    "not charged\n",
+                    static_cast<long long>(report.lacking));
     if (!report.why.empty())
         std::printf("approval required: %s\n", report.why.c_str());
 }

@@ -29,8 +29,7 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
         spdlog::warn("this workspace had an unclean shutdown: {}; its data is recovered",
                      target.m_workspace->report().uncleanWhat);
     if (!target.m_workspace->report().backupFile.empty())
-        spdlog::info("saved a backup before the upgrade: {}",
-                     target.m_workspace->report().backupFile);
+        spdlog::info("saved a backup before the upgrade: {}", target.m_workspace->report().backupFile);
     return target;
 }
 

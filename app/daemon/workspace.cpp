@@ -196,8 +196,7 @@ void printRestored(const std::string& file, const workspace::RestoreReport& repo
     if (restored.treated.kept > 0)
         std::printf("%lld requests could not be accepted and are kept for operators\n",
                     static_cast<long long>(restored.treated.kept));
-    std::printf(
-        "charges made after the backup are missing: reconcile with your providers before merchants retry\n");
+    std::printf("charges made after the backup are missing: reconcile with your providers before merchants retry\n");
     for (const std::string& key : restored.trusted)
         std::printf("its audit log was sealed with the key %s, which is trusted here from now on: compare it with what "
                     "tekild audit key prints where the backup was made\n",
@@ -251,8 +250,7 @@ int workspaceBackup(const TargetOptions& options, const std::string& file, bool 
 int workspaceRestore(const TargetOptions& options, const std::string& file, bool replace, bool json)
 {
     if (!options.dsn.empty())
-        return usage(
-            "tekild workspace restore is for a local workspace: omit --dsn, or use pg_restore for a server");
+        return usage("tekild workspace restore is for a local workspace: omit --dsn, or use pg_restore for a server");
     const std::string directory = workspaceDirectory(options);
     Restored restored;
     const auto before = rememberedIn(directory);
@@ -266,8 +264,8 @@ int workspaceRestore(const TargetOptions& options, const std::string& file, bool
     if (!report)
         return fail(report.error());
     if (const auto moved = moveAuditOn(directory, report->setAside, restored); !moved)
-        return fail(Error{moved.error().code, "the data is restored, but the audit log's keys and head are not: "
-                                                  + moved.error().detail});
+        return fail(Error{moved.error().code,
+                          "the data is restored, but the audit log's keys and head are not: " + moved.error().detail});
     if (json)
         std::printf("%s\n", restoredJson(file, *report, restored).c_str());
     else

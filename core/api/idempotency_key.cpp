@@ -54,8 +54,8 @@ Result<std::string> readBare(std::string_view text)
 Result<std::string> readIdempotencyKey(const std::vector<std::string_view>& lines)
 {
     if (lines.empty())
-        return Error{ErrorCode::KeyMissing,
-                     "send the header Idempotency-Key with a value that is unique to this operation, and reuse it for every retry"};
+        return Error{ErrorCode::KeyMissing, "send the header Idempotency-Key with a value that is unique to this "
+                                            "operation, and reuse it for every retry"};
     if (lines.size() > 1)
         return invalid("send the header Idempotency-Key once");
     const std::string_view text = http::trimmed(lines.front());

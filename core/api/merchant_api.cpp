@@ -132,7 +132,8 @@ http::Response responseOf(const Answer& answer)
                                                   + ",\"location\":" + quoteJson(locationOf(answer)),
                                        .headers = {}};
         return withLocation(http::problem(ProblemType::DuplicateOperation,
-                                          "this invoice already has a payment that did not fail; see its location", extra),
+                                          "this invoice already has a payment that did not fail; see its location",
+                                          extra),
                             answer);
     }
     case Answer::Kind::Refused: {

@@ -77,7 +77,8 @@ Result<void> compare(const std::vector<Applied>& applied, const Schema& schema)
                             + " is missing in the database, though a later one was applied: restore a backup");
         if (applied[i].checksum != known.checksum)
             return mismatch("migration " + std::to_string(known.version) + " " + std::string(known.name)
-                            + " differs from this program's version: use the program that created the database, and write a new migration instead of changing one");
+                            + " differs from this program's version: use the program that created the database, and "
+                              "write a new migration instead of changing one");
     }
     return {};
 }

@@ -47,7 +47,8 @@ std::size_t roomFor(std::size_t connections)
     if (files >= connections + kOwnFiles)
         return connections;
     const std::size_t room = std::max(files, 2 * kOwnFiles) - kOwnFiles;
-    spdlog::warn("only {} files may be open at once: at most {} connections are accepted instead of {}; raise the limit (ulimit -n, LimitNOFILE)",
+    spdlog::warn("only {} files may be open at once: at most {} connections are accepted instead of {}; raise the "
+                 "limit (ulimit -n, LimitNOFILE)",
                  files, room, connections);
     return room;
 }
@@ -350,7 +351,8 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     const bool ended = pipeline.drain(std::max<std::chrono::milliseconds>(
         std::chrono::duration_cast<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()), 0ms));
     if (!ended)
-        spdlog::warn("{} payments are left to other engines, which continue when their leases expire", pipeline.inFlight());
+        spdlog::warn("{} payments are left to other engines, which continue when their leases expire",
+                     pipeline.inFlight());
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
     for (const auto& server : {merchants.get(), admin.get()})
         if (server)

@@ -32,8 +32,7 @@ std::string wordsFor(const reconciliation::ImportReport& report)
            + std::string(nameOf(report.file.proof)) + ", " + std::string(nameOf(report.file.completeness)) + "): read "
            + number(report.file.read) + " = new " + number(report.inserted) + " + known " + number(report.alreadyKnown)
            + " + skipped " + number(report.file.skipped) + " + rejected " + number(report.file.rejected)
-           + (report.held ? "; approval required" : "")
-           + (report.why.empty() ? "" : ", since " + report.why);
+           + (report.held ? "; approval required" : "") + (report.why.empty() ? "" : ", since " + report.why);
 }
 
 std::string refusal(const Result<reconciliation::ImportReport>& report)

@@ -668,7 +668,8 @@ Result<void> Server::Impl::listen(const tcp::endpoint& endpoint)
     std::string detail = "cannot listen on " + textOf(endpoint) + ": ";
     if (ec == asio::error::address_in_use) {
         const std::string holder = holderOfPort(endpoint.port());
-        detail += "the port is taken" + (holder.empty() ? "" : " by " + holder) + "; choose another port or stop that program";
+        detail += "the port is taken" + (holder.empty() ? "" : " by " + holder)
+                  + "; choose another port or stop that program";
     } else {
         detail += ec.message();
     }

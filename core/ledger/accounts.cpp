@@ -30,9 +30,11 @@ Result<void> resultOf(std::string_view outcome, Uuid id, const std::string& acco
     if (outcome == "done" || outcome == "repeated")
         return {};
     if (outcome == "other")
-        return Error{ErrorCode::AlreadyExists, "the id " + id.text() + " was used for a different command; use a new one"};
+        return Error{ErrorCode::AlreadyExists,
+                     "the id " + id.text() + " was used for a different command; use a new one"};
     if (outcome == "no_account")
-        return Error{ErrorCode::NotFound, "there is no account " + accounts + " that belongs to a customer or merchant"};
+        return Error{ErrorCode::NotFound,
+                     "there is no account " + accounts + " that belongs to a customer or merchant"};
     if (outcome == "closed")
         return Error{ErrorCode::AccountUnusable, "account " + accounts + " is closed"};
     if (outcome == "insufficient")

@@ -71,7 +71,8 @@ void CommitWatch::lose(std::string what, std::optional<std::chrono::nanoseconds>
     const std::lock_guard lock(m_mutex);
     if (m_lost)
         return;
-    spdlog::critical("the database has lost commits that it had confirmed: {}; nothing is sent until this engine's recent payments have had a status inquiry",
+    spdlog::critical("the database has lost commits that it had confirmed: {}; nothing is sent until this engine's "
+                     "recent payments have had a status inquiry",
                      what);
     m_what = std::move(what);
     m_lostSince = since;

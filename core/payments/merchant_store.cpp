@@ -10,7 +10,8 @@ namespace {
 
 Error noAccount(std::int64_t id)
 {
-    return Error{ErrorCode::NotFound, "there is no account " + std::to_string(id) + " that belongs to a customer or merchant"};
+    return Error{ErrorCode::NotFound,
+                 "there is no account " + std::to_string(id) + " that belongs to a customer or merchant"};
 }
 
 } // namespace

@@ -159,7 +159,9 @@ void Pipeline::releaseLeft(Batch left)
                                          db::Params().add(idsOf(left)).add(epochsOf(left)).add(m_options.instance));
         return done ? Result<void>() : done.error();
     };
-    const auto failed = [](const Error& error) { spdlog::warn("cannot release leases; they will expire: {}", error.detail); };
+    const auto failed = [](const Error& error) {
+        spdlog::warn("cannot release leases; they will expire: {}", error.detail);
+    };
     if (!m_chores.push(jobs::Chore{release, failed}))
         failed(Error{ErrorCode::Overloaded, "the queue is full"});
 }
@@ -303,8 +305,7 @@ std::optional<Answer> Pipeline::notTakenOn(std::int64_t providerId) const
     if (std::find(closed.begin(), closed.end(), providerId) == closed.end())
         return std::nullopt;
     const providers::Sender sender = m_providers.find(providerId);
-    Answer answer = refused(ErrorCode::Overloaded,
-                            "too many payments of this provider are in flight; retry later");
+    Answer answer = refused(ErrorCode::Overloaded, "too many payments of this provider are in flight; retry later");
     if (sender && !sender.gate().mayAccept())
         answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable; retry later"};
     answer.retryAfterSeconds = retryAfter(providerId, {});

@@ -42,8 +42,9 @@ Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& 
     if (rows.error().sqlState == "23505")
         return Error{ErrorCode::AlreadyExists, "there is a provider " + provider.name + " already"};
     if (rows.error().sqlState == "23514")
-        return Error{ErrorCode::InvalidArgument,
-                     "a provider has a name of a-z, 0-9, _ and -, an http:// or https:// URL, and a timeout of 100ms to 2m"};
+        return Error{
+            ErrorCode::InvalidArgument,
+            "a provider has a name of a-z, 0-9, _ and -, an http:// or https:// URL, and a timeout of 100ms to 2m"};
     return rows.error();
 }
 
@@ -56,7 +57,8 @@ Result<std::int64_t> setSettlement(db::Connection& connection, const std::string
     params.add(settings.feePercent).add(settings.feeFixed);
     const auto rows = connection.run(sql::setup::setProviderSettlement, params);
     if (!rows && rows.error().sqlState == "23505")
-        return Error{ErrorCode::AlreadyExists, "another provider already uses the folder " + settings.folder.value_or("")};
+        return Error{ErrorCode::AlreadyExists,
+                     "another provider already uses the folder " + settings.folder.value_or("")};
     if (!rows)
         return rows.error();
     if (rows->isNull(0, 0))

@@ -53,8 +53,8 @@ Result<void> LostCommits::step(db::Connection& connection)
         m_toAsk = *std::move(restored);
         m_isRestored = true;
         if (!m_pipeline.watch().remembersAll())
-            spdlog::critical(
-                "more commits were lost than this engine remembers, so it has stopped sending; reconcile the providers' settlement files, then restart it");
+            spdlog::critical("more commits were lost than this engine remembers, so it has stopped sending; reconcile "
+                             "the providers' settlement files, then restart it");
     }
     const auto unasked = connection.run(sql::recovery::countUnasked, db::Params().add(m_toAsk), db::Mode::Reads);
     if (!unasked)

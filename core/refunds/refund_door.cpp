@@ -99,7 +99,8 @@ Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked
     // A key that was used gets its stored response, whatever has changed since.
     const bool isUsedKey = rows->count() > 0 && rows->boolean(0, 3);
     if (!isUsedKey && (rows->count() == 0 || !rows->boolean(0, 0))) {
-        refuse(asked, {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
+        refuse(asked,
+               {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
         return {};
     }
     if (rows->isNull(0, 1)) {
@@ -145,12 +146,12 @@ Result<void> RefundDoor::start(db::Connection& connection, const AskedPtr& asked
     } else if (outcome == "expired" || outcome == "mismatch") {
         finish(asked, {.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch});
     } else if (outcome == "forbidden") {
-        refuse(asked, {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
+        refuse(asked,
+               {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});
     } else if (outcome == "not_completed") {
         refuse(asked, {ErrorCode::NotRefundable, "only a Completed payment can be refunded"});
     } else if (outcome == "exceeds") {
-        refuse(asked,
-               {ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds"});
+        refuse(asked, {ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds"});
     } else {
         refuse(asked, {ErrorCode::NotFound, "this merchant has no such payment"});
     }

@@ -183,8 +183,8 @@ Response Bank::Impl::inquiry(BankKind kind, const std::string& operationId)
 {
     const std::lock_guard lock(mutex);
     if (!rules.inquiry)
-        return http::problem(501, "no-inquiry", "This provider has no status inquiry", "The script sets inquiry to false.",
-                             RetryAdvice::Never);
+        return http::problem(501, "no-inquiry", "This provider has no status inquiry",
+                             "The script sets inquiry to false.", RetryAdvice::Never);
     if (const BankEntry* found = books.ofOperation(kind, operationId))
         return http::jsonResponse(200, entryJson(*found));
     return http::jsonResponse(404,

@@ -57,8 +57,7 @@ Result<std::vector<Secret>> readSecrets(const std::filesystem::path& file)
         std::getline(parts, secret.role, '\t');
         std::getline(parts, secret.secret, '\t');
         if (secret.name.empty() || secret.secret.empty())
-            return Error{ErrorCode::IoFailed,
-                         file.string() + " is damaged; use a new workspace for the demo"};
+            return Error{ErrorCode::IoFailed, file.string() + " is damaged; use a new workspace for the demo"};
         secrets.push_back(std::move(secret));
     }
     return secrets;

@@ -122,7 +122,8 @@ Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const proce
     const std::string name = "PostgreSQL " + std::to_string(*made);
     if (*made < kOldestMajor)
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
-                                             + ", which this program does not support: upgrade it to PostgreSQL 15 with pg_upgrade, or name another directory with --workspace"};
+                                             + ", which this program does not support: upgrade it to PostgreSQL 15 "
+                                               "with pg_upgrade, or name another directory with --workspace"};
     if (!isInstalled(*made))
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
                                              + ", which is not installed: install the package postgresql-"
@@ -246,8 +247,8 @@ Result<void> PostgresServer::start(const fs::path& socketDirectory) const
     if (!unknown && space.available < kSpaceToStart)
         return Error{ErrorCode::IoFailed, "the disk of " + m_cluster.parent_path().string() + " is full ("
                                               + std::to_string(space.available / 1'000'000)
-                                              + " MB free): free at least "
-                                              + std::to_string(kSpaceToStart / 1'000'000) + " MB, and start again"};
+                                              + " MB free): free at least " + std::to_string(kSpaceToStart / 1'000'000)
+                                              + " MB, and start again"};
     {
         const process::FilesAs as(m_account);
         const std::string setting = "unix_socket_directories = "

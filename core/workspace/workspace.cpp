@@ -51,7 +51,8 @@ Result<void> checkPath(const fs::path& directory)
     // PostgreSQL's own programs put the path into shell commands and settings.
     const std::string path = directory.string();
     if (std::any_of(path.begin(), path.end(), [](unsigned char c) { return c < 0x20 || std::strchr("\"`$\\", c); }))
-        return refused("the path of a workspace may not contain double quotation marks, backslashes, `, $ or control characters: name another directory with --workspace");
+        return refused("the path of a workspace may not contain double quotation marks, backslashes, `, $ or control "
+                       "characters: name another directory with --workspace");
     return {};
 }
 
@@ -562,8 +563,8 @@ Result<bool> Workspace::revive()
         return inOrder.error();
     {
         const process::FilesAs as(state.account);
-        recordUncleanEnd(state.directory, *inOrder ? "PostgreSQL was stopped while in use"
-                                                   : "PostgreSQL was killed while in use");
+        recordUncleanEnd(state.directory,
+                         *inOrder ? "PostgreSQL was stopped while in use" : "PostgreSQL was killed while in use");
     }
     std::error_code ignored;
     if (!fs::is_directory(state.socketDirectory, ignored))

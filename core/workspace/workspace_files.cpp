@@ -282,8 +282,9 @@ Result<void> makeDirectory(const fs::path& directory, const process::Account& ac
                        + ": allow it (chmod o+x " + closed->string() + "), or name another directory with --workspace");
     const fs::space_info space = fs::space(parent, failed);
     if (!failed && space.available < kLeastSpace)
-        return refused("the disk of " + parent.string()
-                       + " has less than 200 MB free: free some space, or name a directory on another disk with --workspace");
+        return refused(
+            "the disk of " + parent.string()
+            + " has less than 200 MB free: free some space, or name a directory on another disk with --workspace");
     if (mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST)
         return refused("cannot create a directory in " + parent.string() + ": " + errorText(errno));
     struct stat about{};

@@ -49,8 +49,8 @@ Result<void> checkBackup(const PostgresServer& server, const OpenFile& file, con
     const Result<void> whole = file.isPlain() ? server.checkDump(file.fd(), "tekil")
                                               : Result<void>(refused("it is not a regular file"));
     if (!whole)
-        return Error{whole.error().code, name.string() + " is not a restorable backup: "
-                                             + whole.error().detail + ". Nothing was changed; name another file"};
+        return Error{whole.error().code, name.string() + " is not a restorable backup: " + whole.error().detail
+                                             + ". Nothing was changed; name another file"};
     return {};
 }
 

@@ -8488,6 +8488,22 @@
         <source>Help</source>
         <translation>Yardım</translation>
     </message>
+    <message>
+        <source>No results.</source>
+        <translation>Sonuç bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Search the guide</source>
+        <translation>Kılavuzda ara</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Arama sonuçları</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>İçindekiler</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::InspectorHeader</name>

@@ -84,7 +84,8 @@ private Q_SLOTS:
         QCOMPARE(m_lab->bankCount("duplicates"), 0);
         QCOMPARE(m_lab->judge(), std::string());
         const std::string status = m_lab->tekild({"workspace", "status", "--json"}).output;
-        QVERIFY(has(status, how == u"fast" ? "PostgreSQL was stopped while in use" : "PostgreSQL was killed while in use"));
+        QVERIFY(
+            has(status, how == u"fast" ? "PostgreSQL was stopped while in use" : "PostgreSQL was killed while in use"));
     }
 
     // B20: what was answered 503 is executed when it comes again.
@@ -179,7 +180,8 @@ private Q_SLOTS:
         m_lab->script("{}");
         const std::string log = m_lab->engine().log();
         QVERIFY(has(log, said.toStdString()));
-        QVERIFY(has(log, "recovering after an unclean shutdown: 1 payments in flight, of which 1 may have reached their provider; 0 unknown; 0 requests not yet accepted; killed: tekild (pid "
+        QVERIFY(has(log, "recovering after an unclean shutdown: 1 payments in flight, of which 1 may have reached "
+                         "their provider; 0 unknown; 0 requests not yet accepted; killed: tekild (pid "
                              + std::to_string(pid) + ")"));
         QVERIFY(has(m_lab->tekild({"workspace", "status", "--json"}).output, "\"lastUncleanEnd\":{\"foundAt\":\""));
         m_lab->expireLeases();

@@ -7,6 +7,8 @@
 
 #include <QApplication>
 #include <QDir>
+#include <QLineEdit>
+#include <QListWidget>
 #include <QScrollBar>
 #include <QTest>
 #include <QTextBlock>
@@ -59,6 +61,10 @@ private Q_SLOTS:
         for (const QString& file : QDir(u":/help"_s).entryList({u'*' + ending}))
             unread << file.chopped(ending.size());
         QVERIFY(unread.size() > 10);
+        QStringList listed;
+        for (const HelpHit& page : helpContents())
+            listed << page.page;
+        QCOMPARE(QSet(listed.begin(), listed.end()), QSet(unread.begin(), unread.end()));
         QStringList next{u"getting-started"_s}, read;
         while (!next.isEmpty()) {
             const QString page = next.takeFirst();
@@ -78,6 +84,25 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(unread, QStringList());
+    }
+
+    void searchIgnoresCaseAndDiacriticsAndOpensTheSection()
+    {
+        setLanguage(Language::Turkish);
+        HelpWindow::open(u"overview"_s);
+        QTextBrowser* text = shownGuide();
+        QVERIFY(QTest::qWaitForWindowExposed(text->window()));
+        auto* search = text->window()->findChild<QLineEdit*>();
+        auto* list = text->window()->findChild<QListWidget*>();
+        QCOMPARE(list->currentItem()->text(), u"Genel bakış"_s);
+        search->setText(u"DOSYA reddedılırse"_s);
+        QCOMPARE(list->item(0)->text(), u"Mutabakat dosyaları › Dosya reddedilirse"_s);
+        QTest::keyClick(search, Qt::Key_Return);
+        QVERIFY(text->toPlainText().startsWith(u"Mutabakat dosyaları"_s));
+        QVERIFY(text->verticalScrollBar()->value() > 0);
+        search->setText(u"xyzzy"_s);
+        QCOMPARE(list->count(), 1);
+        QCOMPARE(list->item(0)->flags(), Qt::NoItemFlags);
     }
 
     void cleanup()

@@ -1,0 +1,73 @@
+#include "ui/shell/help_index.h"
+
+#include "ui/widgets/text/format.h"
+
+#include <QFile>
+
+#include <algorithm>
+
+namespace tekil::ui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+QStringList pageIds()
+{
+    return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
+           u"approvals "
+           "reconciliation settlement profiles payments refunds accounts messages engines metrics reports audit setup workspace"_s
+               .split(u' ');
+}
+
+// "İADE", "iade" and "ıade" are the same word, as are "ödeme" and "odeme".
+QString folded(const QString& text)
+{
+    return text.normalized(QString::NormalizationForm_D)
+        .removeIf([](QChar c) { return c.isMark(); })
+        .toCaseFolded()
+        .replace(u'ı', u'i');
+}
+
+QString headingOf(const QString& markdown)
+{
+    return markdown.section(u'\n', 0, 0).remove(u'#').trimmed();
+}
+
+} // namespace
+
+QString helpMarkdown(const QString& page)
+{
+    QFile file(u":/help/%1.%2.md"_s.arg(page, formatter().language() == Language::Turkish ? u"tr"_s : u"en"_s));
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+QVector<HelpHit> helpContents()
+{
+    QVector<HelpHit> pages;
+    for (const QString& page : pageIds())
+        pages << HelpHit{page, headingOf(helpMarkdown(page))};
+    return pages;
+}
+
+QVector<HelpHit> searchHelp(const QString& words)
+{
+    const QStringList wanted = folded(words).split(u' ', Qt::SkipEmptyParts);
+    const auto matches = [&wanted](const QString& text) {
+        return std::ranges::all_of(wanted,
+                                   [plain = folded(text)](const QString& word) { return plain.contains(word); });
+    };
+    QVector<HelpHit> inHeadings, inText;
+    for (const HelpHit& page : helpContents()) {
+        const QStringList sections = helpMarkdown(page.page).split(u"\n## "_s);
+        for (qsizetype i = 0; i < sections.size(); ++i) {
+            const QString heading = headingOf(sections.at(i));
+            if (matches(sections.at(i)))
+                (matches(heading) ? inHeadings : inText)
+                    << HelpHit{page.page, page.title, i == 0 ? QString() : heading};
+        }
+    }
+    return inHeadings + inText;
+}
+
+} // namespace tekil::ui
