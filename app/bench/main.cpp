@@ -28,8 +28,8 @@ std::vector<Measurement> allMeasurements()
 {
     std::vector<Measurement> all(measurements().begin(), measurements().end());
 #ifdef TEKIL_UI
-    all.push_back({"console", "console response times over the payments of --workspace (see seed)",
-                   measureConsole, false});
+    all.push_back(
+        {"console", "console response times over the payments of --workspace (see seed)", measureConsole, false});
     all.push_back({"export", "peak memory of a CSV export of all payments of --workspace, against 10,000 rows",
                    measureExport, false});
 #endif

@@ -42,138 +42,145 @@ Result<db::Connection> signIn(EngineLab& lab, const std::string& login, const st
 class AdminTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRotatedKeyWorksUntilItIsRevoked()
-    {
-        EngineLab lab;
-        const std::string body = payment("5.00"), key = freshKey();
-        const auto statusWith = [&](const std::string& apiKey) { return pay(lab, apiKey, body, key).status; };
-        const Reply first = lab.post(body, key);
-        const std::string second = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
-        QCOMPARE(pay(lab, second, body, key).body, first.body);
-        const std::string third = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
-        // The engine has never seen this key, so it cannot answer from memory.
-        const std::string fourth = lab.admin({"merchant", "rotate-key", "--name", "shop", "--overlap", "1h"}, "apiKey");
-        QCOMPARE(statusWith(third), 201);
-        QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop"}), 0);
-        for (const std::string& old : {lab.apiKey(), second, third})
-            QTRY_COMPARE_WITH_TIMEOUT(statusWith(old), 403, kWait);
-        QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop"}), 1);
-        QCOMPARE(statusWith(fourth), 201);
-        QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop", "--all"}), 0);
-        const std::string fifth = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
-        QTRY_COMPARE_WITH_TIMEOUT(statusWith(fourth), 403, kWait);
-        QCOMPARE(statusWith(fifth), 201);
-        QCOMPARE(lab.charges().size(), std::size_t(1));
-        QCOMPARE(lab.judge(), ""s);
-    }
-
-    void aDisabledProviderTakesNoNewPaymentButReplays()
-    {
-        EngineLab lab;
-        const std::string body = payment("5.00"), key = freshKey(), later = payment("6.00"), laterKey = freshKey();
-        const Reply first = lab.post(body, key);
-        QCOMPARE(exitOf(lab, {"provider", "disable", "--name", "bank"}), 0);
-        QCOMPARE(lab.post(later, laterKey).status, 503);
-        QCOMPARE(lab.post(body, key).body, first.body);
-        QCOMPARE(exitOf(lab, {"provider", "enable", "--name", "bank"}), 0);
-        QCOMPARE(lab.post(later, laterKey).status, 201);
-    }
-
-    void anotherProviderAccountGetsNoOpenPayment_data()
-    {
-        QTest::addColumn<QString>("capability");
-        QTest::addColumn<bool>("sameAccount");
-        QTest::addColumn<QString>("status");
-        QTest::newRow("not re-sent") << QStringLiteral("idempotent") << false << QStringLiteral("Unknown");
-        QTest::newRow("not found proves nothing") << QStringLiteral("inquiry") << false << QStringLiteral("Unknown");
-        QTest::newRow("same account, re-sent") << QStringLiteral("idempotent") << true << QStringLiteral("Completed");
-        QTest::newRow("same account, not found") << QStringLiteral("inquiry") << true << QStringLiteral("Failed");
-    }
-    void anotherProviderAccountGetsNoOpenPayment()
-    {
-        QFETCH(QString, capability);
-        QFETCH(bool, sameAccount);
-        QFETCH(QString, status);
-        EngineLab lab({.capability = capability.toStdString(), .providerArguments = {"--not-found-final"}});
-        lab.script(R"({"inquiry":false,"idempotent":false,"rules":[{"do":"drop"}]})");
-        QCOMPARE(lab.post(payment("5.00"), freshKey()).status, 202);
-        QVERIFY(lab.engine().terminate());
-        Process other({buildDirectory() + "/bin/tekil-bank"}, {.errorFile = ""});
-        Texts set{"provider", "set",   "--name",
-                  "bank",     "--url", Reply{200, other.readLine().value_or(""), {}}.member("http")};
-        if (sameAccount)
-            set.emplace_back("--same-account");
-        QCOMPARE(exitOf(lab, set), 0);
-        const std::string attempts = lab.sql("select count(*) from tekil.provider_attempt");
-        lab.owner("update tekil.provider_attempt set send_before = send_before - interval '10 min'");
-        lab.expireLeases();
-        const std::string epoch = lab.sql("select lease_epoch from tekil.idempotency_record");
-        lab.restart();
-        QVERIFY(lab.becomes("select lease_epoch > " + epoch + " and lease_holder is null from tekil.idempotency_record",
-                            "t"));
-        QCOMPARE(lab.sql("select status from tekil.payment"), status.toStdString());
-        QCOMPARE(lab.sql("select count(*) from tekil.provider_attempt") != attempts, status == u"Completed");
-    }
-
-    void theOldEventSecretIsAcceptedDuringTheOverlap()
-    {
-        EngineLab lab;
-        const std::string id = lab.post(payment("5.00"), freshKey()).member("operationId");
-        const auto isAccepted = [&](const std::string& secret) {
-            const std::string now = std::to_string(std::time(nullptr)),
-                              body = R"({"status":"pending","operationId":")" + id + "\"}";
-            return lab.send("POST", "/providers/bank/events",
-                            {"Content-Type: application/json",
-                             "Tekil-Signature: t=" + now + ",v1=" + hex(hmacSha256(secret, now + "." + body))},
-                            body)
-                       .status
-                   == 200;
-        };
-        const std::string first = lab.admin({"provider", "rotate-secret", "--name", "bank"}, "secret");
-        const std::string second = lab.admin({"provider", "rotate-secret", "--name", "bank"}, "secret");
-        QVERIFY(isAccepted(first) && isAccepted(second));
-        lab.owner("update tekil.provider_secret set old_expires_at = clock_timestamp()");
-        QVERIFY(!isAccepted(first) && isAccepted(second));
-        const std::string third = lab.admin({"provider", "rotate-secret", "--name", "bank", "--overlap", "0"},
-                                            "secret");
-        QVERIFY(!isAccepted(second) && isAccepted(third));
-    }
-
-    void aResetPasswordReplacesTheOldOneAndEndsItsSessions()
-    {
-        EngineLab lab;
-        const std::string chosen = "İğne ile şüpheli çöp", file = (lab.directory() / "password").string();
-        std::ofstream(file) << chosen << "\r\n";
-        QCOMPARE(exitOf(lab, {"operator", "add", "--login", "desk.one", "--role", "support", "--password-file", file}),
-                 0);
-        auto session = signIn(lab, "desk.one", chosen);
-        QVERIFY(session.ok());
-        const std::string generated = lab.admin({"operator", "reset-password", "--login", "desk.one"}, "password");
-        QVERIFY(!signIn(lab, "desk.one", chosen).ok());
-        QVERIFY(signIn(lab, "desk.one", generated).ok());
-        QTRY_VERIFY_WITH_TIMEOUT(!session->exec("select 1").ok(), kWait);
-    }
-
-    void setChangesOnlyWhatIsNamedAndListShowsIt()
-    {
-        const EngineLab lab;
-        QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--limit", "4.50", "--rate", "900"}), 0);
-        QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--rate", "none"}), 0);
-        QCOMPARE(lab.post(payment("5.00"), freshKey()).status, 400);
-        const std::string merchants = lab.tekild({"admin", "merchant", "list", "--json"}).output;
-        QVERIFY(merchants.find(R"("limit": "4.5")") != std::string::npos);
-        QVERIFY(merchants.find(R"("rate": null)") != std::string::npos);
-        QCOMPARE(exitOf(lab, {"limit", "set", "--id", "two_deciders_above.fund_account.USD", "--value", "250"}), 0);
-        QVERIFY(std::regex_search(lab.tekild({"admin", "limit", "list"}).output, std::regex("fund_account.USD +250 ")));
-        std::string errors;
-        QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank", "--url", "http://me:hunter2@host"}, &errors), 1);
-        QVERIFY2(errors.find("--url: ") != std::string::npos && errors.find("hunter2") == std::string::npos,
-                 errors.c_str());
-        QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank"}), 2);
-        QCOMPARE(exitOf(lab, {"merchant", "disable", "--name", "nobody"}), 1);
-        QCOMPARE(lab.admin({"account", "list", "--limit", "1"}, "hasMore"), "true"s);
-    }
+    void aRotatedKeyWorksUntilItIsRevoked();
+    void aDisabledProviderTakesNoNewPaymentButReplays();
+    void anotherProviderAccountGetsNoOpenPayment_data();
+    void anotherProviderAccountGetsNoOpenPayment();
+    void theOldEventSecretIsAcceptedDuringTheOverlap();
+    void aResetPasswordReplacesTheOldOneAndEndsItsSessions();
+    void setChangesOnlyWhatIsNamedAndListShowsIt();
 };
+
+void AdminTest::aRotatedKeyWorksUntilItIsRevoked()
+{
+    EngineLab lab;
+    const std::string body = payment("5.00"), key = freshKey();
+    const auto statusWith = [&](const std::string& apiKey) { return pay(lab, apiKey, body, key).status; };
+    const Reply first = lab.post(body, key);
+    const std::string second = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
+    QCOMPARE(pay(lab, second, body, key).body, first.body);
+    const std::string third = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
+    // The engine has never seen this key, so it cannot answer from memory.
+    const std::string fourth = lab.admin({"merchant", "rotate-key", "--name", "shop", "--overlap", "1h"}, "apiKey");
+    QCOMPARE(statusWith(third), 201);
+    QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop"}), 0);
+    for (const std::string& old : {lab.apiKey(), second, third})
+        QTRY_COMPARE_WITH_TIMEOUT(statusWith(old), 403, kWait);
+    QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop"}), 1);
+    QCOMPARE(statusWith(fourth), 201);
+    QCOMPARE(exitOf(lab, {"merchant", "revoke-key", "--name", "shop", "--all"}), 0);
+    const std::string fifth = lab.admin({"merchant", "rotate-key", "--name", "shop"}, "apiKey");
+    QTRY_COMPARE_WITH_TIMEOUT(statusWith(fourth), 403, kWait);
+    QCOMPARE(statusWith(fifth), 201);
+    QCOMPARE(lab.charges().size(), std::size_t(1));
+    QCOMPARE(lab.judge(), ""s);
+}
+
+void AdminTest::aDisabledProviderTakesNoNewPaymentButReplays()
+{
+    EngineLab lab;
+    const std::string body = payment("5.00"), key = freshKey(), later = payment("6.00"), laterKey = freshKey();
+    const Reply first = lab.post(body, key);
+    QCOMPARE(exitOf(lab, {"provider", "disable", "--name", "bank"}), 0);
+    QCOMPARE(lab.post(later, laterKey).status, 503);
+    QCOMPARE(lab.post(body, key).body, first.body);
+    QCOMPARE(exitOf(lab, {"provider", "enable", "--name", "bank"}), 0);
+    QCOMPARE(lab.post(later, laterKey).status, 201);
+}
+
+void AdminTest::anotherProviderAccountGetsNoOpenPayment_data()
+{
+    QTest::addColumn<QString>("capability");
+    QTest::addColumn<bool>("sameAccount");
+    QTest::addColumn<QString>("status");
+    QTest::newRow("not re-sent") << QStringLiteral("idempotent") << false << QStringLiteral("Unknown");
+    QTest::newRow("not found proves nothing") << QStringLiteral("inquiry") << false << QStringLiteral("Unknown");
+    QTest::newRow("same account, re-sent") << QStringLiteral("idempotent") << true << QStringLiteral("Completed");
+    QTest::newRow("same account, not found") << QStringLiteral("inquiry") << true << QStringLiteral("Failed");
+}
+
+void AdminTest::anotherProviderAccountGetsNoOpenPayment()
+{
+    QFETCH(QString, capability);
+    QFETCH(bool, sameAccount);
+    QFETCH(QString, status);
+    EngineLab lab({.capability = capability.toStdString(), .providerArguments = {"--not-found-final"}});
+    lab.script(R"({"inquiry":false,"idempotent":false,"rules":[{"do":"drop"}]})");
+    QCOMPARE(lab.post(payment("5.00"), freshKey()).status, 202);
+    QVERIFY(lab.engine().terminate());
+    Process other({buildDirectory() + "/bin/tekil-bank"}, {.errorFile = ""});
+    Texts set{"provider", "set",   "--name",
+              "bank",     "--url", Reply{200, other.readLine().value_or(""), {}}.member("http")};
+    if (sameAccount)
+        set.emplace_back("--same-account");
+    QCOMPARE(exitOf(lab, set), 0);
+    const std::string attempts = lab.sql("select count(*) from tekil.provider_attempt");
+    lab.owner("update tekil.provider_attempt set send_before = send_before - interval '10 min'");
+    lab.expireLeases();
+    const std::string epoch = lab.sql("select lease_epoch from tekil.idempotency_record");
+    lab.restart();
+    QVERIFY(
+        lab.becomes("select lease_epoch > " + epoch + " and lease_holder is null from tekil.idempotency_record", "t"));
+    QCOMPARE(lab.sql("select status from tekil.payment"), status.toStdString());
+    QCOMPARE(lab.sql("select count(*) from tekil.provider_attempt") != attempts, status == u"Completed");
+}
+
+void AdminTest::theOldEventSecretIsAcceptedDuringTheOverlap()
+{
+    EngineLab lab;
+    const std::string id = lab.post(payment("5.00"), freshKey()).member("operationId");
+    const auto isAccepted = [&](const std::string& secret) {
+        const std::string now = std::to_string(std::time(nullptr)),
+                          body = R"({"status":"pending","operationId":")" + id + "\"}";
+        return lab.send("POST", "/providers/bank/events",
+                        {"Content-Type: application/json",
+                         "Tekil-Signature: t=" + now + ",v1=" + hex(hmacSha256(secret, now + "." + body))},
+                        body)
+                   .status
+               == 200;
+    };
+    const std::string first = lab.admin({"provider", "rotate-secret", "--name", "bank"}, "secret");
+    const std::string second = lab.admin({"provider", "rotate-secret", "--name", "bank"}, "secret");
+    QVERIFY(isAccepted(first) && isAccepted(second));
+    lab.owner("update tekil.provider_secret set old_expires_at = clock_timestamp()");
+    QVERIFY(!isAccepted(first) && isAccepted(second));
+    const std::string third = lab.admin({"provider", "rotate-secret", "--name", "bank", "--overlap", "0"}, "secret");
+    QVERIFY(!isAccepted(second) && isAccepted(third));
+}
+
+void AdminTest::aResetPasswordReplacesTheOldOneAndEndsItsSessions()
+{
+    EngineLab lab;
+    const std::string chosen = "İğne ile şüpheli çöp", file = (lab.directory() / "password").string();
+    std::ofstream(file) << chosen << "\r\n";
+    QCOMPARE(exitOf(lab, {"operator", "add", "--login", "desk.one", "--role", "support", "--password-file", file}), 0);
+    auto session = signIn(lab, "desk.one", chosen);
+    QVERIFY(session.ok());
+    const std::string generated = lab.admin({"operator", "reset-password", "--login", "desk.one"}, "password");
+    QVERIFY(!signIn(lab, "desk.one", chosen).ok());
+    QVERIFY(signIn(lab, "desk.one", generated).ok());
+    QTRY_VERIFY_WITH_TIMEOUT(!session->exec("select 1").ok(), kWait);
+}
+
+void AdminTest::setChangesOnlyWhatIsNamedAndListShowsIt()
+{
+    const EngineLab lab;
+    QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--limit", "4.50", "--rate", "900"}), 0);
+    QCOMPARE(exitOf(lab, {"merchant", "set", "--name", "shop", "--rate", "none"}), 0);
+    QCOMPARE(lab.post(payment("5.00"), freshKey()).status, 400);
+    const std::string merchants = lab.tekild({"admin", "merchant", "list", "--json"}).output;
+    QVERIFY(merchants.find(R"("limit": "4.5")") != std::string::npos);
+    QVERIFY(merchants.find(R"("rate": null)") != std::string::npos);
+    QCOMPARE(exitOf(lab, {"limit", "set", "--id", "two_deciders_above.fund_account.USD", "--value", "250"}), 0);
+    QVERIFY(std::regex_search(lab.tekild({"admin", "limit", "list"}).output, std::regex("fund_account.USD +250 ")));
+    std::string errors;
+    QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank", "--url", "http://me:hunter2@host"}, &errors), 1);
+    QVERIFY2(errors.find("--url: ") != std::string::npos && errors.find("hunter2") == std::string::npos,
+             errors.c_str());
+    QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank"}), 2);
+    QCOMPARE(exitOf(lab, {"merchant", "disable", "--name", "nobody"}), 1);
+    QCOMPARE(lab.admin({"account", "list", "--limit", "1"}, "hasMore"), "true"s);
+}
 
 TEKIL_TEST(AdminTest)
 #include "admin_test.moc"

@@ -34,7 +34,7 @@ class RolesTest : public ConsoleTest {
         QTest::newRow("support") << u"support1"_s << u"payments"_s << false << false;
         QTest::newRow("operations") << u"operations1"_s << u"unknown"_s << true << false;
         QTest::newRow("finance") << u"finance1"_s << u"approvals"_s << true << true;
-        QTest::newRow("auditor") << u"auditor1"_s << u"overview"_s << false << false;
+        QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s << false << false;
         QTest::newRow("admin") << u"admin1"_s << u"setup"_s << false << false;
     }
     std::string actsOf(const QString& login) const

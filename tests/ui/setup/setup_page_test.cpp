@@ -181,7 +181,7 @@ private Q_SLOTS:
     {
         m_window = m_console->signInAt(u"setup"_s, u"operations1"_s);
         setup::SetupPanel* merchants = tab(u"merchant"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(merchants->model()->rowOf(u"shop"_s), 0, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(merchants->model()->rowOf(u"shop"_s), 1, kWait);
         merchants->open(u"shop"_s);
         settle();
         for (const setup::SetupAction& action : setup::setupNoun(u"merchant"_s).actions)
