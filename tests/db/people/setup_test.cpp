@@ -69,6 +69,7 @@ private Q_SLOTS:
     void takingARightAwayIsImmediateAndAudited();
     void aRequestIsStaleOnceItsSettingChanges();
     void secretsReachNoViewAndEndWithTheRequest();
+    void adminsDoNotReadCustomersNames();
     void aRefusalNamesTheFieldAndTheProblem();
     void anExistingLoginKeepsItsPasswordAndItsOtherUses();
     void theGuidedSetupIsWholeOrNothingAndOnlyForTheFirstOperators();
@@ -204,6 +205,21 @@ void SetupTest::secretsReachNoViewAndEndWithTheRequest()
                                                       .reasonCode = "other"})),
              "failed"s);
     QCOMPARE(desk.everything(), before);
+}
+
+void SetupTest::adminsDoNotReadCustomersNames()
+{
+    SetupDesk desk("names");
+    const std::string account = desk.sql("select tekil.open_account('TRY', 'Private Person', 'customer')");
+    const auto preview = [&](const char* who) {
+        return QJsonDocument(desk.preview(desk.as(who), {.kind = "fund_account", .object = account, .amountMinor = 1}))
+            .toJson();
+    };
+    QVERIFY(preview("fin1").contains("Private Person"));
+    QVERIFY(preview("adm1").contains("effectHash") && !preview("adm1").contains("Private"));
+    QCOMPARE(desk.change("adm1", {"change_account", account, R"({"change":"set","owner":"Private Too"})"}).code,
+             "done"s);
+    QCOMPARE(desk.sql("select count(*) from tekil.audit_log where facts::text like '%Private%'"), "0"s);
 }
 
 void SetupTest::aRefusalNamesTheFieldAndTheProblem()

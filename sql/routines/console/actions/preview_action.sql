@@ -1,4 +1,4 @@
--- needs: console/version actions/kind_problem people/caller people/standing people/answer actions/look_at_action actions/deciders_for ledger/account_balance
+-- needs: console/version console/people/reads_customers actions/kind_problem people/caller people/standing people/answer actions/look_at_action actions/deciders_for ledger/account_balance
 -- What an act would do, and the hash that a request for it is bound to; or the answer why it cannot be asked for.
 create function console.preview_action(kind text, object_id text, amount_minor bigint, evidence jsonb) returns jsonb
     language plpgsql security definer
@@ -16,11 +16,17 @@ begin
     if look.code is not null then
         return tekil.answer(look.code, look.facts);
     end if;
+    -- Admins preview funding, but do not read customers' names.
+    if not console.reads_customers() and jsonb_array_length(look.effect -> 'entries') > 0 then
+        look.effect := jsonb_set(look.effect, '{entries}', (select jsonb_agg(e.one - 'accountName' order by e.number)
+            from jsonb_array_elements(look.effect -> 'entries') with ordinality e (one, number)));
+    end if;
     return look.effect || jsonb_build_object('objectId', look.object_id, 'objectVersion', look.object_version,
         'effectHash', look.effect_hash, 'currency', look.currency, 'amountMinor', look.amount_minor,
         'exponent', (select c.exponent from tekil.currency c where c.code = look.currency), 'warnings', look.warnings,
         'decidersNeeded', tekil.deciders_for(preview_action.kind, look.amount_minor, look.currency, look.effect),
-        'balances', (select coalesce(jsonb_agg(jsonb_build_object('accountId', a.account_id, 'accountName', a.owner_name,
+        'balances', (select coalesce(jsonb_agg(jsonb_build_object('accountId', a.account_id,
+                            'accountName', case when console.reads_customers() then a.owner_name end,
                             'availableMinor', b.available_minor, 'reservedMinor', b.reserved_minor) order by a.account_id), '[]')
                        from tekil.account a
                       cross join lateral (select x.* from tekil.account_balance x where x.account_id = a.account_id offset 0) b
