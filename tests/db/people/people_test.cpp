@@ -109,8 +109,8 @@ void PeopleTest::everyRoleReadsTheConsoleAndNoTable()
         for (const QString& view : each(views)) {
             const std::string sql = "select * from console." + view.toStdString();
             // Who did what is for those who look after people, not for those who are looked after.
-            const bool reads = view != QLatin1String("audit_log") || std::string_view(role) == "auditor"
-                               || std::string_view(role) == "admin";
+            const bool isAudit = view.startsWith(QLatin1String("audit_")) || view == QLatin1String("integrity_check");
+            const bool reads = !isAudit || std::string_view(role) == "auditor" || std::string_view(role) == "admin";
             QVERIFY2(sqlStateOf(person, sql).empty() == reads, (std::string(role) + ": " + sql).c_str());
             QVERIFY(!sqlStateOf(person, "delete from console." + view.toStdString()).empty());
         }
@@ -213,8 +213,10 @@ void PeopleTest::whatCannotBeALoginIsRefused_data()
     QTest::newRow("no such role") << QByteArray("desk1") << QByteArray("owner") << QByteArray("correct-horse-9");
     QTest::newRow("role engine") << QByteArray("desk1") << QByteArray("engine") << QByteArray("correct-horse-9");
     QTest::newRow("short password") << QByteArray("desk1") << QByteArray("support") << QByteArray("horse");
-    QTest::newRow("password beyond ASCII")
-        << QByteArray("desk1") << QByteArray("support") << QByteArray("doğru-at-pil-zımba");
+    QTest::newRow("password with a tab") << QByteArray("desk1") << QByteArray("support")
+                                         << QByteArray("correct\thorse-9");
+    QTest::newRow("eleven letters in more bytes")
+        << QByteArray("desk1") << QByteArray("support") << QByteArray("çççççççşşşş");
 }
 
 void PeopleTest::whatCannotBeALoginIsRefused()

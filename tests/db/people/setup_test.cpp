@@ -124,12 +124,12 @@ void SetupTest::moneyAndIdentitiesNeedAnApprover()
 
 void SetupTest::financeCannotApproveItsOwnChangeOrItsOwnPassword()
 {
-    SetupDesk desk("self");
+    SetupDesk desk("ownchange");
     const Said own = desk.change("fin1",
                                  {"change_merchant", "shop", R"({"change":"rotate_key","overlapMs":0})", kHash});
     QCOMPARE(desk.decide("fin1", own).code, "self_approval"s);
     const Said reset = desk.change(
-        "adm1", {"change_operator", "self_fin1", R"({"change":"reset_password"})", SetupDesk::verifier()});
+        "adm1", {"change_operator", "ownchange_fin1", R"({"change":"reset_password"})", SetupDesk::verifier()});
     QCOMPARE(desk.decide("fin1", reset).code, "concerns_you"s);
     for (const char* bypass : {"tekil.change_setup_as_owner('fund_account','101',1,'{}',null,'x')",
                                "tekil.set_password(1, 'x', true)", "* from tekil.request_secret"})
@@ -155,12 +155,12 @@ void SetupTest::largeFundingNeedsTwoApproversAndIsPostedOnce()
 
 void SetupTest::takingARightAwayIsImmediateAndAudited()
 {
-    SetupDesk desk("now");
+    SetupDesk desk("atonce");
     const Said disabled = desk.change("adm1", {"change_merchant", "shop", R"({"change":"disable"})"});
     QCOMPARE(disabled.code + disabled.state, "done"s);
     QCOMPARE(desk.sql("select concat_ws(' ', actor, subject, facts -> 'before', facts -> 'after') from tekil.audit_log "
                       "where act = 'merchant.disable'"),
-             R"(now_adm1 merchant shop {"disabled": false} {"disabled": true})"s);
+             R"(atonce_adm1 merchant shop {"disabled": false} {"disabled": true})"s);
     QCOMPARE(desk.change("adm1", {"change_merchant", "shop", R"({"change":"disable"})"}).code, "no_change"s);
     QCOMPARE(desk.change("adm1", {"change_merchant", "shop", R"({"change":"enable"})"}).state, "pending"s);
     // An immediate change cannot carry a field that needs approval.
@@ -209,7 +209,7 @@ void SetupTest::secretsReachNoViewAndEndWithTheRequest()
 
 void SetupTest::adminsDoNotReadCustomersNames()
 {
-    SetupDesk desk("names");
+    SetupDesk desk("holders");
     const std::string account = desk.sql("select tekil.open_account('TRY', 'Private Person', 'customer')");
     const auto preview = [&](const char* who) {
         return QJsonDocument(desk.preview(desk.as(who), {.kind = "fund_account", .object = account, .amountMinor = 1}))
