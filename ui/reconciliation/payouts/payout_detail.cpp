@@ -74,8 +74,7 @@ void PayoutDetail::showRecord()
     const auto money = [&payout](const std::optional<std::int64_t>& minor) {
         return minor ? formatter().money(*minor, payout.amount.exponent, payout.amount.currency) : u"–"_s;
     };
-    QVector<Fact> facts{{tr("Amount"), money(payout.amount.minor)},
-                        {tr("Received"), money(payout.arrivedMinor), true}};
+    QVector<Fact> facts{{tr("Amount"), money(payout.amount.minor)}, {tr("Received"), money(payout.arrivedMinor), true}};
     if (payout.writtenOffMinor)
         facts << Fact{tr("Written off"), money(payout.writtenOffMinor)};
     facts << Fact{tr("Expected by"), dayWord(payout.dueDay)};
