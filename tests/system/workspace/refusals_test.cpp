@@ -170,7 +170,7 @@ private Q_SLOTS:
         const Place place;
         for (const char* const name : {"a\"b", "a$b", "a`b", "a\\b", "a\nb"}) {
             const std::string why = place.refusal(place.root / name);
-            QVERIFY(has(why, "may not hold double quotation marks"));
+            QVERIFY(has(why, "may not contain double quotation marks"));
             QVERIFY(!fs::exists(place.root / name));
         }
     }
