@@ -1,4 +1,4 @@
-"""The console's text: every string is translated, uses the glossary's terms, and every settlement code has a sentence."""
+"""Every console string is translated and uses the glossary's terms, and every settlement code has a sentence."""
 import re
 from xml.etree import ElementTree
 
@@ -9,7 +9,8 @@ SENTENCES = "ui/reconciliation/files/reason_sentences.cpp"
 TURKISH = "resources/translations/tekil_tr.ts"
 ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')
 # Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.
-RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside|deciders?|two people|the books"
+RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside"
+                     r"|deciders?|two people|the books"
                      r"|what follows|unclean end|shelved?|süzge[cç]\w*|karar veren|üye iş yeri)\b", re.IGNORECASE)
 
 

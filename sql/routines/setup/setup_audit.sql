@@ -4,7 +4,9 @@ create or replace function tekil.setup_audit(kind text, look tekil.action_look, 
     language sql stable
     set search_path = pg_catalog
 as $$
-    select k.object || '.' || case k.kind when 'fund_account' then 'credit' else coalesce(change ->> 'change', 'set') end,
+    select k.object || '.' || case when k.kind = 'fund_account' then 'credit'
+                                   when k.object = 'provider' and change ->> 'change' = 'rotate_secret' then 'events_secret'
+                                   else coalesce(change ->> 'change', 'set') end,
            k.object || ' ' || coalesce(made ->> 'accountId', look.effect #>> '{setup,name}', look.effect #>> '{after,login}', look.object_id),
            made || jsonb_build_object('before', look.effect -> 'before', 'after', look.effect -> 'after')
                || case k.kind when 'fund_account' then jsonb_build_object('amountMinor', look.amount_minor, 'currency', look.currency)

@@ -53,7 +53,7 @@ void CommandLineTest::aWrongCommandLineIsUsageAndSaysWhy_data()
     const auto row = [](const char* line, const char* said) {
         QTest::newRow(line) << QByteArray(line) << QByteArray(said);
     };
-    row("fly", "no command \"fly\"");
+    row("fly", "unknown command \"fly\"");
     row("run --fast", "--fast");
     row("run --roles api,dance", "dance");
     row("run --config /nonexistent.toml", "/nonexistent.toml");

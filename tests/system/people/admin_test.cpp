@@ -107,6 +107,7 @@ void AdminTest::anotherProviderAccountGetsNoOpenPayment()
     EngineLab lab({.capability = capability.toStdString(), .providerArguments = {"--not-found-final"}});
     lab.script(R"({"inquiry":false,"idempotent":false,"rules":[{"do":"drop"}]})");
     QCOMPARE(lab.post(payment("5.00"), freshKey()).status, 202);
+    const auto withoutRecovery = lab.startAnother({"--roles", "api"}); // keeps PostgreSQL running
     QVERIFY(lab.engine().terminate());
     Process other({buildDirectory() + "/bin/tekil-bank"}, {.errorFile = ""});
     Texts set{"provider", "set",   "--name",
