@@ -2248,6 +2248,14 @@
         <source>Your payment of %1 was charged on %2. A refund of %3 is being processed.</source>
         <translation>%1 tutarındaki ödemeniz %2 tarihinde tahsil edildi. %3 tutarındaki iadeniz işleniyor.</translation>
     </message>
+    <message>
+        <source>Your payment of %1 did not go through. The bank charged it anyway, and has refunded that charge.</source>
+        <translation>%1 tutarındaki ödemeniz gerçekleşmedi. Banka tutarı yine de tahsil etmiş ve bu tahsilatı iade etmiştir.</translation>
+    </message>
+    <message>
+        <source>Your payment of %1 was recorded as failed, but the bank reported a charge. Please do not pay again.</source>
+        <translation>%1 tutarındaki ödemeniz başarısız görünüyor, ancak banka tahsilat bildirdi. Lütfen tekrar ödeme yapmayın.</translation>
+    </message>
 </context>
 <context>
     <name>DeskStanding</name>
@@ -2396,11 +2404,6 @@
     <message>
         <source>On approval</source>
         <translation>Onaydan sonra</translation>
-    </message>
-    <message>
-        <source>When %1 confirms</source>
-        <comment>the provider&apos;s name</comment>
-        <translation>%1 teyit edince</translation>
     </message>
     <message>
         <source>collection</source>
@@ -2598,6 +2601,10 @@
     <message>
         <source>funding</source>
         <translation>fonlama</translation>
+    </message>
+    <message>
+        <source>When refunded</source>
+        <translation>İadeden sonra</translation>
     </message>
 </context>
 <context>
@@ -4020,11 +4027,6 @@
         <translation>/dk</translation>
     </message>
     <message>
-        <source>%1 +%2</source>
-        <comment>money, and how many more currencies</comment>
-        <translation>%1 +%2</translation>
-    </message>
-    <message>
         <source>Payments</source>
         <translation>Ödemeler</translation>
     </message>
@@ -4200,6 +4202,21 @@
     <message>
         <source>Idempotency key</source>
         <translation>Anahtar</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade edildi</translation>
+    </message>
+</context>
+<context>
+    <name>PaymentStatus</name>
+    <message>
+        <source>Partly refunded</source>
+        <translation>Kısmi iade</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade edildi</translation>
     </message>
 </context>
 <context>
@@ -4931,6 +4948,22 @@
     <message>
         <source>No response within %1</source>
         <translation>%1 içinde yanıt alınamadı</translation>
+    </message>
+    <message>
+        <source>Provider closed the connection</source>
+        <translation>Sağlayıcı bağlantıyı kapattı</translation>
+    </message>
+    <message>
+        <source>connection closed</source>
+        <translation>bağlantı kapandı</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade edildi</translation>
+    </message>
+    <message>
+        <source>Status: %1, %2</source>
+        <translation>Durum: %1, %2</translation>
     </message>
 </context>
 <context>
@@ -8823,11 +8856,6 @@
         <translation>Sütunları sıfırla</translation>
     </message>
     <message>
-        <source>%1 (does not fit)</source>
-        <comment>a column&apos;s name</comment>
-        <translation>%1 (sığmıyor)</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>Yükleniyor…</translation>
     </message>
@@ -11713,6 +11741,14 @@
         <source>Case filter</source>
         <translation>Vaka filtresi</translation>
     </message>
+    <message>
+        <source>No settlement file has been imported yet.</source>
+        <translation>Henüz mutabakat dosyası aktarılmadı.</translation>
+    </message>
+    <message>
+        <source>Drop a file on this window, or press Ctrl+O.</source>
+        <translation>Dosyayı bu pencereye sürükleyin veya Ctrl+O tuşlarına basın.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::ChoiceBox</name>
@@ -12788,6 +12824,10 @@
         <translation>
             <numerusform>Tek tek incelenecek %n ödeme</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No common cause</source>
+        <translation>Ortak neden yok</translation>
     </message>
 </context>
 <context>

@@ -10,6 +10,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/shell/act_words.h"
+#include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
@@ -89,6 +90,10 @@ ApprovalsPage::ApprovalsPage(Session* session)
     connect(spec().source, &ListSource::received, this, &ApprovalsPage::takeCounts);
     connect(model(), &RecordModel::statusChanged, this, &ApprovalsPage::followRows);
     connect(detail(), &RequestDetail::decided, this, &ApprovalsPage::refreshRows);
+    connect(detail(), &RequestDetail::decided, this, [this] {
+        if (isVisible())
+            focusContent();
+    });
     connect(detail(), &RequestDetail::refusedUnseen, this, [this](const QString& id, const ActState& state) {
         const ActMessage message = messageOf(state);
         Q_EMIT newsCame({id, message.kind, state.what + u": "_s + message.sentence, message.whatToDo});
@@ -100,7 +105,7 @@ ApprovalsPage::ApprovalsPage(Session* session)
 void ApprovalsPage::tick()
 {
     ListPage::tick();
-    table()->update(); // the cards count down
+    table()->mainView()->viewport()->update(); // the cards count down
 }
 
 void ApprovalsPage::find(const QString& text, std::function<void(const FindAnswer&)> then)

@@ -338,6 +338,8 @@ QWidget* RequestDetail::buildFooter()
     buttons->setSpacing(px(8));
     m_approve->setWeight(Button::Weight::Primary);
     for (Button* button : {m_approve, m_sendBack, m_reject, m_withdraw})
+        button->setFocusPolicy(Qt::TabFocus); // a click leaves the focus in the list
+    for (Button* button : {m_approve, m_sendBack, m_reject, m_withdraw})
         buttons->addWidget(button);
     buttons->addStretch(1);
     left->addLayout(buttons);
@@ -543,15 +545,13 @@ void RequestDetail::showSide()
             m_side->addWidget(wrapped(tr("No other requests."), Face::Second, QFont::Normal, Ink::Second));
     }
     heading(tr("History"));
-    auto* facts = new FactsList;
-    QVector<Fact> lines;
     for (const RequestEvent& event : m_record->events) {
         const QString words = (event.who.isEmpty() ? tr("engine") : event.who) + u' ' + eventWords(event);
-        lines << Fact{momentText(event.atUs, m_session->serverNowUs()),
-                      event.note.isEmpty() ? words : words + u": "_s + event.note};
+        m_side->addWidget(wrapped(momentText(event.atUs, m_session->serverNowUs()) + u"  "_s + words, Face::Second,
+                                  QFont::Normal, Ink::Second));
+        if (!event.note.isEmpty())
+            m_side->addWidget(wrapped(event.note, Face::Second, QFont::Normal));
     }
-    facts->setFacts(lines);
-    m_side->addWidget(facts);
 }
 
 // The one place that says why this person cannot decide this request now.
@@ -581,7 +581,8 @@ void RequestDetail::showFooter()
     const RequestHead& head = m_record->head;
     const QString blocked = blockedBy();
     const ActState* act = m_session->acts().find(m_openAct);
-    const bool underWay = act && !act->isOver();
+    // Until the request is read again, a second click would send a second decision.
+    const bool underWay = (act && !act->isOver()) || m_decided == std::pair(head.id, head.version);
     const bool open = waitsForDecision(head.state);
     m_approve->setText(tr("Approve %1", "what is approved, with amount and object").arg(actOn(head)));
     for (Button* button : {m_approve, m_sendBack, m_reject}) {
@@ -637,8 +638,12 @@ void RequestDetail::withdraw()
 void RequestDetail::send(const Act& act)
 {
     m_act->hide();
-    m_openAct = m_session->acts().submit(act, this,
-                                         [this, id = m_record->head.id](const ActState& state) { onAct(id, state); });
+    m_openAct = m_session->acts().submit(
+        act, this, [this, id = m_record->head.id, version = m_record->head.version](const ActState& state) {
+            if (state.answer.value(u"outcome"_s) == u"done"_s)
+                m_decided = {id, version};
+            onAct(id, state);
+        });
     showFooter();
 }
 

@@ -83,6 +83,7 @@ private:
     quint64 m_request = 0;
     std::optional<RequestRecord> m_record;
     QString m_openAct; // an act of this request that is under way
+    std::pair<QString, int> m_decided; // the request and version that were last decided here
 
     QStackedWidget* m_stack;
     Label *m_nothing, *m_nothingWay;

@@ -28,7 +28,10 @@ ListPage::ListPage(Session* session, ListSpec spec)
     connect(&m_update, &QTimer::timeout, this, &ListPage::updateState);
     connect(session, &Session::changed, this, &ListPage::refreshIfShown);
     connect(session, &Session::stateChanged, this, &ListPage::updateState);
-    connect(m_actions, &ActionBar::triggered, this, &ListPage::trigger);
+    connect(m_actions, &ActionBar::triggered, this, [this](const QString& action) {
+        focusContent(); // the button is about to be disabled, which would pass its focus to the search field
+        trigger(action);
+    });
     connect(m_header.exportButton, &Button::clicked, this, &ListPage::exportList);
 }
 

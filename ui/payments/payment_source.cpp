@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/records/payments/refund_status.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -44,7 +45,12 @@ RecordRow recordOf(const Row& row)
                     optional(9),
                     row.text(10),
                     QString::number(row.int64(11)),
-                    row.text(12)};
+                    row.text(12),
+                    QVariant()};
+    if (const std::int64_t refunded = row.int64(15); state && refunded > 0) {
+        record.cells.front() = QVariant::fromValue(paymentStatus(*state, row.int64(14), refunded));
+        record.cells.back() = QVariant::fromValue(Amount{refunded, static_cast<int>(row.int64(4)), row.text(3)});
+    }
     record.pending = row.boolean(13);
     return record;
 }
@@ -55,7 +61,7 @@ QVector<Column> paymentColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("PaymentColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 136, true, false, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 152, true, false, false},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true, false, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Amount")), ColumnKind::Money, 92, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
@@ -67,10 +73,13 @@ QVector<Column> paymentColumns()
         {u"provider"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Provider")), ColumnKind::Text, 90},
         {u"account"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Account")), ColumnKind::Text, 80},
         {u"type"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Type")), ColumnKind::Text, 80},
+        {u"refunded"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Refunded")), ColumnKind::Money, 92},
     };
     for (int i = 5; i < columns.size(); ++i)
-        columns[i].dropOrder = i - 4; // the last ones go first when the page is narrow
+        columns[i].dropOrder = i - 3; // the last ones go first when the page is narrow
     columns[5].dropOrder = 0;
+    columns[5].whole = true;
+    columns.back().dropOrder = 1;
     for (const int second : {6, 7, 9, 10, 11})
         columns[second].secondary = true;
     return columns;

@@ -167,17 +167,24 @@ QVector<FindHit> PaymentsPage::amountHits(const QString& text) const
 // Asked only where nothing else was found: it takes longer than the others together.
 void PaymentsPage::findReference(const QString& text, std::function<void(const FindAnswer&)> then)
 {
-    m_find = session()->ask(Lane::Inspector,
-                            {statement(sql::console::payments::findReference, {{u":reference"_s, text}})}, this,
-                            [then](const Answer& got) {
-                                FindAnswer answer;
-                                if (got.failed())
-                                    answer.problem = problemOf(*got.error).what;
-                                else
-                                    for (const Row& row : got.rows.front())
-                                        answer.hits << hitOf(row, knownAs(row.text(9)));
-                                then(answer);
-                            });
+    constexpr int kShortestEnding = 3;
+    QVector<Query> queries{statement(sql::console::payments::findReference, {{u":reference"_s, text}})};
+    if (const QString ending = QString(text).remove(u'…'); ending.size() >= kShortestEnding)
+        queries << statement(sql::console::payments::findEnding,
+                             {{u":ending"_s, QString(u'%' + likeEscaped(ending))}, {u":short_id"_s, ending.toLower()}});
+    m_find = session()->ask(Lane::Inspector, queries, this, [then](const Answer& got) {
+        FindAnswer answer;
+        if (got.failed()) {
+            answer.problem = problemOf(*got.error).what;
+            return then(answer);
+        }
+        for (const Row& row : got.rows.front())
+            answer.hits << hitOf(row, knownAs(row.text(9)));
+        if (answer.hits.isEmpty())
+            for (const Row& row : got.rows.value(1))
+                answer.hits << hitOf(row, row.boolean(9) ? tr("invoice") : tr("payment ID"));
+        then(answer);
+    });
 }
 
 void PaymentsPage::retranslate()

@@ -25,7 +25,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kRow = 44, kMostRows = 4;
+constexpr int kRow = 44, kShownRows = 2; // always, so that the table below never moves
 
 class CauseRow : public QAbstractButton {
 public:
@@ -207,12 +207,12 @@ void CauseList::showRows()
              periodOf(cause, m_nowUs) + u" · "_s
                  + tr("%n payments, same cause", nullptr, static_cast<int>(cause.sums.payments)),
              cause.sums.money);
-    if (m_reading.singles.payments > 0 && !m_reading.causes.isEmpty())
-        show(kSingles, tr("Other causes"),
+    if (m_reading.singles.payments > 0)
+        show(kSingles, m_reading.causes.isEmpty() ? tr("No common cause") : tr("Other causes"),
              tr("%n payments to review individually", nullptr, static_cast<int>(m_reading.singles.payments)),
              m_reading.singles.money);
     qDeleteAll(gone);
-    setFixedHeight(std::min(rows, kMostRows) * px(kRow));
+    setFixedHeight(kShownRows * px(kRow));
     setVisible(rows > 0);
     setAccessibleName(tr("Causes"));
 }

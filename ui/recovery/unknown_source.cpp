@@ -42,6 +42,7 @@ QVector<Column> unknownColumns()
     };
     for (const int second : {4, 5, 6})
         columns[second].secondary = true;
+    columns[3].whole = true;
     columns[6].dropOrder = 4;
     columns[4].dropOrder = 3;
     columns[5].dropOrder = 2;

@@ -1,7 +1,8 @@
 -- A page of payments by (created_at, operation_id), with the filters that the page offers.
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
-       exists (select from console.action_request r where r.is_open and r.operation_id = p.operation_id)
+       exists (select from console.action_request r where r.is_open and r.operation_id = p.operation_id),
+       p.charged_minor, p.refunded_minor
   from console.payment p
  where true
 {{where}}
@@ -13,6 +14,10 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
    and p.operation_id = any (array(select o.operation_id from console.open_operation o where o.status = :state))
 --@ where state
    and p.status = :state
+--@ where refunded
+   and p.refunded_minor >= p.charged_minor
+--@ where partly_refunded
+   and p.refunded_minor between 1 and p.charged_minor - 1
 --@ where operation
    and p.operation_id = :operation_id::uuid
 --@ where ids

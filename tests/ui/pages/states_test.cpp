@@ -6,7 +6,9 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_misread.h"
 #include "tests/support/ui_screens.h"
+#include "ui/shell/appearance.h"
 #include "ui/shell/standing_bands.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QAbstractButton>
 #include <QAbstractScrollArea>
@@ -65,6 +67,22 @@ QStringList cutWords(const QWidget* window)
                  u"(a button) has %1 of %2 px"_s.arg(button->width()).arg(button->minimumSizeHint().width()));
     }
     return cut;
+}
+
+// Opens each tab of the first tab bar that is shown. Without one, visits once.
+void forEachTab(const QWidget* owner, const std::function<void(const QString&)>& visit)
+{
+    for (QTabBar* tabs : owner ? owner->findChildren<QTabBar*>() : QList<QTabBar*>()) {
+        if (!tabs->isVisible())
+            continue;
+        for (int tab = 0; tab < tabs->count(); ++tab)
+            if (tabs->isTabVisible(tab)) {
+                tabs->setCurrentIndex(tab);
+                visit(u'/' + tabs->tabText(tab));
+            }
+        return;
+    }
+    visit({});
 }
 
 } // namespace
@@ -150,6 +168,45 @@ private Q_SLOTS:
                     cut << where + u": "_s + one;
                 shootScreens(*window, u"state-"_s + where);
             }
+        }
+        QVERIFY2(cut.isEmpty(), qPrintable(cut.join(u'\n')));
+    }
+
+    void longValuesFitInEveryTabAndRecord_data()
+    {
+        QTest::addColumn<Language>("language");
+        QTest::newRow("English") << Language::English;
+        QTest::newRow("Turkish") << Language::Turkish;
+    }
+    void longValuesFitInEveryTabAndRecord()
+    {
+        QFETCH(Language, language);
+        prepare(State::Long);
+        m_console->settlement().file(
+            "Garanti-BBVA-uye-isyeri-gun-sonu-raporu-2026-03-05.csv",
+            {{"sale", m_console->seed().payment("Completed", "FTR-2026-0000055888155", 125'000),
+              "BNK-2026-03-05-0000771", 125'000},
+             {"sale", "", "BNK-2026-03-05-0000772", 57'600}});
+        MainWindow* window = m_console->signIn(u"auditor1"_s);
+        window->resize(1280, 720);
+        setLanguage(language);
+        QStringList cut;
+        const auto look = [&](const QString& where) {
+            settle();
+            for (const QString& one : lastingFaults([&] { return cutWords(window) + misreadTexts(*window); }))
+                cut << where + u": "_s + one;
+        };
+        for (DeskPage* page : window->pages()) {
+            window->showPage(page->id());
+            forEachTab(page, [&](const QString& tab) {
+                settle();
+                for (RecordTable* table : page->findChildren<RecordTable*>())
+                    if (const auto* model = qobject_cast<RecordModel*>(table->mainView()->model());
+                        table->isVisible() && model && model->rowCount() > 0)
+                        table->select(model->recordId(0));
+                settle();
+                forEachTab(page->inspector(), [&](const QString& inner) { look(page->id() + tab + inner); });
+            });
         }
         QVERIFY2(cut.isEmpty(), qPrintable(cut.join(u'\n')));
     }

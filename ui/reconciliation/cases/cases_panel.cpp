@@ -2,6 +2,7 @@
 #include "ui/reconciliation/cases/cases_panel.h"
 
 #include "core/base/clock.h"
+#include "sql_console.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/requests.h"
 #include "ui/records/recovery/work_dialogs.h"
@@ -67,16 +68,21 @@ void CasesPanel::readCounts()
         return;
     session()->cancel(m_countsRequest);
     m_countsAt = bootTime();
-    m_countsRequest = session()->ask(Lane::Inspector, {caseCountsQuery()}, this, [this](const Answer& got) {
-        m_countsTook = bootTime() - m_countsAt;
-        if (got.failed())
-            return; // the list tells what there is to tell
-        if (m_counts == caseCountsOf(got.rows.front()))
-            return;
-        m_counts = caseCountsOf(got.rows.front());
-        showScopes();
-        Q_EMIT countsChanged();
-    });
+    m_countsRequest = session()->ask(Lane::Inspector,
+                                     {caseCountsQuery(), statement(sql::console::reconciliation::anyFile)}, this,
+                                     [this](const Answer& got) {
+                                         m_countsTook = bootTime() - m_countsAt;
+                                         if (got.failed())
+                                             return; // the list tells what there is to tell
+                                         if (const bool hasFiles = got.rows.at(1).front().boolean(0);
+                                             std::exchange(m_hasFiles, hasFiles) != hasFiles)
+                                             table()->setEmptyText(emptyText());
+                                         if (m_counts == caseCountsOf(got.rows.front()))
+                                             return;
+                                         m_counts = caseCountsOf(got.rows.front());
+                                         showScopes();
+                                         Q_EMIT countsChanged();
+                                     });
 }
 
 void CasesPanel::showScopes()
@@ -90,6 +96,11 @@ void CasesPanel::showScopes()
 EmptyText CasesPanel::emptyText() const
 {
     const std::optional<CaseScope> scope = caseScopeOf(filter());
+    if (scope == CaseScope::Open && !m_hasFiles)
+        return {EmptyText::Kind::NothingYet,
+                tr("No settlement file has been imported yet."),
+                tr("Drop a file on this window, or press Ctrl+O."),
+                {}};
     if (scope == CaseScope::Open)
         return {
             EmptyText::Kind::AllDone, tr("No open cases."), tr("The ledger matches the imported provider data."), {}};

@@ -35,6 +35,7 @@ private:
     void askForEnd(const QString& act, const QString& objectId);
 
     CaseCounts m_counts;
+    bool m_hasFiles = false;
     quint64 m_countsRequest = 0;
     std::chrono::nanoseconds m_countsAt{0}, m_countsTook{0};
 };

@@ -169,7 +169,7 @@ ActionText closeCase(const ActionFacts& f)
 ActionText applySettlement(const ActionFacts& f)
 {
     return {.name = Text::tr("Apply settlement file"),
-            .effect = Text::tr("Apply settlement file %1 and resolve the payments below.").arg(f.objectId),
+            .effect = Text::tr("Apply settlement file %1 and resolve the payments below.").arg(f.object),
             .summary = Text::tr("applying %1", "a file").arg(f.object),
             .formTitle = Text::tr("Request to apply a file"),
             .formSubtitle

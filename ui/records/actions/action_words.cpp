@@ -30,13 +30,27 @@ bool isWhole(const RequestHead& head)
     return head.amount && head.amount->minor == head.paymentMinor;
 }
 
+// "march.csv (bank, 2026-03-01 – 2026-03-31)"
+QString fileText(const QJsonObject& file)
+{
+    QStringList details{file[u"provider"_s].toString()};
+    if (file[u"toUs"_s].isDouble()) {
+        const QString first = formatter().date(file[u"fromUs"_s].toInteger());
+        const QString last = formatter().date(file[u"toUs"_s].toInteger() - 1);
+        details << (first == last ? first : first + u" – "_s + last);
+    }
+    details.removeAll(QString());
+    const QString name = file[u"name"_s].toString();
+    return details.isEmpty() ? name : u"%1 (%2)"_s.arg(name, details.join(u", "_s));
+}
+
 QString invoiceOr(const RequestHead& head)
 {
     if (!head.invoice.isEmpty())
         return Words::tr("invoice %1").arg(head.invoice);
     const ActionObject object = actionKind(head.kind).object;
     if (object == ActionObject::File)
-        return Words::tr("settlement file %1").arg(head.objectId);
+        return head.about.isEmpty() ? Words::tr("settlement file %1").arg(head.objectId) : fileText(head.about);
     if (isAboutCase(head))
         return Words::tr("case %1").arg(head.objectId);
     if (object == ActionObject::Arrival)

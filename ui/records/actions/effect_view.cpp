@@ -56,7 +56,7 @@ public:
         const QString provider = call.value(u"provider"_s).toString(m_head.provider);
         m_view.steps = {Words::tr("Now"), Words::tr("On approval")};
         if (m_inTwoSteps)
-            m_view.steps << Words::tr("When %1 confirms", "the provider's name").arg(provider);
+            m_view.steps << Words::tr("When refunded");
         m_view.when = m_inTwoSteps ? Words::tr("only when %1 confirms", "the provider's name").arg(provider)
                                    : Words::tr("on approval");
         if (m_head.kind == u"reverse_payment"_s)

@@ -54,7 +54,7 @@ TileFace lineTile(const QString& name, const Reading& reading, const CountOf& co
     const Rate rate = rateOf(now.payments, now.seconds);
     face.value = rate.figure;
     face.unit = rate.unit;
-    if (minute.seconds > 0)
+    if (minute.seconds > 0 && rate.unit == rateOf(1, 1).unit) // the peak is per second
         face.note = OverviewWords::tr("peak %1", "the most in one second of the last minute")
                         .arg(formatter().count(minute.peak));
     SparkValues line;
@@ -96,18 +96,18 @@ Rate rateOf(std::int64_t payments, std::int64_t seconds)
 QString heldText(const Reading& reading, PaymentState state)
 {
     const StateCount* largest = nullptr;
-    int others = -1;
+    QStringList others;
     for (const StateCount& one : reading.counts)
         if (one.state == state && one.payments > 0) {
-            ++others;
+            others << one.currency;
             if (!largest || one.payments > largest->payments)
                 largest = &one;
         }
     if (!largest)
         return {};
+    others.removeAll(largest->currency);
     const QString money = formatter().money(largest->heldMinor, largest->exponent, largest->currency);
-    return others > 0 ? OverviewWords::tr("%1 +%2", "money, and how many more currencies").arg(money).arg(others)
-                      : money;
+    return others.isEmpty() ? money : money + u" + "_s + others.join(u", "_s);
 }
 
 TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs)

@@ -21,6 +21,12 @@ constexpr const char* kUnknown = QT_TRANSLATE_NOOP(
     "The bank has not confirmed your payment of %1 yet. Please do not pay again; we will let you know the result.");
 constexpr const char* kFailed = QT_TRANSLATE_NOOP("CustomerWords",
                                                   "Your payment of %1 did not go through, and you were not charged.");
+constexpr const char* kLateRefunded = QT_TRANSLATE_NOOP(
+    "CustomerWords",
+    "Your payment of %1 did not go through. The bank charged it anyway, and has refunded that charge.");
+constexpr const char* kLateCharged = QT_TRANSLATE_NOOP(
+    "CustomerWords",
+    "Your payment of %1 was recorded as failed, but the bank reported a charge. Please do not pay again.");
 constexpr const char* kCharged = QT_TRANSLATE_NOOP("CustomerWords", "Your payment of %1 was charged on %2.");
 constexpr const char* kBackWhole = QT_TRANSLATE_NOOP(
     "CustomerWords", "Your payment of %1 was charged on %2 and has been refunded in full.");
@@ -55,6 +61,8 @@ QString customerSentence(const PaymentRecord& record, Language language)
     // The bank's word and the books contradict each other: nothing is promised before people have looked.
     if (std::any_of(record.cases.begin(), record.cases.end(), [](const Case& one) { return one.isOpen; }))
         return in(language, kChecked).arg(money(record.amountMinor));
+    if (const auto late = std::ranges::find(record.cases, u"late_capture"_s, &Case::kind); late != record.cases.end())
+        return in(language, late->isRefunded ? kLateRefunded : kLateCharged).arg(money(record.amountMinor));
     switch (record.state) {
     case PaymentState::Processing: return in(language, kProcessing).arg(money(record.amountMinor));
     case PaymentState::Unknown: return in(language, kUnknown).arg(money(record.amountMinor));

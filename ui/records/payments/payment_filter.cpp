@@ -199,9 +199,13 @@ private:
 
     void readState(const QString& value, int at)
     {
+        if (const QString code = value.toLower(); code == u"refunded"_s || code == u"partly_refunded"_s) {
+            m_term = u"state:"_s + code;
+            return add(code, {});
+        }
         const std::optional<PaymentState> state = stateOf(value);
         if (!state) {
-            QStringList known;
+            QStringList known{u"refunded"_s, u"partly_refunded"_s};
             for (const PaymentState one : kPaymentStates)
                 known << englishWord(one).toLower() << lowered(wordOf(shapeOf(one)));
             return fail(FilterProblem::Kind::NotAState, value, nearest(lowered(value), known), at);
@@ -294,7 +298,10 @@ private:
             m_filter.m_words << word;
     }
 
-    static bool isState(const QString& fragment) { return fragment == u"state"_s || fragment == u"open"_s; }
+    static bool isState(const QString& fragment)
+    {
+        return fragment == u"state"_s || fragment == u"open"_s || fragment.endsWith(u"refunded"_s);
+    }
 
     void fail(FilterProblem::Kind kind, const QString& word, const QString& suggestion, int offset)
     {
@@ -337,6 +344,7 @@ QStringList filterOffers()
             offers << field + u':';
     for (const PaymentState state : kPaymentStates)
         offers << u"state:"_s + lowered(wordOf(shapeOf(state)));
+    offers << u"state:refunded"_s << u"state:partly_refunded"_s;
     offers << u"created:today"_s << u"created:yesterday"_s << u"case:open"_s << u"case:critical"_s;
     return offers;
 }
@@ -346,8 +354,11 @@ QString filterOfAmount(const QString& words, const FilterClock& clock)
     static const QRegularExpression currency(u"\\A[A-Za-z]{3}\\z"_s);
     const QStringList parts = words.simplified().split(u' ');
     QStringList terms{u"amount:"_s + parts.front()};
-    for (const QString& part : parts.mid(1))
+    static const QHash<QString, QString> symbols{{u"TL"_s, u"TRY"_s}, {u"₺"_s, u"TRY"_s}, {u"€"_s, u"EUR"_s}};
+    for (const QString& typed : parts.mid(1)) {
+        const QString part = symbols.value(typed.toUpper(), typed);
         terms << (currency.match(part).hasMatch() ? u"currency:"_s : u"created:"_s) + part;
+    }
     const auto parsed = PaymentFilter::parse(terms.join(u' '), clock);
     const auto* filter = std::get_if<PaymentFilter>(&parsed);
     return filter ? filter->text() : QString();

@@ -6,6 +6,7 @@
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/records/payments/refund_status.h"
 #include "ui/records/payments/reservation_block.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/diagrams/state_diagram.h"
@@ -292,6 +293,8 @@ QString PaymentInspector::ageText() const
 {
     const bool current = isCurrent(this);
     const std::int64_t now = current ? m_session->serverNowUs() : m_session->dataAsOfUs();
+    if (m_record->refundedMinor > 0 && current)
+        return formatter().money(m_record->refundedMinor, m_record->exponent, m_record->currency);
     const QString age
         = isEnd(m_record->state)
               ? formatter().full(m_record->stateSinceUs())
@@ -301,8 +304,10 @@ QString PaymentInspector::ageText() const
 
 void PaymentInspector::tick()
 {
-    if (m_record)
-        m_header->setAge(ageText());
+    if (!m_record)
+        return;
+    m_header->setAge(ageText());
+    showPending(*m_record);
 }
 
 void PaymentInspector::showRecord(const PaymentRecord& record)
@@ -310,6 +315,7 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
     showBody();
     InspectorHead head;
     head.shape = shapeOf(record.state);
+    head.status = paymentStatus(record.state, record.chargedMinor, record.refundedMinor).word;
     head.age = ageText();
     head.amount = {record.amountMinor, record.exponent, record.currency};
     head.id = record.operationId;

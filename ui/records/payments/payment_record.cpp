@@ -132,7 +132,7 @@ std::optional<PaymentRecord> recordOf(const Answer& answer)
             record.wouldWrite << lineOf(row);
     record.stored = storedOf(answer.rows.at(7));
     for (const Row& row : answer.rows.at(8))
-        record.cases << Case{row.text(0), row.text(1) == u"open"_s, row.int64(2)};
+        record.cases << Case{row.text(0), row.text(1) == u"open"_s, row.int64(2), row.boolean(3)};
     if (!answer.rows.at(9).isEmpty())
         record.request = actions::headOf(answer.rows.at(9).front());
     record.standing = deskStandingOf(answer.rows.at(10));

@@ -70,6 +70,7 @@ struct Case {
     QString kind;
     bool isOpen;
     std::int64_t openedUs;
+    bool isRefunded = false; // the provider returned the charge that it is about
     friend bool operator==(const Case&, const Case&) = default;
 };
 

@@ -2,6 +2,7 @@
 #include "ui/records/payments/payment_words.h"
 
 #include "ui/records/actions/action_words.h"
+#include "ui/records/payments/refund_status.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
@@ -296,7 +297,9 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
         out.text = answerSentence(record, event);
         out.group = u"attempts"_s;
     } else if (kind == u"no_answer"_s) {
-        out.text = Words::tr("No response");
+        const Attempt* attempt = attemptIn(record, event.facts);
+        out.text = attempt && attempt->why == u"connection_closed"_s ? Words::tr("Provider closed the connection")
+                                                                     : Words::tr("No response");
         out.group = u"attempts"_s;
     } else if (kind == u"takeover"_s) {
         out.text = Words::tr("%1 took over", "an engine's name").arg(engineOr(event, Words::tr("Another engine")));
@@ -454,6 +457,8 @@ QString whyUnknown(const PaymentRecord& record)
     const QString& code = record.unknownReason;
     if ((code == u"no_answer"_s || code == u"timeout"_s) && !record.attempts.isEmpty()) {
         const Attempt& last = record.attempts.back();
+        if (last.why == u"connection_closed"_s)
+            return Words::tr("Provider closed the connection");
         if (last.endedUs > 0)
             return Words::tr("No response within %1").arg(formatter().duration(last.endedUs - last.startedUs));
     }
@@ -477,7 +482,7 @@ QString attemptOutcome(const Attempt& attempt)
     if (attempt.state == u"not_sent"_s)
         return Words::tr("not sent");
     if (attempt.state == u"no_answer"_s)
-        return Words::tr("no response");
+        return attempt.why == u"connection_closed"_s ? Words::tr("connection closed") : Words::tr("no response");
     return attempt.httpStatus ? Words::tr("returned HTTP %1").arg(*attempt.httpStatus) : Words::tr("response received");
 }
 
@@ -554,6 +559,9 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         if (!record.declineCode.isEmpty())
             facts << Fact{Words::tr("Decline code"), record.declineCode, false, true};
     }
+    if (record.refundedMinor > 0)
+        facts << Fact{Words::tr("Refunded"), formatter().money(record.refundedMinor, record.exponent, record.currency),
+                      true};
     facts << Fact{Words::tr("Provider"), record.provider};
     if (!record.providerReference.isEmpty())
         facts << Fact{Words::tr("Reference"), record.providerReference, false, true};
@@ -612,8 +620,10 @@ QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind
                                 : rawFacts(event);
             words.idle = false;
         }
-        // A webhook numbers its own attempts, which are not the provider's.
-        const Attempt* attempt = event.kind == u"webhook"_s ? nullptr : attemptIn(record, event.facts);
+        // Webhooks and refunds number their own attempts, which are not the charge's.
+        const Attempt* attempt = event.kind == u"webhook"_s || event.facts.contains(u"refundId"_s)
+                                     ? nullptr
+                                     : attemptIn(record, event.facts);
         if (kind == TimelineKind::Summary && attempt && event.kind != u"attempt"_s && attempt->endedUs > 0)
             words.note = u'+' + formatter().duration(attempt->endedUs - attempt->startedUs);
         events << words;
@@ -628,7 +638,11 @@ QString ticketSummaryOf(const PaymentRecord& record)
 {
     QStringList lines{
         Words::tr("Payment %1").arg(record.operationId),
-        Words::tr("Status: %1, since %2").arg(wordOf(shapeOf(record.state)), formatter().full(record.stateSinceUs())),
+        record.refundedMinor > 0 ? Words::tr("Status: %1, %2")
+                                       .arg(paymentStatus(record.state, record.chargedMinor, record.refundedMinor).word,
+                                            formatter().money(record.refundedMinor, record.exponent, record.currency))
+                                 : Words::tr("Status: %1, since %2")
+                                       .arg(wordOf(shapeOf(record.state)), formatter().full(record.stateSinceUs())),
         Words::tr("Amount: %1").arg(moneyOf(record)),
         Words::tr("Invoice: %1").arg(record.invoice),
         Words::tr("Merchant: %1, idempotency key %2").arg(record.merchant, record.key),

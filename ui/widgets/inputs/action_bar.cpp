@@ -21,6 +21,7 @@ ActionBar::ActionBar(QWidget* parent)
 Button* ActionBar::add(const QString& id, const QString& text, const QString& key, bool startsLine)
 {
     auto* button = new Button(text, this);
+    button->setFocusPolicy(Qt::TabFocus); // a click leaves the focus in the list
     if (!key.isEmpty())
         button->setKeyCap(key);
     connect(button, &Button::clicked, this, [this, id] { Q_EMIT triggered(id); });

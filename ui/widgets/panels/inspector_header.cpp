@@ -71,6 +71,8 @@ InspectorHeader::InspectorHeader(QWidget* parent)
 void InspectorHeader::setHead(const InspectorHead& head)
 {
     m_head = head;
+    if (m_head.status.isEmpty())
+        m_head.status = wordOf(m_head.shape);
     m_id->setText(head.id);
     m_title->setText(head.title);
     m_subtitle->setText(head.subtitle);
@@ -89,9 +91,9 @@ void InspectorHeader::setAge(const QString& age)
     m_head.age = age;
     const QFontMetrics metrics(faceFont(Face::Block, QFont::Bold));
     const int clock = m_head.pending ? px(22) : 0;
-    m_age->setContentsMargins(px(24) + metrics.horizontalAdvance(wordOf(m_head.shape)) + px(8) + clock, 0, 0, 0);
+    m_age->setContentsMargins(px(24) + metrics.horizontalAdvance(m_head.status) + px(8) + clock, 0, 0, 0);
     m_age->setText(age);
-    setAccessibleName(tr("%1 %2, %3").arg(wordOf(m_head.shape), age, m_amount->text() + u' ' + m_currency->text()));
+    setAccessibleName(tr("%1 %2, %3").arg(m_head.status, age, m_amount->text() + u' ' + m_currency->text()));
     setAccessibleDescription(m_head.pending ? tr("A request is pending approval.") : QString());
     update();
 }
@@ -120,10 +122,10 @@ void InspectorHeader::paintEvent(QPaintEvent*)
               Strength::Subject, t);
     painter.setFont(faceFont(Face::Block, QFont::Bold));
     painter.setPen(wordColorOf(m_head.shape, Strength::Subject, t));
-    painter.drawText(QPoint(line.left() + px(24), baselineOf(line)), wordOf(m_head.shape));
+    painter.drawText(QPoint(line.left() + px(24), baselineOf(line)), m_head.status);
     if (!m_head.pending)
         return;
-    const int word = QFontMetrics(faceFont(Face::Block, QFont::Bold)).horizontalAdvance(wordOf(m_head.shape));
+    const int word = QFontMetrics(faceFont(Face::Block, QFont::Bold)).horizontalAdvance(m_head.status);
     drawShape(painter, QRect(line.left() + px(24) + word + px(8), line.center().y() - size / 2 + 1, size, size),
               Shape::Waiting, Strength::Subject, t);
 }

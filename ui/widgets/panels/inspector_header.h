@@ -16,6 +16,7 @@ struct InspectorHead {
     QString title;    // "Invoice 45982"
     QString subtitle; // "sale · shop · account 101"
     bool pending = false; // a request waits for this record: a clock stands beside the state
+    QString status = {}; // if it is not the shape's own word
 };
 
 class InspectorHeader : public QWidget {

@@ -72,7 +72,8 @@ bool isRightAligned(ColumnKind kind)
 
 bool isFigure(const Column& column)
 {
-    return column.whole || column.kind == ColumnKind::Money || column.kind == ColumnKind::Number;
+    return column.whole || column.kind == ColumnKind::Money || column.kind == ColumnKind::Number
+           || column.kind == ColumnKind::Time;
 }
 
 int RecordModel::rowOf(const QString& id) const

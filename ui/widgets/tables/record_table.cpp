@@ -445,7 +445,8 @@ void RecordTable::applyColumns()
         if (m_hidden.contains(columns.at(i).id))
             continue;
         needed += widthOf(i);
-        if (columns.at(i).dropOrder > 0)
+        // A column that the reader sized or chose stays, and the table scrolls sideways.
+        if (columns.at(i).dropOrder > 0 && !m_widths.contains(columns.at(i).id))
             candidates << i;
     }
     std::sort(candidates.begin(), candidates.end(),
@@ -549,13 +550,15 @@ void RecordTable::fillColumnMenu(QMenu* menu)
     for (const Column& column : m_model->columns()) {
         if (column.kind == ColumnKind::Currency)
             continue;
-        const bool dropped = m_dropped.contains(column.id);
-        QAction* action = menu->addAction(dropped ? tr("%1 (does not fit)", "a column's name").arg(column.title)
-                                                  : column.title);
+        QAction* action = menu->addAction(column.title);
         action->setCheckable(true);
-        action->setChecked(!m_hidden.contains(column.id));
+        action->setChecked(isColumnShown(column.id));
         action->setEnabled(column.hideable);
-        connect(action, &QAction::toggled, this, [this, id = column.id](bool on) { setColumnHidden(id, !on); });
+        connect(action, &QAction::toggled, this, [this, id = column.id](bool on) {
+            if (on)
+                m_widths.insert(id, widthOf(m_model->columnOf(id)));
+            setColumnHidden(id, !on);
+        });
     }
     menu->addSeparator();
     connect(menu->addAction(tr("Reset columns")), &QAction::triggered, this, &RecordTable::resetColumns);

@@ -104,6 +104,11 @@ void RecordDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option
         paintState(*painter, cell, baseline, index, t);
     else
         paintText(*painter, cell, baseline, index, column, t);
+    // A list without a status column shows a pending request in its margin.
+    if (index.column() == 0 && column.kind != ColumnKind::State && index.data(PendingRole).toBool()
+        && std::ranges::find(model->columns(), ColumnKind::State, &Column::kind) == model->columns().end())
+        drawShape(*painter, QRect(option.rect.left() + px(3), cell.center().y() - px(5), px(12), px(12)),
+                  Shape::Waiting, Strength::Subject, t);
 }
 
 void RecordDelegate::paintState(QPainter& painter, const QRect& cell, int baseline, const QModelIndex& index,
@@ -140,10 +145,12 @@ void RecordDelegate::paintText(QPainter& painter, const QRect& cell, int baselin
     const bool attention = column.kind == ColumnKind::Id && index.data(AttentionRole).toBool();
     const QFont font = fontOf(column, attention);
     const QFontMetricsF metrics(font);
-    const auto mode = column.kind == ColumnKind::Key ? Qt::ElideMiddle : Qt::ElideRight;
+    const bool isReference = column.id == u"invoice" || column.id == u"reference"; // these differ at the end
+    const auto mode = column.kind == ColumnKind::Key || isReference ? Qt::ElideMiddle : Qt::ElideRight;
     QString text = index.data(Qt::DisplayRole).toString();
     // Where the reader made a column of figures too narrow for one, it is not shown at all.
-    if ((isFigure(column) || column.kind == ColumnKind::Age) && metrics.horizontalAdvance(text) > cell.width() + 1)
+    if (!isReference && (isFigure(column) || column.kind == ColumnKind::Age)
+        && metrics.horizontalAdvance(text) > cell.width() + 1)
         text = u"…"_s;
     else
         text = metrics.elidedText(text, mode, cell.width() + 1);

@@ -85,7 +85,9 @@ void drawButton(const QStyleOptionButton* option, QPainter* painter, const QWidg
     drawFrame(*painter, option->rect, look.fill, look.border, look.width);
 
     const bool menu = option->features.testFlag(QStyleOptionButton::HasMenu);
-    const int text = option->fontMetrics.horizontalAdvance(option->text.left(option->text.size()));
+    // Qt's own dialogs mark a mnemonic with "&". In our buttons it is text, perhaps a user's.
+    const QString label = button ? option->text : QString(option->text).remove(u'&');
+    const int text = option->fontMetrics.horizontalAdvance(label);
     const int content = iconSpace(button) + text + capSpace(button) + (menu ? px(20) : 0);
     int x = option->rect.left() + std::max(px(8), (option->rect.width() - content) / 2);
     const int middle = option->rect.center().y() + 1;
@@ -95,7 +97,7 @@ void drawButton(const QStyleOptionButton* option, QPainter* painter, const QWidg
     painter->setPen(look.text);
     painter->setFont(widget ? widget->font() : faceFont(Face::Body, QFont::Medium));
     const int room = option->rect.right() - px(8) - x - capSpace(button) - (menu ? px(20) : 0) + 1;
-    const QString shown = option->fontMetrics.elidedText(option->text, Qt::ElideRight, std::max(room, 0));
+    const QString shown = option->fontMetrics.elidedText(label, Qt::ElideRight, std::max(room, 0));
     painter->drawText(QPoint(x, baselineOf(option->rect)), shown);
     x += std::min(text, room);
     if (capSpace(button) > 0) {

@@ -6,6 +6,8 @@ select a.operation_id, a.attempt, a.state, a.http_status, a.why, v.name as provi
        case when console.reads_customers() then a.answer_body end as answer_body,
        (extract(epoch from a.started_at) * 1000000)::bigint as started_us,
        (extract(epoch from a.ended_at) * 1000000)::bigint as ended_us,
-       (extract(epoch from a.send_before) * 1000000)::bigint as send_before_us
+       (extract(epoch from a.send_before) * 1000000)::bigint as send_before_us,
+       -- A call without a response ends before its timeout only if the connection ends.
+       a.why = 'no_answer' and a.ended_at < a.started_at + interval '0.9 milliseconds' * v.timeout_ms as connection_closed
   from tekil.provider_attempt a join tekil.provider v on v.provider_id = a.provider_id;
 grant select on console.provider_attempt to tekil_support, tekil_auditor, tekil_admin;
