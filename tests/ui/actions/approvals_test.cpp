@@ -113,7 +113,9 @@ private Q_SLOTS:
         QStringList kinds;
         for (const ActionKind& kind : actionKinds()) {
             QVERIFY(!kind.text({}).name.isEmpty());
-            kinds << kind.code + u' ' + objects.at(static_cast<int>(kind.object))
+            const bool isSetup = kind.object == ActionObject::Setup; // its code ends in its object
+            kinds << kind.code + u' '
+                         + (isSetup ? kind.code.section(u'_', 1) : objects.at(static_cast<int>(kind.object)))
                          + (kind.needsEvidence ? u" t"_s : u" f"_s);
         }
         kinds.sort();

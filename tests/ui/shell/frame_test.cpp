@@ -88,8 +88,8 @@ private Q_SLOTS:
         QTest::newRow("support") << u"support1"_s << u"payments"_s;
         QTest::newRow("operations") << u"operations1"_s << u"unknown"_s;
         QTest::newRow("finance") << u"finance1"_s << u"approvals"_s;
-        QTest::newRow("auditor") << u"auditor1"_s << u"overview"_s;
-        QTest::newRow("admin") << u"admin1"_s << u"overview"_s;
+        QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s;
+        QTest::newRow("admin") << u"admin1"_s << u"setup"_s;
     }
     void everyRoleBeginsWhereItsWorkWaits()
     {
