@@ -149,7 +149,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record(), kWait);
         QCOMPARE(inspector()->record()->wouldWrite.size(), 2);
         QVERIFY(inspector()->record()->entries.isEmpty());
-        QVERIFY(texts(inspector()).contains(u"No response within"_s));
+        QVERIFY(texts(inspector()).contains(u"Provider closed the connection"_s)); // the seeded attempt ends at once
         QVERIFY(!texts(inspector()).contains(u"no_answer"_s));
         settle();
         shootScreens(*m_window, u"payments-unknown"_s);

@@ -446,13 +446,17 @@ private Q_SLOTS:
     void nothingYetAndAllDoneSayDifferentThings()
     {
         m_page = m_console->openReconciliation();
-        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(),
+                                  u"No settlement file has been imported yet."_s, kWait);
         shootScreens(*m_console->window(), u"cases-empty"_s);
         m_page->showTab(ReconciliationPage::Tab::Files);
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(),
                                   u"No settlement files have been imported."_s, kWait);
         QTest::mouseClick(files()->scopes()->chip(u"open"_s), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(files()->findChild<TableNotice*>()->what(), u"No files need attention."_s, kWait);
+        m_console->settlement().file("a.csv", {{"sale", m_console->seed().payment("Completed", "1"), "B-1", 100'000}});
+        m_page->showTab(ReconciliationPage::Tab::Cases);
+        QTRY_COMPARE_WITH_TIMEOUT(cases()->findChild<TableNotice*>()->what(), u"No open cases."_s, kWait);
     }
 };
 

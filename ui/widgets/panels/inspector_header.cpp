@@ -41,6 +41,7 @@ InspectorHeader::InspectorHeader(QWidget* parent)
     second->addStretch(1);
     auto* names = new QVBoxLayout;
     names->setSpacing(0);
+    m_subtitle->setElided(true);
     for (Label* label : {m_title, m_subtitle}) {
         label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
         label->setSelectable();
@@ -76,6 +77,7 @@ void InspectorHeader::setHead(const InspectorHead& head)
     m_id->setText(head.id);
     m_title->setText(head.title);
     m_subtitle->setText(head.subtitle);
+    m_subtitle->setToolTip(plainToolTip(head.subtitle));
     showAmount();
     setAge(head.age);
 }
