@@ -180,7 +180,8 @@ void AdminTest::setChangesOnlyWhatIsNamedAndListShowsIt()
              errors.c_str());
     QCOMPARE(exitOf(lab, {"provider", "set", "--name", "bank"}), 2);
     QCOMPARE(exitOf(lab, {"merchant", "disable", "--name", "nobody"}), 1);
-    QCOMPARE(lab.admin({"account", "list", "--limit", "1"}, "hasMore"), "true"s);
+    QVERIFY(
+        lab.tekild({"admin", "account", "list", "--limit", "1", "--json"}).output.ends_with("}],\"hasMore\":true}\n"));
 }
 
 TEKIL_TEST(AdminTest)
