@@ -41,7 +41,7 @@ Result<void> checkChain(TaskContext& context, tekil::audit::PublicKeys keys, Cha
     tekil::audit::SealJudge judge(keys);
     Sha256 previous = tekil::audit::kNoHash;
     std::int64_t expected = 1;
-    const Result<void> read = readChain(context, 1, size->front().int64(0), [&](const ChainLink& link) {
+    Result<void> read = readChain(context, 1, size->front().int64(0), [&](const ChainLink& link) {
         if (link.entry.number != expected)
             findings.add(Text::tr("Entry %1 is missing.").arg(expected));
         else if (tekil::audit::hashAfter(previous, link.entry) != link.hash)

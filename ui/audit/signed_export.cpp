@@ -37,9 +37,9 @@ Result<void> writeSignedExport(TaskContext& context, SignedExport& file)
     if (!out.open(QIODevice::WriteOnly))
         return fileError(out);
     out.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
-    const Result<void> audited = auditExport(context, u"audit log"_s, u"signed"_s,
-                                             {{u"from"_s, qint64{file.first}}, {u"to"_s, qint64{file.last}}},
-                                             file.last - file.first + 1);
+    Result<void> audited = auditExport(context, u"audit log"_s, u"signed"_s,
+                                       {{u"from"_s, qint64{file.first}}, {u"to"_s, qint64{file.last}}},
+                                       file.last - file.first + 1);
     if (!audited)
         return audited;
     const auto writeLine = [&out](const std::string& line) { out.write(QByteArray::fromStdString(line + '\n')); };

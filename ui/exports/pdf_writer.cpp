@@ -3,6 +3,7 @@
 #include "ui/exports/pdf_layout.h"
 
 #include <QCoreApplication>
+#include <QIODevice>
 #include <QPainter>
 #include <QPdfWriter>
 

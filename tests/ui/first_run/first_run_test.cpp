@@ -12,6 +12,7 @@
 #include "ui/shell/setup/secrets.h"
 
 #include <QPlainTextEdit>
+#include <QProcess>
 #include <QTemporaryDir>
 
 using namespace tekil;

@@ -10,6 +10,9 @@
 #include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/tables/record_view.h"
 
+#include <QMenu>
+#include <QScrollBar>
+
 using namespace tekil;
 using namespace tekil::test;
 using namespace tekil::ui;
