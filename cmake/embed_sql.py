@@ -13,6 +13,11 @@ def literal(text: str) -> str:
     return "\n".join('R"~sql~(' + p + ')~sql~"' for p in pieces)
 
 
+def sized_literal(text: str) -> str:
+    """A string_view initializer with its length. Measuring the whole schema exceeds clang's constexpr step limit."""
+    return "{%s, %d}" % (literal(text), len(text.encode()))
+
+
 def identifier(name: str) -> str:
     head, *tail = re.split(r"[^A-Za-z0-9]+", name)
     word = head + "".join(t[:1].upper() + t[1:] for t in tail)
@@ -54,7 +59,7 @@ def schema(root: str) -> str:
             raise SystemExit("sql/migrations/%s: the name must be V0001__words.sql" % file)
         text = read(os.path.join(folder, file))
         digest = hashlib.sha256(text.encode()).hexdigest()
-        migrations.append('{%d, "%s", "%s", %s}' % (int(match[1]), match[2], digest, literal(text)))
+        migrations.append('{%d, "%s", "%s", %s}' % (int(match[1]), match[2], digest, sized_literal(text)))
     routines, digest = [], hashlib.sha256()
     for folder, _, files in sorted(os.walk(os.path.join(root, "routines"))):
         for file in sorted(f for f in files if f.endswith(".sql")):
@@ -85,7 +90,7 @@ def schema(root: str) -> str:
     out.append("inline constexpr std::array<Migration, %d> kMigrations{{" % len(migrations))
     out.append(",\n".join(migrations) + "}};")
     out.append("inline constexpr std::array<Routine, %d> kRoutines{{" % len(order))
-    out.append(",\n".join('{"%s", %s}' % (n, literal(text_of[n])) for n in order) + "}};")
+    out.append(",\n".join('{"%s", %s}' % (n, sized_literal(text_of[n])) for n in order) + "}};")
     out.append('inline constexpr std::string_view kRoutinesDigest = "%s";' % digest.hexdigest())
     roles = os.path.join(root, "bootstrap", "roles.sql")
     out.append("inline constexpr std::string_view kBootstrapRoles = %s;" % literal(read(roles) if os.path.exists(roles) else ""))
