@@ -8,6 +8,9 @@
 #include <QDialog>
 #include <QEvent>
 #include <QProgressBar>
+#include <QScreen>
+
+#include <algorithm>
 
 namespace tekil::ui {
 
@@ -62,7 +65,10 @@ MainWindow* Desk::openWindow()
     connect(window, &MainWindow::anotherWindowWanted, this, [this, window] {
         MainWindow* other = openWindow();
         other->signInPage()->goWhere(*window->signInPage());
-        other->move(window->pos() + QPoint(px(32), px(32)));
+        // Offset from the first window, as far as the screen has room.
+        const QPoint room = window->screen()->availableGeometry().bottomRight() - window->frameGeometry().bottomRight();
+        other->resize(window->size());
+        other->move(window->pos() + QPoint(std::clamp(room.x(), 0, px(32)), std::clamp(room.y(), 0, px(32))));
     });
     connect(window, &MainWindow::closing, this, [this, window](QCloseEvent* event) { onClosing(window, event); });
     window->show();

@@ -177,12 +177,14 @@ private Q_SLOTS:
     {
         open();
         signIn(m_window);
+        m_window->resize(1280, 800); // it fills the test's screen
         Q_EMIT m_window->anotherWindowWanted();
         MainWindow* other = nullptr;
         for (QWidget* window : QApplication::topLevelWidgets())
             if (auto* one = qobject_cast<MainWindow*>(window); one && one != m_window)
                 other = one;
         QVERIFY(other);
+        QCOMPARE(QRect(other->pos(), other->size()), QRect(m_window->pos(), m_window->size()));
         QVERIFY(!other->session());
         signIn(other, u"support1"_s);
         QVERIFY(m_window->windowTitle().contains(u"operations1"_s));
