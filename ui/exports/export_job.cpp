@@ -47,13 +47,20 @@ void addCurrencyColumn(TableExport& table)
 }
 
 // The typed filter may be relative ("today"), so the audit entry also has the values that the statement used.
+// Admins read the audit log but not customer data: a customer or holder is masked, and its typed filter left out.
 QJsonObject filterOf(const TableExport& table)
 {
-    QJsonObject values;
-    for (const auto& [name, value] : table.query.values)
-        if (name != u":limit"_s)
+    QJsonObject filter{{u"text"_s, table.filter.left(1'000)}}, values;
+    for (const auto& [name, value] : table.query.values) {
+        if (name == u":customer"_s || name == u":owner"_s) {
+            values.insert(name.mid(1), QString(u"•••"_s + value.toString().remove(u'%').right(2)));
+            filter.remove(u"text"_s);
+        } else if (name != u":limit"_s) {
             values.insert(name.mid(1), value.toString().left(1'000));
-    return {{u"text"_s, table.filter.left(1'000)}, {u"values"_s, values}};
+        }
+    }
+    filter.insert(u"values"_s, values);
+    return filter;
 }
 
 struct ExportJob {

@@ -45,8 +45,8 @@ private:
         const QString& filter = request.query.filter;
         if (isPaged() && filter.toLongLong() > 0)
             list.where(u"id"_s, {{u":id"_s, filter.toLongLong()}});
-        else if (!filter.isEmpty())
-            list.where(u"text"_s, {{u":text"_s, QString(u'%' + likeEscaped(filter) + u'%')}});
+        else if (const QString name = isPaged() ? u"owner"_s : u"text"_s; !filter.isEmpty())
+            list.where(name, {{u':' + name, QString(u'%' + likeEscaped(filter) + u'%')}});
         return QVector{isPaged() ? paged(list, request, {u":cursor"_s})
                                  : list.value(u":limit"_s, request.limit + 1).build()};
     }

@@ -13,8 +13,8 @@ select a.account_id::text,
  limit :limit
 --@ where id
    and a.account_id = :id::bigint
---@ where text
-   and a.owner_name ilike :text
+--@ where owner
+   and a.owner_name ilike :owner
 --@ after older
    and a.account_id < :cursor::bigint
 --@ after older_or_same

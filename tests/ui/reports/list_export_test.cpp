@@ -71,6 +71,21 @@ private Q_SLOTS:
         QCOMPARE(linesOf(turkish).filter(u";1250,50;TRY;"_s).filter(u";C-20418;"_s).size(), 1);
     }
 
+    void theAuditEntryMasksCustomersAndHolders()
+    {
+        m_console->seed().payment("Completed", "1", 100);
+        const QTemporaryDir folder;
+        for (const auto& [page, filter] :
+             {std::pair(u"payments"_s, u"customer:C-20418"_s), {u"accounts"_s, u"Gizli"_s}}) {
+            ListPage* list = open(page, u"auditor1"_s);
+            list->showFiltered(filter);
+            exportTo(list, folder.filePath(page));
+        }
+        QCOMPARE(m_console->sql("select count(*) filter (where facts::text like '%•••%') || ' ' || count(*) filter "
+                                "(where facts::text ~ '20418|Gizli') from tekil.audit_log where act = 'data.export'"),
+                 "2 0");
+    }
+
     void everyListExportsTheRowsThatItShows()
     {
         m_console->seedDay();
