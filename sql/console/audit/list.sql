@@ -1,5 +1,5 @@
 -- A page of the audit log by (at, entry_id).
-select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.subject, l.facts::text, l.client_action_id::text
+select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.facts::text, l.client_action_id::text
   from console.audit_log l
  where true
 {{where}}
@@ -13,9 +13,9 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.subject, l
 --@ where action
    and l.act like :action
 --@ where object
-   and l.subject like :object
+   and (l.object like :object or l.object like '% ' || :object::text)
 --@ where text
-   and (l.subject ilike :text or l.actor ilike :text or l.act ilike :text)
+   and (l.object ilike :text or l.actor ilike :text or l.act ilike :text)
 --@ where from
    and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
 --@ where until

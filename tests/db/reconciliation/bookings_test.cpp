@@ -288,6 +288,8 @@ private Q_SLOTS:
         QCOMPARE(book(), "payer -5000, collection 5000"s);
         QCOMPARE(m_desk->givenBack(), "0/0"s);
         QCOMPARE(m_desk->sql(response), stored);
+        QCOMPARE(m_desk->sql("select requested_by from console.ledger_correction where kind = 'reversal'"),
+                 "shop (API)"s);
         QCOMPARE(m_desk->sql("select kind from tekil.outbox_message where body ~ 'reversedAt'"), "RefundFailed"s);
 
         auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));

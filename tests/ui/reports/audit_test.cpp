@@ -95,6 +95,7 @@ private Q_SLOTS:
         QCOMPARE(rowsOf(u"to:2024-03-05T00:00"_s), 1);
         QCOMPARE(rowsOf(u"BANK"_s), 1);
         QCOMPARE(rowsOf(u"object:%"_s), 0);
+        QCOMPARE(rowsOf(u"object:bank"_s), 1);
         for (const QString& wrong : {u"who:x"_s, u"from:2024-02-30"_s, u"person:"_s, u"from:today to:2024-01-01"_s})
             QCOMPARE(rowsOf(wrong), -1);
         QCOMPARE(rowsOf(tekil::ui::audit::filterTerm(u"object"_s, u"merchant big shop"_s)), 1);

@@ -5,7 +5,7 @@ create view console.ledger_correction as
 select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) * 1000000)::bigint as posted_us,
        p.operation_id, p.invoice_id, k.case_id, e.currency, c.exponent,
        case t.kind when 'reversal' then e.credited when 'refund_failure' then - e.credited else e.cleared end as amount_minor,
-       r.request_id, r.reason_code, coalesce(o.login, f.requested_by, t.posted_by) as requested_by,
+       r.request_id, r.reason_code, coalesce(o.login, m.name || ' (API)', f.requested_by, t.posted_by) as requested_by,
        (select string_agg(a.login, ', ' order by d.at)
           from tekil.action_decision d join tekil.operator a on a.operator_id = d.decided_by
          where d.request_id = r.request_id and d.decision = 'approve') as approved_by
@@ -24,5 +24,6 @@ select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) *
   left join tekil.reconciliation_case k
          on k.case_id = case when r.kind in ('write_off', 'book_difference') then r.object_id::bigint end
   left join tekil.payment p on p.operation_id = coalesce(t.operation_id, k.operation_id)
+  left join tekil.merchant m on m.merchant_id = p.merchant_id and f.requested_by = 'merchant ' || p.merchant_id
  where t.kind in ('reversal', 'refund_failure', 'write_off');
 grant select on console.ledger_correction to tekil_support, tekil_auditor, tekil_admin;
