@@ -1419,6 +1419,18 @@
         <source>The requester knows this password and could sign in with it. Confirm with the operator first.</source>
         <translation>Talep eden bu parolayı biliyor ve onunla oturum açabilir. Önce ilgili operatörle teyit edin.</translation>
     </message>
+    <message>
+        <source>The requester knows this finance operator&apos;s password and could approve requests with it. Confirm with the operator first.</source>
+        <translation>Talep eden kişi bu finans operatörünün parolasını biliyor ve bununla talepleri onaylayabilir. Önce operatörden teyit alın.</translation>
+    </message>
+    <message>
+        <source>This is a merchant&apos;s collection account. If the merchant is enabled again, its payments in this currency go to the suspense account.</source>
+        <translation>Bu hesap bir işyerinin tahsilat hesabıdır. İşyeri yeniden etkinleştirilirse bu para birimindeki ödemeleri askı hesabına aktarılır.</translation>
+    </message>
+    <message>
+        <source>This is another merchant&apos;s collection account.</source>
+        <translation>Bu hesap başka bir işyerinin tahsilat hesabıdır.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -7605,6 +7617,10 @@
         <comment>milliseconds</comment>
         <translation>ms</translation>
     </message>
+    <message>
+        <source>This is an active merchant&apos;s default or collection account. Change or disable the merchant first.</source>
+        <translation>Bu hesap, etkin bir işyerinin varsayılan hesabı veya tahsilat hesabıdır. Önce işyerini düzenleyin ya da devre dışı bırakın.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -8911,6 +8927,14 @@
     <message>
         <source>%1: unit</source>
         <translation>%1: birim</translation>
+    </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>%1 mi demek istediniz?</translation>
+    </message>
+    <message>
+        <source>For three decimals, add a zero at the end.</source>
+        <translation>Üç ondalık basamak için sona bir sıfır ekleyin.</translation>
     </message>
 </context>
 <context>
@@ -13354,6 +13378,14 @@
     <message>
         <source>Done</source>
         <translation>Tamam</translation>
+    </message>
+    <message>
+        <source>Another change of this record is waiting for approval.</source>
+        <translation>Bu kayıt için onay bekleyen başka bir değişiklik var.</translation>
+    </message>
+    <message>
+        <source>It must first be approved, rejected or withdrawn on the Approvals page.</source>
+        <translation>Önce o talep Onaylar sayfasında onaylanmalı, reddedilmeli veya geri çekilmelidir.</translation>
     </message>
 </context>
 <context>

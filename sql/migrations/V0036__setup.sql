@@ -29,6 +29,7 @@ drop function if exists tekil.set_events_secret(text, bytea, text);
 
 alter table tekil.operator
     add column external boolean not null default false,
+    add column password_reset_at timestamptz,
     drop constraint operator_login_check,
     add constraint operator_login check (login ~ '^[A-Za-z][A-Za-z0-9_.@-]{0,62}$');
 comment on column tekil.operator.external is

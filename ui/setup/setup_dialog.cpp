@@ -108,9 +108,8 @@ std::optional<Act> SetupDialog::actOf(QJsonObject values)
     QVariant amount(QMetaType::fromType<qlonglong>());
     if (const QJsonValue value = values.take(u"value"_s); value.isDouble())
         amount = value.toInteger();
-    if (values.contains(u"amount"_s)) {
-        const auto minor = m_form->minorUnits(u"amount"_s, values.take(u"amount"_s).toString(),
-                                              m_entry.settings[u"currency"_s].toString());
+    if (!values.take(u"amount"_s).isUndefined()) {
+        const auto minor = m_form->minorUnits(u"amount"_s, m_entry.settings[u"currency"_s].toString());
         if (!minor)
             return std::nullopt;
         amount = qlonglong(*minor);
@@ -168,7 +167,11 @@ void SetupDialog::onAct(const ActState& state)
     if (state.kind != ActState::Kind::Sending && !markRefusal(state.answer)) {
         const ActMessage message = messageOf(state);
         band()->setKind(message.kind);
-        band()->setText(message.sentence, message.whatToDo);
+        if (state.answer[u"code"_s] == u"open_request"_s)
+            band()->setText(tr("Another change of this record is waiting for approval."),
+                            tr("It must first be approved, rejected or withdrawn on the Approvals page."));
+        else
+            band()->setText(message.sentence, message.whatToDo);
         band()->show();
     }
     grow();

@@ -137,29 +137,28 @@ SetupNoun providers()
 SetupNoun accounts()
 {
     const QString kind = u"change_account"_s;
-    return {
-        u"account"_s,
-        Texts::tr("Accounts"),
-        Texts::tr("No accounts."),
-        Texts::tr("Open an account, then add funds to it."),
-        accountColumns,
-        accountCells,
-        ids("owner accountKind currency"),
-        {{u"add"_s, kind, u"open"_s, Immediate, Texts::tr("Open account…"),
-          Texts::tr("The account starts with a zero balance."), ids("currency accountKind owner")},
-         {u"fund"_s, u"fund_account"_s, u"fund"_s, Approval, Texts::tr("Add funds…"),
-          Texts::tr("Credits this account and debits the funding account."), ids("amount"), SecretKind::None,
-          isEnabled},
-         {u"edit"_s, kind, u"set"_s, Immediate, Texts::tr("Rename…"), {}, ids("owner"), SecretKind::None, isEnabled},
-         {u"close"_s,
-          kind,
-          u"close"_s,
-          Approval,
-          Texts::tr("Close account…"),
-          Texts::tr("The account must be empty, and cannot be reopened. Later credits go to the suspense account."),
-          {},
-          SecretKind::None,
-          isEnabled}}};
+    return {u"account"_s,
+            Texts::tr("Accounts"),
+            Texts::tr("No accounts."),
+            Texts::tr("Open an account, then add funds to it."),
+            accountColumns,
+            accountCells,
+            ids("owner accountKind currency"),
+            {{u"add"_s, kind, u"open"_s, Immediate, Texts::tr("Open account…"),
+              Texts::tr("The account starts with a zero balance."), ids("currency accountKind owner")},
+             {u"fund"_s, u"fund_account"_s, u"fund"_s, Approval, Texts::tr("Add funds…"),
+              Texts::tr("Credits this account and debits the funding account."), ids("amount"), SecretKind::None,
+              isEnabled},
+             {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Rename…"), {}, ids("owner"), SecretKind::None, isEnabled},
+             {u"close"_s,
+              kind,
+              u"close"_s,
+              Approval,
+              Texts::tr("Close account…"),
+              Texts::tr("The account must be empty, and cannot be reopened. Later credits go to the suspense account."),
+              {},
+              SecretKind::None,
+              isEnabled}}};
 }
 
 SetupNoun operators()

@@ -10,6 +10,9 @@ declare
 begin
     problem := case
         when change <> 'open' and (known.kind = 'system' or known.status <> 'open') then tekil.setup_problem('name', 'no_account')
+        when change = 'close' and exists (select from tekil.merchant m where not m.disabled
+                                             and (m.merchant_id = known.collection_of or m.default_account_id = known.account_id))
+            then tekil.setup_problem(null, 'in_use')
         when change = 'close' and exists (select from tekil.account_balance b where b.account_id = known.account_id
                                              and (b.available_minor <> 0 or b.reserved_minor <> 0))
             then tekil.setup_problem(null, 'not_empty') end;

@@ -44,6 +44,7 @@ begin
         result := tekil.adopt_login(look.object_id, change ->> 'role');
     elsif action = 'reset_password' then
         result := tekil.set_password(look.object_id::bigint, convert_from(secret, 'UTF8'), true);
+        update tekil.operator o set password_reset_at = clock_timestamp() where o.operator_id = look.object_id::bigint and result = 'done';
     else
         result := tekil.change_operator(look.object_id::bigint, action, change ->> 'role');
     end if;

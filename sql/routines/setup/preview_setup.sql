@@ -1,4 +1,4 @@
--- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/account_change setup/operator_change setup/preview_funding actions/look_at_operator actions/look_at_limit
+-- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/account_change setup/operator_change setup/setup_context setup/preview_funding actions/look_at_operator actions/look_at_limit
 -- Validates a setup change and returns the settings that it changes, before and after. The effect's hash covers both, so a
 -- request is stale once somebody else changes one of them. The members kind, text and files are the request's evidence.
 create or replace function tekil.preview_setup(kind text, object_id text, amount_minor bigint, evidence jsonb)
@@ -16,6 +16,7 @@ declare
     account tekil.account;
     is_new boolean := change in ('add', 'adopt', 'open');
     result record;
+    context record;
 begin
     if kind = 'change_limit' then
         return tekil.look_at_limit(object_id, amount_minor);
@@ -69,11 +70,13 @@ begin
         return look;
     end if;
     look.object_id := coalesce(case when not is_new then known ->> 'operatorId' end, account.account_id::text, object_id);
-    look.object_version := 0;
+    context := tekil.setup_context(object_kind, change, fields, known, account);
+    look.object_version := context.version;
     look.facts := '{}';
-    look.warnings := case when rule.secret = 'verifier' then '["requester_knows_password"]' else '[]' end::jsonb;
+    look.warnings := context.warnings;
     select jsonb_build_object('entries', '[]'::jsonb, 'reservation', null, 'providerCall', null,
                'setup', jsonb_build_object('change', change, 'name', coalesce(known ->> 'login', look.object_id)),
+               'details', context.details,
                'before', coalesce(jsonb_object_agg(a.key, result.before -> a.key), '{}'),
                'after', coalesce(jsonb_object_agg(a.key, a.value), '{}')),
            case when count(*) = 0 then 'no_change' end

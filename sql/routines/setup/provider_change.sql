@@ -18,6 +18,11 @@ begin
             then tekil.setup_problem('folder', 'folder') end;
     before := known || jsonb_build_object('secret', case when known ->> 'secretCreatedAt' is not null then 'active' end);
     after := case change when 'rotate_secret' then fields || '{"secret":"new"}' else fields - 'sameAccount' end;
+    -- The simulated bank has a new port after each start, which must not make a request stale.
+    if known -> 'simulated' = 'true' and merged -> 'url' <> known -> 'url' then
+        before := before - 'url';
+        after := after || '{"simulated":false}';
+    end if;
     -- The approver must see whether open payments may be re-sent to the new URL.
     if change = 'set' and (merged -> 'url' <> known -> 'url' or merged -> 'capability' <> known -> 'capability') then
         after := after || jsonb_build_object('sameAccount', coalesce(fields -> 'sameAccount', 'false'));

@@ -20,6 +20,7 @@ select * from (values
     ('currency', 'enter an ISO 4217 currency code such as TRY'),
     ('no_account', 'there is no open customer or merchant account with this number'),
     ('default_account', 'this is the merchant''s default account; choose another default account first'),
+    ('in_use', 'this is the default or collection account of an enabled merchant'),
     ('not_empty', 'the account still has a balance, a reservation or an open refund'),
     ('no_provider', 'there is no provider with this name'),
     ('no_profile', 'there is no settlement profile with this name'),

@@ -27,7 +27,7 @@ as $$
         ('change_webhook',  'rotate_secret',   '{overlapMs}', '{}', 'webhook_secret', true),
         ('change_webhook',  'remove',          '{}', '{}', null, true),
         ('change_account',  'open',            '{currency,accountKind}', '{owner}', null, false),
-        ('change_account',  'set',             '{}', '{owner}', null, false),
+        ('change_account',  'set',             '{}', '{owner}', null, true),
         ('change_account',  'close',           '{}', '{}', null, true),
         ('fund_account',    'fund',            '{}', '{}', null, true),
         ('change_operator', 'add',             '{role}', '{}', 'verifier', true),

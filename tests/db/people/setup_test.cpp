@@ -29,6 +29,21 @@ public:
                              + test::quoted(c.object) + "," + c.amount + "," + test::quoted(c.fields) + "," + c.secret
                              + ",'needed')");
     }
+    std::string asOwner(const Change& c) const
+    {
+        return sql("select tekil.change_setup_as_owner(" + test::quoted(c.kind) + "," + test::quoted(c.object) + ","
+                   + c.amount + "," + test::quoted(c.fields) + "," + c.secret + ",'owner') ->> 'code'");
+    }
+    QByteArray seenBy(const std::string& who, const Change& c)
+    {
+        return QJsonDocument(preview(as(who), {.kind = c.kind, .object = c.object, .evidence = c.fields})).toJson();
+    }
+    std::string collectionAccount() const
+    {
+        return sql("insert into tekil.account (kind, purpose, currency, normal_side, collection_of) select 'merchant', "
+                   "'collection', 'KWD', 'credit', merchant_id from tekil.merchant where name = 'shop' "
+                   "returning account_id");
+    }
     std::string approveAndRun(const Said& request)
     {
         const Said decided = decide("fin1", request);
@@ -68,6 +83,11 @@ private Q_SLOTS:
     void largeFundingNeedsTwoApproversAndIsPostedOnce();
     void takingARightAwayIsImmediateAndAudited();
     void aRequestIsStaleOnceItsSettingChanges();
+    void aRequestIsStaleOnceItsKeySecretOrPasswordIsReplaced();
+    void aRestartOfTheSimulatedBankLeavesARequestValid();
+    void anAccountThatAnEnabledMerchantUsesStaysOpen();
+    void theApproverSeesHoldersRolesAndWarnings();
+    void auditRowsOfOneAccountHaveOneObject();
     void secretsReachNoViewAndEndWithTheRequest();
     void adminsDoNotReadCustomersNames();
     void aRefusalNamesTheFieldAndTheProblem();
@@ -83,6 +103,7 @@ void SetupTest::moneyAndIdentitiesNeedAnApprover()
     desk.sql("create role \"Dual.Known@corp\" login");
     const std::vector<Change> changes{
         {"fund_account", account, R"({"change":"fund"})", "null", "5000"},
+        {"change_account", spare, R"({"change":"set","owner":"Another Name"})"},
         {"change_account", spare, R"({"change":"close"})"},
         {"change_merchant", "shop", R"({"change":"grant","accountId":)" + account + "}"},
         {"change_merchant", "shop", R"({"change":"rotate_key","overlapMs":0})", kHash},
@@ -177,6 +198,76 @@ void SetupTest::aRequestIsStaleOnceItsSettingChanges()
     QCOMPARE(desk.setting("provider", "bank", "url"), "http://b"s);
 }
 
+void SetupTest::aRequestIsStaleOnceItsKeySecretOrPasswordIsReplaced()
+{
+    SetupDesk desk("replaced");
+    QCOMPARE(desk.asOwner({"change_webhook", "shop", R"({"change":"add","webhookUrl":"https:\/\/s.example"})", kHash}),
+             "done"s);
+    QCOMPARE(desk.asOwner({"change_provider", "bank", R"({"change":"rotate_secret","overlapMs":0})", kHash}), "done"s);
+    for (Change change : std::vector<Change>{
+             {"change_merchant", "shop", R"({"change":"rotate_key","overlapMs":0})", "sha256('old')"},
+             {"change_provider", "bank", R"({"change":"rotate_secret","overlapMs":0})", "sha256('old')"},
+             {"change_webhook", "shop", R"({"change":"rotate_secret","overlapMs":0})", "sha256('old')"},
+             {"change_operator", "replaced_sup1", R"({"change":"reset_password"})", SetupDesk::verifier()}}) {
+        const Said request = desk.change("adm1", change);
+        change.secret = change.kind == "change_operator" ? SetupDesk::verifier() : "sha256('newer')";
+        QCOMPARE(desk.asOwner(change), "done"s);
+        QCOMPARE(change.kind + desk.decide("fin1", request).code, change.kind + "stale");
+    }
+}
+
+void SetupTest::aRestartOfTheSimulatedBankLeavesARequestValid()
+{
+    SetupDesk desk("restart");
+    desk.sql("update tekil.provider set simulated = true");
+    const Said request = desk.change("adm1", {"change_provider", "bank", R"({"change":"set","url":"http:\/\/real"})"});
+    desk.sql("update tekil.provider set base_url = 'http://127.0.0.1:2'");
+    QCOMPARE(desk.approveAndRun(request), "executed"s);
+    QCOMPARE(desk.setting("provider", "bank", "url") + desk.setting("provider", "bank", "simulated"),
+             "http://realfalse"s);
+}
+
+void SetupTest::anAccountThatAnEnabledMerchantUsesStaysOpen()
+{
+    SetupDesk desk("inuse");
+    const std::string collection = desk.collectionAccount(),
+                      payer = desk.sql("select tekil.open_account('TRY', null, 'customer')");
+    desk.sql("update tekil.merchant set default_account_id = " + payer);
+    for (const std::string& account : {collection, payer})
+        QCOMPARE(problemOf(desk.change("adm1", {"change_account", account, R"({"change":"close"})"})), " in_use"s);
+    desk.sql("update tekil.merchant set disabled = true");
+    QVERIFY(desk.seenBy("fin1", {"change_account", collection, R"({"change":"close"})"})
+                .contains("closes_collection_account"));
+    QCOMPARE(desk.approveAndRun(desk.change("adm1", {"change_account", payer, R"({"change":"close"})"})), "executed"s);
+}
+
+void SetupTest::theApproverSeesHoldersRolesAndWarnings()
+{
+    SetupDesk desk("context");
+    const std::string account = desk.sql("select tekil.open_account('TRY', 'Private Person', 'customer')");
+    const Change grant{"change_merchant", "shop", R"({"change":"grant","accountId":)" + account + "}"};
+    QVERIFY(desk.seenBy("fin1", grant).contains("Private Person"));
+    QVERIFY(desk.seenBy("adm1", grant).contains("effectHash") && !desk.seenBy("adm1", grant).contains("Private"));
+    QVERIFY(desk.seenBy("fin1",
+                        {"change_merchant", "other",
+                         R"({"change":"add","provider":"bank","defaultAccountId":)" + desk.collectionAccount() + "}"})
+                .contains("other_merchants_account"));
+    const QByteArray reset = desk.seenBy("fin1", {"change_operator", "context_fin2", R"({"change":"reset_password"})"});
+    QVERIFY(reset.contains("requester_knows_approver_password") && reset.contains("finance"));
+}
+
+void SetupTest::auditRowsOfOneAccountHaveOneObject()
+{
+    SetupDesk desk("objects");
+    const std::string account = desk.sql("select tekil.open_account('TRY', null, 'customer')");
+    QCOMPARE(desk.approveAndRun(desk.change("adm1", {"fund_account", account, R"({"change":"fund"})", "null", "5"})),
+             "executed"s);
+    desk.sql("select tekil.set_posting_mode(gen_random_uuid(), " + account + ", 'sharded', 2::smallint, 'owner')");
+    QCOMPARE(desk.sql("select string_agg(act, ' ' order by entry_id) from console.audit_log where object = 'account "
+                      + account + "'"),
+             "action.request account.credit account.mode"s);
+}
+
 void SetupTest::secretsReachNoViewAndEndWithTheRequest()
 {
     SetupDesk desk("hidden");
@@ -217,8 +308,15 @@ void SetupTest::adminsDoNotReadCustomersNames()
     };
     QVERIFY(preview("fin1").contains("Private Person"));
     QVERIFY(preview("adm1").contains("effectHash") && !preview("adm1").contains("Private"));
-    QCOMPARE(desk.change("adm1", {"change_account", account, R"({"change":"set","owner":"Private Too"})"}).code,
-             "done"s);
+    QCOMPARE(desk.approveAndRun(
+                 desk.change("fin2", {"change_account", account, R"({"change":"set","owner":"Private Too"})"})),
+             "executed"s);
+    const auto requests = [&](const char* who) {
+        return std::string(must(desk.as(who).exec("select r::text from console.action_request r")).text(0, 0));
+    };
+    QVERIFY(requests("aud1").find("Private Person") != std::string::npos);
+    for (const char* who : {"adm1", "sup1"})
+        QCOMPARE(requests(who).find("Private"), std::string::npos);
     QCOMPARE(desk.sql("select count(*) from tekil.audit_log where facts::text like '%Private%'"), "0"s);
 }
 

@@ -159,6 +159,20 @@ private Q_SLOTS:
         QCOMPARE(m_console->sql("select object_id || reason from tekil.action_request"), "posnew bank");
     }
 
+    void aThousandsSeparatorIsNotReadAsADecimalPoint()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        for (const auto& [noun, id, action, field] : {std::tuple(u"account"_s, u"101"_s, u"fund"_s, u"amount"_s),
+                                                      {u"merchant"_s, u"shop"_s, u"edit"_s, u"limit"_s}}) {
+            setup::SetupDialog* dialog = openForm(noun, id, action);
+            fill(dialog, {{field, u"5.000"_s}, {u"reason"_s, u"needed"_s}});
+            click(dialog->actButton());
+            QVERIFY2(dialog->form()->problemAt(field).contains(u"Did you mean 5000.00?"_s), qPrintable(field));
+            click(dialog->cancelButton());
+        }
+        QCOMPARE(m_console->sql("select count(*) from tekil.action_request"), "0");
+    }
+
     void theApproverSeesTheWholeChange()
     {
         const QString url = u"https://payments.eu-central.a-provider-with-a-long-name.example/api/v2"_s;

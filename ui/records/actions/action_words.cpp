@@ -321,6 +321,14 @@ QString warningWords(const QString& code)
     if (code == u"requester_knows_password"_s)
         return Words::tr(
             "The requester knows this password and could sign in with it. Confirm with the operator first.");
+    if (code == u"requester_knows_approver_password"_s)
+        return Words::tr("The requester knows this finance operator's password and could approve requests with it. "
+                         "Confirm with the operator first.");
+    if (code == u"closes_collection_account"_s)
+        return Words::tr("This is a merchant's collection account. If the merchant is enabled again, its payments in "
+                         "this currency go to the suspense account.");
+    if (code == u"other_merchants_account"_s)
+        return Words::tr("This is another merchant's collection account.");
     if (code == u"few_deciders"_s)
         return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)

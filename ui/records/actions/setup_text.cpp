@@ -23,6 +23,16 @@ QString currencyOf(const QString& limitId)
     return last.size() == 3 && last.front().isUpper() ? last : QString();
 }
 
+// The changed settings, with the details that this role may read.
+QJsonObject settingsAt(const QJsonObject& effect, const QString& side)
+{
+    QJsonObject settings = effect[side].toObject();
+    const QJsonObject details = effect[u"details"_s][side].toObject();
+    for (auto detail = details.begin(); detail != details.end(); ++detail)
+        settings[detail.key()] = *detail;
+    return settings;
+}
+
 } // namespace
 
 QString setupChangeTitle(const QString& kind, const QString& change)
@@ -87,7 +97,7 @@ QString limitValueText(const QString& limitId, const QJsonValue& value)
 
 QVector<ChangeRow> setupRows(const QJsonObject& effect)
 {
-    const QJsonObject before = effect[u"before"_s].toObject(), after = effect[u"after"_s].toObject();
+    const QJsonObject before = settingsAt(effect, u"before"_s), after = settingsAt(effect, u"after"_s);
     if (const QString limitId = after[u"limitId"_s].toString(); !limitId.isEmpty()) {
         const QString metric = metricOfLimit(limitId);
         return {{metric.isEmpty() ? limitTitle(limitId) : metricTitle(metric),

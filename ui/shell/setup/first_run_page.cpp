@@ -226,7 +226,7 @@ bool FirstRunPage::readMerchant()
                   {u"currency"_s, m_result.currency},
                   {u"owner"_s, values->value(u"owner"_s)}}));
     if (const QString balance = values->value(u"balance"_s).toString(); !balance.isEmpty() && balance != u"0"_s) {
-        const std::optional<std::int64_t> minor = m_merchant->minorUnits(u"balance"_s, balance, m_result.currency);
+        const std::optional<std::int64_t> minor = m_merchant->minorUnits(u"balance"_s, m_result.currency);
         if (!minor)
             return false;
         QJsonObject funding = changeOf(u"fund_account"_s, {}, {{u"change"_s, u"fund"_s}});

@@ -236,6 +236,9 @@ QString setupProblemText(const QJsonObject& facts)
         {u"no_account"_s, Texts::tr("There is no open customer or merchant account with this number.")},
         {u"default_account"_s,
          Texts::tr("This is the merchant's default account. Choose another default account first.")},
+        {u"in_use"_s,
+         Texts::tr(
+             "This is an active merchant's default or collection account. Change or disable the merchant first.")},
         {u"not_empty"_s, Texts::tr("The account still has a balance, a reservation or an open refund.")},
         {u"no_provider"_s, Texts::tr("There is no provider with this name.")},
         {u"no_profile"_s, Texts::tr("There is no settlement profile with this name.")},

@@ -196,6 +196,12 @@ QJsonValue SetupForm::valueOf(const Entry& entry, QString& problem)
             problem = type == Choice ? tr("Select a value.") : tr("Enter a value.");
         return {};
     }
+    // The limit applies to every currency, so no exponent can decide whether "5.000" is five or five thousand.
+    if (const QString meant = readAmount(text, 2, formatter().language()).meant;
+        entry.id == u"limit"_s && !meant.isEmpty()) {
+        problem = tr("Did you mean %1?").arg(meant) + u' ' + tr("For three decimals, add a zero at the end.");
+        return {};
+    }
     if (type == Whole || type == Decimal)
         return numberOf(text, type == Whole ? 0 : kMostDecimals, problem);
     if (type != Duration)
@@ -225,15 +231,20 @@ std::optional<QJsonObject> SetupForm::read()
     return std::nullopt;
 }
 
-std::optional<std::int64_t> SetupForm::minorUnits(const QString& id, const QString& decimal, const QString& currency)
+// Reads the typed text again, because "5.000" passes as a decimal but is no amount in a currency with two decimals.
+std::optional<std::int64_t> SetupForm::minorUnits(const QString& id, const QString& currency)
 {
     const int exponent = Currency::fromCode(currency.toStdString())->exponent();
-    const AmountReading reading = readAmount(decimal, exponent, Language::English);
+    const QString typed = static_cast<QLineEdit*>(find(id)->input)->text();
+    const AmountReading reading = readAmount(typed, exponent, formatter().language());
     if (reading.kind == AmountReading::Kind::Read)
         return reading.minor;
-    markWrong(id, reading.kind == AmountReading::Kind::Zero ? tr("Enter an amount above zero.")
-                  : exponent == 0                           ? tr("%1 has no decimals.").arg(currency)
-                                                            : tr("%1 has %2 decimals.").arg(currency).arg(exponent));
+    QString problem = reading.kind == AmountReading::Kind::Zero ? tr("Enter an amount above zero.")
+                      : exponent == 0                           ? tr("%1 has no decimals.").arg(currency)
+                                                                : tr("%1 has %2 decimals.").arg(currency).arg(exponent);
+    if (!reading.meant.isEmpty())
+        problem += u' ' + tr("Did you mean %1?").arg(reading.meant);
+    markWrong(id, problem);
     return std::nullopt;
 }
 

@@ -23,8 +23,8 @@ public:
 
     // An empty optional field is null. Nothing if a field is wrong: those are marked, and the first gets the focus.
     std::optional<QJsonObject> read();
-    // The minor units of a decimal that read() returned. Nothing, and the field is marked, unless they are above zero.
-    std::optional<std::int64_t> minorUnits(const QString& id, const QString& decimal, const QString& currency);
+    // A decimal field's amount. Nothing, and the field is marked, unless it is above zero and fits the currency.
+    std::optional<std::int64_t> minorUnits(const QString& id, const QString& currency);
     bool markWrong(const QString& id, const QString& problem); // false if the form has no such field
     QString problemAt(const QString& id) const;
     void focusFirst();

@@ -5,7 +5,7 @@
 create view console.action_request as
 select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.version, r.object_version, r.effect_hash,
        case when console.reads_customers() or jsonb_typeof(r.effect -> 'entries') is distinct from 'array' then r.effect
-            else jsonb_set(r.effect, '{entries}', (
+            else jsonb_set(r.effect - 'details', '{entries}', (
                 select coalesce(jsonb_agg(case when a.kind = 'customer'
                            then e.one || jsonb_build_object('accountName', '•••' || right(a.owner_name, 2)) else e.one end
                            order by e.number), '[]')
@@ -15,7 +15,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.reason end as reason,
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
-            then r.evidence else r.evidence - 'text' - 'files' end
+            then r.evidence else r.evidence - 'text' - 'files' - 'owner' end
            - case when (select pg_has_role(session_user, 'tekil_finance', 'member') or pg_has_role(session_user, 'tekil_admin', 'member'))
                   then '' else 'webhookUrl' end as evidence,
        q.login as requested_by, q.disabled as requester_disabled,

@@ -16,7 +16,10 @@ begin
     if look.code is not null then
         return tekil.answer(look.code, look.facts);
     end if;
-    -- Admins preview funding, but do not read customers' names.
+    -- Admins preview funding and setup changes, but do not read customers' names.
+    if not console.reads_customers() then
+        look.effect := look.effect - 'details';
+    end if;
     if not console.reads_customers() and jsonb_array_length(look.effect -> 'entries') > 0 then
         look.effect := jsonb_set(look.effect, '{entries}', (select jsonb_agg(e.one - 'accountName' order by e.number)
             from jsonb_array_elements(look.effect -> 'entries') with ordinality e (one, number)));
