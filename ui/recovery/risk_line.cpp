@@ -1,7 +1,6 @@
 // Figures in ink; only the share bars carry the hue of Unknown, and a triangle stands where the limit is passed.
 #include "ui/recovery/risk_line.h"
 
-#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/state_shape.h"
 #include "ui/widgets/theme/theme.h"
@@ -23,7 +22,7 @@ namespace {
 
 const QString kNotKnown = u"–"_s;
 constexpr int kFirst = 248, kPad = 16;           // the sum's own place, where there is room
-constexpr int kCell = 104, kCellPad = 12, kLine = 18; // a cell with one line of sums, and each further line
+constexpr int kCell = 104, kCellPad = 12, kSum = 94;
 
 QFont plain()
 {
@@ -33,6 +32,16 @@ QFont plain()
 QFont strong()
 {
     return faceFont(Face::Second, QFont::DemiBold);
+}
+
+// One line however many currencies there are, so that the table below does not move. Sums that do not fit are named by
+// their currency, and the tooltip has them all.
+QString sumsLine(const AmountSums& money, qsizetype from, int room)
+{
+    const QFontMetrics metrics(plain());
+    if (QString sums = money.texts().mid(from).join(u"  "_s); metrics.horizontalAdvance(sums) <= room)
+        return sums;
+    return metrics.elidedText(money.currencies().mid(from).join(u", "_s), Qt::ElideRight, room);
 }
 
 class AgeCell : public QAbstractButton {
@@ -49,6 +58,7 @@ public:
         m_of = reading.all.payments;
         m_figure = reading.isRead ? formatter().count(m_sums.payments) : kNotKnown;
         setText(ageWord(m_age));
+        setToolTip(m_sums.money.texts().join(u'\n'));
         setAccessibleName(reading.isRead
                               ? RiskLine::tr("%1: %n payments, %2", nullptr, static_cast<int>(m_sums.payments))
                                     .arg(ageWord(m_age), m_sums.money.text())
@@ -61,10 +71,6 @@ public:
         for (const QString& sum : m_sums.money.texts())
             widest = std::max(widest, QFontMetrics(plain()).horizontalAdvance(sum));
         return widest + 2 * px(kCellPad);
-    }
-    int heightFor(int width) const
-    {
-        return px(kCell) + px(kLine) * (std::max(1, static_cast<int>(sumsIn(width).size())) - 1);
     }
 
 protected:
@@ -83,11 +89,7 @@ protected:
             paintLimit(painter, left + QFontMetrics(strong()).horizontalAdvance(text()) + px(6), t);
         write(painter, faceFont(Face::Figure, QFont::DemiBold), m_sums.payments > 0 ? t.ink : t.ink3, left, px(30),
               px(28), m_figure);
-        int top = px(58);
-        for (const QString& line : sumsIn(width())) {
-            write(painter, plain(), t.ink2, left, top, px(20), line);
-            top += px(kLine);
-        }
+        write(painter, plain(), t.ink2, left, px(58), px(20), sumsLine(m_sums.money, 0, room));
         const QRect bar(left, height() - px(16), room, px(4));
         painter.fillRect(bar, t.line);
         if (m_of > 0 && m_sums.payments > 0)
@@ -101,10 +103,6 @@ protected:
 
 private:
     bool isOver() const { return m_age == kAges - 1 && m_sums.payments > 0; }
-    QStringList sumsIn(int width) const
-    {
-        return linesOf(m_sums.money.texts(), QFontMetrics(plain()), width - 2 * px(kCellPad));
-    }
     // The triangle says it alone where there is no room.
     void paintLimit(QPainter& painter, int x, const Tokens& t) const
     {
@@ -175,6 +173,7 @@ void RiskLine::setReading(const UnknownReading& reading)
     for (QAbstractButton* cell : std::as_const(m_cells))
         cellOf(cell)->setReading(reading);
     setAccessibleDescription(reading.all.money.text());
+    setToolTip(reading.all.money.texts().join(u'\n'));
     updateGeometry();
     arrange();
     update();
@@ -222,22 +221,13 @@ RiskLine::Places RiskLine::placesIn(int width) const
     const int columns = beside ? kAges : std::clamp(width / needed, 1, kAges), rows = (kAges + columns - 1) / columns;
     const int left = beside ? first : 0, each = (width - left) / columns;
     Places places;
-    places.sum = QRect(0, 0, beside ? first : width, 0);
-    places.sum.setHeight(px(76) + px(kLine) * static_cast<int>(othersIn(places.sum.width()).size()));
-    int high = beside ? places.sum.height() : 0;
-    for (QAbstractButton* cell : m_cells)
-        high = std::max(high, cellOf(cell)->heightFor(each));
+    places.sum = QRect(0, 0, beside ? first : width, px(kSum));
+    const int high = px(kCell);
     const int top = beside ? 0 : places.sum.height();
     for (int age = 0; age < kAges; ++age)
         places.cells << QRect(left + age % columns * each, top + age / columns * high, each, high);
     places.height = top + rows * high;
     return places;
-}
-
-QStringList RiskLine::othersIn(int width) const
-{
-    const AmountSums& money = m_reading.all.money;
-    return linesOf(money.texts().mid(money.amounts().isEmpty() ? 0 : 1), QFontMetrics(plain()), width - 2 * px(kPad));
 }
 
 void RiskLine::arrange()
@@ -287,11 +277,8 @@ void RiskLine::paintEvent(QPaintEvent*)
                          amounts.front().currency);
     painter.setFont(plain());
     painter.setPen(t.ink2);
-    int baseline = px(78);
-    for (const QString& line : othersIn(places.sum.width())) {
-        painter.drawText(QPoint(left, baseline), line);
-        baseline += px(kLine);
-    }
+    painter.drawText(QPoint(left, px(78)),
+                     sumsLine(m_reading.all.money, amounts.isEmpty() ? 0 : 1, places.sum.width() - 2 * left));
 }
 
 } // namespace tekil::ui::recovery

@@ -38,7 +38,6 @@ private:
     };
     Places placesIn(int width) const;
     QString figure() const;
-    QStringList othersIn(int width) const; // sums in further currencies, line by line
     void arrange();
     void retranslate();
 

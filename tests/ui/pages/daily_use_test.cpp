@@ -7,6 +7,7 @@
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/recovery/risk_line.h"
 #include "ui/widgets/panels/inspector_header.h"
 #include "ui/widgets/tables/record_view.h"
 
@@ -160,7 +161,6 @@ private Q_SLOTS:
 
     void theUnknownListStaysPutAndMarksARequest()
     {
-        const std::string first = m_console->seed().payment("Unknown", "1");
         ListPage* page = listAt(u"unknown"_s, u"operations1"_s);
         const auto top = [&] {
             page->refreshNow();
@@ -169,6 +169,8 @@ private Q_SLOTS:
             return page->table()->mapTo(m_window.data(), QPoint()).y();
         };
         const int before = top();
+        const std::string first = m_console->seed().payment("Unknown", "1");
+        QCOMPARE(top(), before);
         for (const char* invoice : {"2", "3", "4"})
             m_console->seed().payment("Unknown", invoice);
         QCOMPARE(top(), before);
@@ -179,6 +181,21 @@ private Q_SLOTS:
         top();
         QVERIFY(page->model()->isPending(0));
         QVERIFY(margin() != unmarked);
+    }
+
+    void theAmountAtRiskKeepsItsHeightWithMoreCurrencies()
+    {
+        recovery::RiskLine line;
+        recovery::UnknownReading reading;
+        reading.isRead = true;
+        const int height = line.heightForWidth(750);
+        for (const QString& currency : {u"TRY"_s, u"EUR"_s, u"USD"_s, u"GBP"_s}) {
+            reading.all.money.add({123'456, 2, currency});
+            reading.ages.front() = reading.all;
+            line.setReading(reading);
+            QCOMPARE(line.heightForWidth(750), height);
+            QVERIFY(line.toolTip().contains(u"1,234.56 "_s + currency));
+        }
     }
 
     void anActionButtonLeavesTheFocusInTheList()

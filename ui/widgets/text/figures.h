@@ -21,7 +21,4 @@ Face faceWithRoom(Face largest, qreal room, WidthIn widthIn)
 }
 Face faceWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text);
 
-// Whole parts, as many in a line as have room; one that has none alone stands alone.
-QStringList linesOf(const QStringList& parts, const QFontMetrics& metrics, int room);
-
 } // namespace tekil::ui
