@@ -9,7 +9,7 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
 --@ where entry
    and l.entry_id = :entry_id::bigint
 --@ where person
-   and l.actor like :person
+   and (l.actor like :person or l.facts ->> 'requestedBy' like :person)
 --@ where action
    and l.act like :action
 --@ where object

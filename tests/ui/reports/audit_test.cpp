@@ -50,7 +50,7 @@ class AuditTest : public ConsoleTest {
         write("ayşe", "merchant big shop", "2024-03-05 09:00Z",
               "{\"before\": {\"name\": \"<b>old</b>\", \"limit\": 9007199254740993}, \"after\": {\"name\": \"Yeni "
               "İş\"}}");
-        write("can", "provider bank", "2024-03-06 09:00Z");
+        write("can", "provider bank", "2024-03-06 09:00Z", "{\"requestedBy\": \"ece\"}");
         seal();
     }
     QString keyFile(const std::string& pem)
@@ -90,6 +90,7 @@ private Q_SLOTS:
         seedTwoSeals();
         open();
         QCOMPARE(rowsOf(u"person:ayşe"_s), 2);
+        QCOMPARE(rowsOf(u"person:ece"_s), 1);
         QCOMPARE(rowsOf(u"action:merchant.*"_s), 3);
         QCOMPARE(rowsOf(u"from:2024-03-05 to:06.03.2024"_s), 2);
         QCOMPARE(rowsOf(u"to:2024-03-05T00:00"_s), 1);
