@@ -9876,10 +9876,6 @@
         <translation>%1 olarak onay veriyorsunuz. Bu işlem geri alınamaz.</translation>
     </message>
     <message>
-        <source>Unchanged since requested, version %1</source>
-        <translation>Talepten sonra değişmedi, sürüm %1</translation>
-    </message>
-    <message>
         <source>checksum %1</source>
         <comment>a hash</comment>
         <translation>özet değeri %1</translation>
@@ -9887,6 +9883,10 @@
     <message>
         <source>Withdraw request</source>
         <translation>Talebi geri çek</translation>
+    </message>
+    <message>
+        <source>Unchanged since requested</source>
+        <translation>Talepten sonra değişmedi</translation>
     </message>
 </context>
 <context>

@@ -601,7 +601,7 @@ void RequestDetail::showFooter()
     m_note->setToolTip(m_note->text());
     m_unchanged->setText(!open || !m_record->now.contains(u"effectHash"_s) || m_changed->isVisibleTo(this)
                              ? QString()
-                             : tr("Unchanged since requested, version %1").arg(head.objectVersion));
+                             : tr("Unchanged since requested"));
     m_hash->setText(tr("checksum %1", "a hash").arg(shortHash(head.effectHash)));
     m_hash->setToolTip(head.effectHash);
 }

@@ -31,7 +31,7 @@ QString folded(const QString& text)
 
 QString headingOf(const QString& markdown)
 {
-    return markdown.section(u'\n', 0, 0).remove(u'#').trimmed();
+    return markdown.section(u'\n', 0, 0).remove(u'#').remove(u'`').trimmed();
 }
 
 } // namespace

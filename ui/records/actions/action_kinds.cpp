@@ -188,7 +188,7 @@ ActionText changeLimit(const ActionFacts& f)
 ActionText setupChange(const QString& name, const ActionFacts& f)
 {
     const QString text = f.change.isEmpty() ? QString() : f.change + u": "_s + f.object;
-    return {.name = name, .effect = text, .summary = text};
+    return {.name = name, .effect = text, .summary = text.isEmpty() ? text : u'“' + text + u'”'};
 }
 
 ActionText changeOperator(const ActionFacts& f)

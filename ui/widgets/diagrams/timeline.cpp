@@ -356,7 +356,8 @@ void Timeline::changeEvent(QEvent* event)
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
         m_title->setText(tr("Timeline"));
-        setGroups(m_groups);
+        if (!m_groups.isEmpty())
+            setGroups(m_groups);
         rebuild();
     }
 }

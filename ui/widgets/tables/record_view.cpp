@@ -145,8 +145,10 @@ void RecordDelegate::paintText(QPainter& painter, const QRect& cell, int baselin
     const bool attention = column.kind == ColumnKind::Id && index.data(AttentionRole).toBool();
     const QFont font = fontOf(column, attention);
     const QFontMetricsF metrics(font);
-    const bool isReference = column.id == u"invoice" || column.id == u"reference"; // these differ at the end
-    const auto mode = column.kind == ColumnKind::Key || isReference ? Qt::ElideMiddle : Qt::ElideRight;
+    // References and the names of files and accounts differ at the end.
+    const bool isReference = column.id == u"invoice" || column.id == u"reference";
+    const bool isName = column.id == u"name" || column.id == u"owner";
+    const auto mode = column.kind == ColumnKind::Key || isReference || isName ? Qt::ElideMiddle : Qt::ElideRight;
     QString text = index.data(Qt::DisplayRole).toString();
     // Where the reader made a column of figures too narrow for one, it is not shown at all.
     if (!isReference && (isFigure(column) || column.kind == ColumnKind::Age)
