@@ -39,9 +39,9 @@ std::vector<Measurement> allMeasurements()
 void addTargets(CLI::App& app, Options& options)
 {
     CLI::Option* dsn = app.add_option("--dsn", options.site.dsn,
-                                      "Measures a running system: its database as the owner (libpq's conninfo) …");
-    CLI::Option* http = app.add_option("--http", options.site.http, "… its engine's URL on this machine …");
-    CLI::Option* bank = app.add_option("--bank", options.site.bank, "… and the URL of a tekil-bank for it");
+                                      "Measures a running system: the owner's libpq connection string");
+    CLI::Option* http = app.add_option("--http", options.site.http, "The URL of that system's engine, on this machine");
+    CLI::Option* bank = app.add_option("--bank", options.site.bank, "The URL of that system's tekil-bank");
     dsn->needs(http)->needs(bank);
     http->needs(dsn);
     bank->needs(dsn);
@@ -49,23 +49,23 @@ void addTargets(CLI::App& app, Options& options)
 
 void addLoad(CLI::App& app, Options& options)
 {
-    app.add_option("--seconds", options.seconds, "How long each part is measured")->check(CLI::Range(1, 3600));
+    app.add_option("--seconds", options.seconds, "Duration of each part")->check(CLI::Range(1, 3600));
     app.add_option("--connections", options.connections, "Connections of the load generator")
         ->check(CLI::Range(1, 15000));
     app.add_option("--payments", options.payments,
-                   "How many: of idle, memory, leases, rows, settlement and seed; keys looked up by console")
+                   "Payments for idle, memory, leases, rows, settlement and seed; key lookups for console")
         ->check(CLI::Range(1, 50'000'000));
-    app.add_option("--rounds", options.rounds, "How often it is measured")->check(CLI::Range(1, 100));
-    app.add_option("--accounts", options.site.accounts, "Payers' accounts, so that no row is hot")
+    app.add_option("--rounds", options.rounds, "Number of rounds")->check(CLI::Range(1, 100));
+    app.add_option("--accounts", options.site.accounts, "Payer accounts to spread the load over")
         ->check(CLI::Range(1, 100'000))
         ->capture_default_str();
-    app.add_option("--merchants", options.site.merchants, "Merchants that these accounts are dealt out to")
+    app.add_option("--merchants", options.site.merchants, "Merchants that share these accounts")
         ->check(CLI::Range(1, 10'000))
         ->capture_default_str();
     app.add_option("--patience", options.site.patience, "Seconds that payments may take to finish after the load")
         ->check(CLI::Range(1, 3600))
         ->capture_default_str();
-    app.add_flag("--hot", options.hot, "One account of one merchant instead");
+    app.add_flag("--hot", options.hot, "Sends all payments from one account to one merchant");
 }
 
 // What a measurement has of its own.
@@ -74,8 +74,8 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
     if (name == "sustained" || name == "saturation" || name == "settlement")
         command
             .add_option("--rate", options.rate,
-                        name == "saturation" ? "The saturation rate, where it is known"
-                                             : "Requests a second, each at its instant (open loop)")
+                        name == "saturation" ? "The saturation rate, if known"
+                                             : "Requests per second, on a fixed schedule (open loop)")
             ->check(CLI::Range(1, 100'000));
     if (name == "life")
         command.add_option("--pgbench-clients", options.pgbenchClients, "Clients of pgbench")
@@ -87,12 +87,10 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
             ->capture_default_str();
     if (name == "hot")
         command
-            .add_option("--spread", options.spread,
-                        "Payers' and merchants' accounts of the load it is compared with; 10000")
+            .add_option("--spread", options.spread, "Payer and merchant accounts of the baseline load; default 10000")
             ->check(CLI::Range(1, 10'000));
     if (name == "seed")
-        command.add_option("--workspace", options.site.keep, "The workspace to fill; made where there is none")
-            ->required();
+        command.add_option("--workspace", options.site.keep, "The workspace to fill; created if missing")->required();
     if (name == "console" || name == "export")
         command.add_option("--workspace", options.site.keep, "A workspace that seed has filled")
             ->check(CLI::ExistingDirectory)
@@ -127,15 +125,15 @@ int main(int argc, char** argv)
     Options options;
     bool json = false;
     bool list = false;
-    CLI::App app{"Measures Tekil, in a throw-away workspace with a real tekild, tekil-bank and PostgreSQL of its own, "
-                 "or what --dsn, --http and --bank name.\nNo figure is reported unless every payment is final, "
-                 "`verify` passes and the bank booked each once.",
+    CLI::App app{"Benchmarks Tekil in a temporary workspace with its own tekild, tekil-bank and PostgreSQL, or the "
+                 "system that --dsn, --http and --bank name.\nNo figure is reported unless every payment is final, "
+                 "`verify` passes and the bank booked each payment once.",
                  "tekil-bench"};
     app.set_version_flag("--version", TEKIL_VERSION);
-    app.add_flag("--list", list, "Names the measurements");
+    app.add_flag("--list", list, "Lists the measurements");
     app.add_flag("--json", json, "One JSON object instead of a table");
     app.add_option("--directory", options.site.directory,
-                   "Where the throw-away workspace is made: on the disk to measure")
+                   "Directory for the temporary workspace, on the disk to measure")
         ->check(CLI::ExistingDirectory)
         ->capture_default_str();
     addTargets(app, options);

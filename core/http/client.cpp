@@ -108,7 +108,7 @@ struct BaseUrl {
 Result<BaseUrl> parseBaseUrl(const std::string& text)
 {
     const Error invalid{ErrorCode::InvalidArgument,
-                        "base URL: write http://host:port/path or https://host/path, without a query"};
+                        "base URL: use http://host:port/path or https://host/path, without a query"};
     if (text.find('@') != std::string::npos)
         return Error{ErrorCode::InvalidArgument, "base URL: credentials (user:password@) are not allowed in a URL"};
     std::string_view rest = text;
@@ -249,7 +249,7 @@ void ClientState::acquire(OnLease onLease)
             return waiting.push_back(std::move(onLease));
         if (used >= options.maxConnections)
             return asio::post(context, [onLease = std::move(onLease)] {
-                onLease(Error{ErrorCode::Overloaded, "too many requests wait for this provider"});
+                onLease(Error{ErrorCode::Overloaded, "too many requests are queued for this provider"});
             });
         ++used;
     }
@@ -350,7 +350,7 @@ void ClientConnection::connect(OnLease callback)
         if (self->phase != Phase::Connecting)
             return;
         if (failed)
-            return self->failConnect("its name is not found: " + failed.message());
+            return self->failConnect("host name lookup failed: " + failed.message());
         std::vector<tcp::endpoint> endpoints;
         for (const auto& entry : found)
             endpoints.push_back(entry.endpoint());
@@ -365,7 +365,7 @@ void ClientConnection::connectTo(const std::vector<tcp::endpoint>& endpoints)
         if (self->phase != Phase::Connecting)
             return;
         if (ec)
-            return self->failConnect("no connection: " + ec.message());
+            return self->failConnect("could not connect: " + ec.message());
         SystemError ignored;
         self->socket.set_option(tcp::no_delay(true), ignored);
         if (self->state->tls)
@@ -437,11 +437,11 @@ void ClientConnection::send(std::string bytes, bool head, std::chrono::nanosecon
     reader->skip(headOnly);
     timedOut = false;
     if (phase != Phase::Ready || !peerIsQuiet())
-        return finishUnsent("the provider has closed the connection", false);
+        return finishUnsent("the provider closed the connection", false);
     startTimer(state->options.timeout);
     phase = Phase::Sending;
     if (bootTime() >= sendBefore) // the last thing before the first byte
-        return finishUnsent("the time to send it by has passed", true);
+        return finishUnsent("the send deadline has passed", true);
     if (sendBefore != kNoSendDeadline)
         fault::at(fault::SendChecked);
     withStream([&](auto& stream) {
@@ -471,14 +471,14 @@ void ClientConnection::giveBack()
 void ClientConnection::written(const SystemError& ec, std::size_t size)
 {
     if (!ec && !timedOut && out.starts_with("POST") && fault::at(fault::SendAfter))
-        return finish(NoAnswer{"a fault that was asked for: the connection broke"}, false);
+        return finish(NoAnswer{"injected fault: connection lost"}, false);
     if (!ec && !timedOut)
         return read();
-    const std::string why = timedOut ? "not written in time" : ec.message();
+    const std::string why = timedOut ? "write timeout" : ec.message();
     // Asio counts what send() took. Under TLS a record may be on its way although none of it is counted.
     if (size == 0 && !tlsStream)
-        return finish(NotSent{"the connection broke before the first byte: " + why}, false);
-    finish(NoAnswer{"the request broke off: " + why}, false);
+        return finish(NotSent{"connection lost before the first byte: " + why}, false);
+    finish(NoAnswer{"the request was interrupted: " + why}, false);
 }
 
 void ClientConnection::read()
@@ -500,17 +500,17 @@ void ClientConnection::received(const SystemError& ec, std::size_t size)
         whole = !unreadable && reader->is_done();
     }
     if (unreadable)
-        return finish(NoAnswer{"the answer cannot be read: " + unreadable.message()}, false);
+        return finish(NoAnswer{"invalid response: " + unreadable.message()}, false);
     if (whole) {
         const bool reusable = !ec && pending.empty() && reader->keep_alive() && !reader->need_eof();
         return finish(reader->take(), reusable);
     }
     if (timedOut)
-        return finish(NoAnswer{"no answer in time"}, false);
+        return finish(NoAnswer{"response timeout"}, false);
     if (ec == asio::error::eof)
-        return finish(NoAnswer{"the connection was closed without a whole answer"}, false);
+        return finish(NoAnswer{"the connection closed before the response was complete"}, false);
     if (ec)
-        return finish(NoAnswer{"the connection broke: " + ec.message()}, false);
+        return finish(NoAnswer{"connection lost: " + ec.message()}, false);
     read();
 }
 
@@ -592,7 +592,7 @@ void ClientConnection::expired()
 {
     deadline.reset();
     if (phase == Phase::Connecting) {
-        failConnect("no connection in time");
+        failConnect("connection timeout");
     } else if (phase == Phase::Sending) {
         timedOut = true; // the write or read under way ends now, and tells how far it came
         SystemError ec;
@@ -652,7 +652,7 @@ void Lease::send(OutRequest request, std::chrono::nanoseconds sendBefore, OnOutc
         const auto connection = std::exchange(m_connection, nullptr);
         asio::post(connection->socket.get_executor(), [connection, onOutcome = std::move(onOutcome)] {
             connection->giveBack();
-            onOutcome(NotSent{"its method, path or a header holds a character that HTTP does not allow there"});
+            onOutcome(NotSent{"the method, the path or a header contains an invalid character"});
         });
         return;
     }
@@ -683,7 +683,7 @@ Result<std::unique_ptr<Client>> Client::create(Loop& loop, ClientOptions options
         state->tls.emplace(asio::ssl::context::tls_client);
         state->tls->set_default_verify_paths(ec);
         if (ec)
-            return Error{ErrorCode::IoFailed, "the system's certificates cannot be read: " + ec.message()};
+            return Error{ErrorCode::IoFailed, "cannot read the system's certificates: " + ec.message()};
         SSL_CTX_set_min_proto_version(state->tls->native_handle(), TLS1_2_VERSION);
     }
     return std::unique_ptr<Client>(new Client(std::move(state)));

@@ -181,7 +181,7 @@ void ClientTest::silenceIsNoAnswer()
     const Outcome outcome = caller.send(charge());
     done.set_value();
     QVERIFY(std::holds_alternative<NoAnswer>(outcome));
-    QCOMPARE(std::get<NoAnswer>(outcome).why, std::string("no answer in time"));
+    QCOMPARE(std::get<NoAnswer>(outcome).why, std::string("response timeout"));
 }
 
 void ClientTest::unreadableAnswersAreNoAnswer_data()
