@@ -33,7 +33,4 @@ private:
         m_providerRefs, m_originalRefs, m_otherRefs, m_bookingDates, m_valueDates, m_payoutDates, m_texts;
 };
 
-// A file's text as PostgreSQL takes it: valid UTF-8 without a NUL, at most so long.
-std::string storable(std::string_view text, std::size_t most = 500);
-
 } // namespace tekil::reconciliation

@@ -1,7 +1,7 @@
 #include "core/reconciliation/profile_store.h"
 
-#include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/reasons.h"
+#include "core/reconciliation/storable.h"
 #include "sql_queries.h"
 
 #include <algorithm>

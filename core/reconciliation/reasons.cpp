@@ -2,7 +2,7 @@
 
 #include "core/base/json.h"
 #include "core/reconciliation/json_list.h"
-#include "core/reconciliation/line_batch.h"
+#include "core/reconciliation/storable.h"
 
 #include <memory>
 

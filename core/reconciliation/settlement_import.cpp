@@ -5,6 +5,7 @@
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
 #include "core/reconciliation/schema27_imports.h"
+#include "core/reconciliation/storable.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>

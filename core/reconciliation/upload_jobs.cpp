@@ -2,9 +2,9 @@
 
 #include "core/base/json.h"
 #include "core/jobs/periodic_task.h"
-#include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
+#include "core/reconciliation/storable.h"
 #include "core/reconciliation/survey/mapping_jobs.h"
 #include "sql_queries.h"
 

@@ -2,9 +2,9 @@
 
 #include "core/base/json.h"
 #include "core/reconciliation/file_reading.h"
-#include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
+#include "core/reconciliation/storable.h"
 #include "core/reconciliation/survey/survey.h"
 #include "sql_queries.h"
 

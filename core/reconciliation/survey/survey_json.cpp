@@ -1,7 +1,7 @@
 // A survey as JSON, for ui/reconciliation/mapping.
 #include "core/base/json.h"
 #include "core/reconciliation/json_list.h"
-#include "core/reconciliation/line_batch.h"
+#include "core/reconciliation/storable.h"
 #include "core/reconciliation/survey/survey.h"
 
 #include <toml++/toml.h>

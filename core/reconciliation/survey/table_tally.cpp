@@ -1,8 +1,8 @@
 #include "core/reconciliation/survey/table_tally.h"
 
 #include "core/reconciliation/folded_text.h"
-#include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/readers/csv_columns.h"
+#include "core/reconciliation/storable.h"
 #include "core/reconciliation/survey/cell_shapes.h"
 #include "core/reconciliation/vocabulary.h"
 
