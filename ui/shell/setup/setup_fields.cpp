@@ -156,7 +156,7 @@ QStringList fixedChoices(const QString& id)
     if (id == u"currency"_s || id == u"limitCurrency"_s) {
         QStringList codes;
         for (const Currency& currency : allCurrencies())
-            codes << QString::fromLatin1(currency.code().data(), 3);
+            codes << QString::fromStdString(std::string(currency.code()));
         return codes;
     }
     static const QHash<QString, QStringList> choices{
