@@ -1,6 +1,8 @@
 // Both ways of writing a day are read, whatever the language: neither can be taken for the other.
 #include "ui/ledger/as_of.h"
 
+#include "ui/widgets/text/day.h"
+
 #include <QDateTime>
 #include <QStringList>
 
@@ -11,16 +13,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr std::int64_t kMs = 1'000;
-
-QDate dayOf(const QString& word, const QDate& today)
-{
-    if (word == u"today"_s || word == u"bugün"_s)
-        return today;
-    if (word == u"yesterday"_s || word == u"dün"_s)
-        return today.addDays(-1);
-    const QDate iso = QDate::fromString(word, Qt::ISODate);
-    return iso.isValid() ? iso : QDate::fromString(word, u"d.M.yyyy"_s);
-}
 
 QTime timeOf(const QString& word)
 {
@@ -35,8 +27,8 @@ std::variant<std::int64_t, AsOfProblem> asOf(const QString& text, std::int64_t n
     const QStringList words = text.simplified().toLower().split(u' ', Qt::SkipEmptyParts);
     if (words.isEmpty())
         return std::int64_t(0);
-    const QDate today = QDateTime::fromMSecsSinceEpoch(nowUs / kMs, zone).date();
-    const QDate day = dayOf(words.front(), today);
+    const QDate today = dayAt(nowUs, zone);
+    const QDate day = parseDay(words.front(), today);
     const QTime time = words.size() == 2 ? timeOf(words.back()) : QTime();
     if (!day.isValid() || words.size() > 2 || (words.size() == 2 && !time.isValid()))
         return AsOfProblem::NotAMoment;

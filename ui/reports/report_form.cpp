@@ -81,9 +81,10 @@ std::optional<Parameters> ReportForm::validate()
                                 parseDay(field(Input::LastDay)->text(), today), zone,
                                 field(Input::Account)->text().trimmed().toLongLong()};
     const QString noDate = tr("Enter a date such as %1.").arg(formatter().date(now));
-    require(Input::LastDay, parameters.lastDay.isValid(), noDate);
+    const auto isDay = [](QDate day) { return day.year() >= 1970; }; // bounds the number of days in a report
+    require(Input::LastDay, isDay(parameters.lastDay), noDate);
     require(Input::LastDay, parameters.lastDay <= today, tr("The date cannot be in the future."));
-    require(Input::FirstDay, parameters.firstDay.isValid(), noDate);
+    require(Input::FirstDay, isDay(parameters.firstDay), noDate);
     require(Input::FirstDay, !parameters.lastDay.isValid() || parameters.firstDay <= parameters.lastDay,
             tr("The start date cannot be after the end date."));
     require(Input::Account, parameters.accountId > 0, tr("Enter a number from the Accounts page."));

@@ -167,6 +167,7 @@ private Q_SLOTS:
         QTest::newRow("no account") << int(Input::Account) << u"999"_s;
         QTest::newRow("no number") << int(Input::Account) << u"1e3"_s;
         QTest::newRow("no day") << int(Input::FirstDay) << u"2024-02-30"_s;
+        QTest::newRow("before 1970") << int(Input::FirstDay) << u"0024-03-01"_s;
         QTest::newRow("after the end") << int(Input::FirstDay) << u"2024-03-06"_s;
         QTest::newRow("future") << int(Input::LastDay) << u"2999-01-01"_s;
         QTest::newRow("no zone") << int(Input::Zone) << u"Mars/Olympus"_s;

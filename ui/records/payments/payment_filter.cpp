@@ -4,6 +4,7 @@
 #include "core/base/payment_state.h"
 #include "core/base/uuid.h"
 #include "ui/widgets/text/amount_reading.h"
+#include "ui/widgets/text/day.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QDate>
@@ -105,11 +106,6 @@ bool isNumber(const QString& word)
 {
     static const QRegularExpression whole(u"\\A[0-9]{1,18}\\z"_s);
     return whole.match(word).hasMatch();
-}
-
-std::int64_t startOf(const QDate& day, const QTimeZone& zone)
-{
-    return day.startOfDay(zone).toMSecsSinceEpoch() * kMsToUs;
 }
 
 } // namespace
@@ -246,25 +242,14 @@ private:
             {{u":account_from"_s, ends.at(0).toLongLong()}, {u":account_to"_s, ends.at(1).toLongLong()}});
     }
 
-    QDate dayOf(const QString& word) const
-    {
-        const QDate today = QDateTime::fromMSecsSinceEpoch(m_clock.nowUs / kMsToUs, m_clock.zone).date();
-        if (word == u"today"_s || word == u"bugün"_s)
-            return today;
-        if (word == u"yesterday"_s || word == u"dün"_s)
-            return today.addDays(-1);
-        const QDate written = QDate::fromString(word, u"dd.MM.yyyy"_s);
-        return written.isValid() ? written : QDate::fromString(word, Qt::ISODate);
-    }
-
     // The start and end of a day, or of one second in ISO 8601. Without an offset it is in the reader's zone.
     std::optional<std::pair<qint64, qint64>> spanOf(const QString& word) const
     {
         if (!word.contains(u':')) {
-            const QDate day = dayOf(word.toLower());
+            const QDate day = parseDay(word, dayAt(m_clock.nowUs, m_clock.zone));
             if (!day.isValid())
                 return std::nullopt;
-            return std::pair<qint64, qint64>(startOf(day, m_clock.zone), startOf(day.addDays(1), m_clock.zone));
+            return std::pair<qint64, qint64>(dayStartUs(day, m_clock.zone), dayStartUs(day.addDays(1), m_clock.zone));
         }
         QDateTime time = QDateTime::fromString(word.toUpper(), Qt::ISODate);
         if (time.timeSpec() == Qt::LocalTime)

@@ -13,8 +13,8 @@ QDate parseDay(const QString& text, QDate today)
         return today;
     if (word == u"yesterday"_s || word == u"dün"_s)
         return today.addDays(-1);
-    const QDate day = QDate::fromString(word, word.contains(u'.') ? u"d.M.yyyy"_s : u"yyyy-MM-dd"_s);
-    return day.year() >= 1970 ? day : QDate();
+    const QDate iso = QDate::fromString(word, Qt::ISODate);
+    return iso.isValid() ? iso : QDate::fromString(word, u"d.M.yyyy"_s);
 }
 
 QDate dayAt(std::int64_t us, const QTimeZone& zone)
