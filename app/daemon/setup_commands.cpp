@@ -2,6 +2,7 @@
 
 #include "app/daemon/admin_support.h"
 #include "app/daemon/setup_support.h"
+#include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/duration.h"
 #include "core/base/password.h"
@@ -173,7 +174,7 @@ void addMerchantCommands(const Noun& merchant)
     rotate->field("--overlap", "overlapMs", Type::Duration, "How long earlier keys still work; 0 revokes them now",
                   "24h");
     rotate->finish([](setup::Change& change) {
-        const std::string key = "tk_" + randomToken(kSecretBytes);
+        const std::string key = newApiKey();
         const Sha256 hash = sha256(key);
         change.secret.assign(hash.begin(), hash.end());
         return Report{"apiKey", key, "new API key"};

@@ -1,5 +1,6 @@
 #include "core/bench/site.h"
 
+#include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/json.h"
 #include "core/bench/interrupt.h"
@@ -26,7 +27,6 @@ using namespace std::chrono_literals;
 constexpr auto kReadyTime = 60s;
 constexpr std::int64_t kFundsMinor = 1'000'000'000'000; // more than any measurement spends
 constexpr std::int64_t kConcurrency = 1024;             // of the bank: it is not what is measured
-constexpr std::size_t kKeyBytes = 32;
 
 std::string memberOf(std::string_view json, std::string_view name)
 {
@@ -253,7 +253,7 @@ Result<void> Site::addParties()
     std::vector<Sha256> hashes;
     for (std::size_t i = 0; i < merchants; ++i) {
         names.push_back(m_mark + "-" + std::to_string(i));
-        m_parties.apiKeys.push_back("tk_" + randomToken(kKeyBytes));
+        m_parties.apiKeys.push_back(newApiKey());
         hashes.push_back(sha256(m_parties.apiKeys.back()));
         defaults.push_back(accounts[i]);
     }

@@ -1,5 +1,6 @@
 #include "core/payments/merchant_store.h"
 
+#include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/money.h"
 #include "sql_queries.h"
@@ -18,7 +19,6 @@ Error noAccount(std::int64_t id)
 
 Result<AddedMerchant> addMerchant(db::Connection& connection, const NewMerchant& merchant)
 {
-    constexpr std::size_t kKeyBytes = 32;
     constexpr int kLimitDecimals = 4; // the most that a currency has
     if (merchant.limit) {
         const auto limit = minorFromDecimal(*merchant.limit, kLimitDecimals);
@@ -26,7 +26,7 @@ Result<AddedMerchant> addMerchant(db::Connection& connection, const NewMerchant&
             return Error{ErrorCode::InvalidArgument, "the limit must be an amount above zero, such as 5000.00"};
     }
     AddedMerchant added;
-    added.apiKey = merchant.apiKey.empty() ? "tk_" + randomToken(kKeyBytes) : merchant.apiKey;
+    added.apiKey = merchant.apiKey.empty() ? newApiKey() : merchant.apiKey;
     db::Params params;
     params.add(merchant.name).add(std::span<const std::uint8_t>(sha256(added.apiKey))).add(merchant.defaultAccountId);
     params.add(merchant.provider).add(merchant.limit).add(merchant.ratePerSecond);

@@ -1,5 +1,6 @@
 #include "core/sandbox/demo_seed.h"
 
+#include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/ledger/accounts.h"
 #include "core/payments/merchant_store.h"
@@ -163,10 +164,9 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
     if (!logins)
         return logins.error();
     const auto merchants = keepSecrets(directory / "demo-merchants", [] {
-        constexpr std::size_t kKeyBytes = 32;
         std::vector<Secret> secrets;
         for (const char* name : kMerchants)
-            secrets.push_back({name, "", "tk_" + randomToken(kKeyBytes)});
+            secrets.push_back({name, "", newApiKey()});
         return secrets;
     });
     if (!merchants)

@@ -1,5 +1,6 @@
 #include "ui/shell/setup/secrets.h"
 
+#include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/password.h"
 #include "ui/widgets/inputs/controls.h"
@@ -16,7 +17,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr std::size_t kKeyBytes = 32, kPasswordBytes = 18;
+constexpr std::size_t kSecretBytes = 32, kPasswordBytes = 18;
 
 QString token(std::size_t bytes)
 {
@@ -36,12 +37,14 @@ NewSecret makePassword(const QString& given)
 
 NewSecret makeSecret(SecretKind kind, const QString& given)
 {
-    const QString random = token(kKeyBytes);
+    const QString random = token(kSecretBytes);
     switch (kind) {
     case SecretKind::None: break;
     case SecretKind::Password: return makePassword(given);
-    case SecretKind::ApiKey:
-        return {u"tk_"_s + random, QCryptographicHash::hash("tk_" + random.toLatin1(), QCryptographicHash::Sha256)};
+    case SecretKind::ApiKey: {
+        const QByteArray key = QByteArray::fromStdString(newApiKey());
+        return {QString::fromLatin1(key), QCryptographicHash::hash(key, QCryptographicHash::Sha256)};
+    }
     case SecretKind::EventSecret:
         return given.isEmpty() ? NewSecret{random, random.toLatin1()} : NewSecret{{}, given.toUtf8()};
     case SecretKind::WebhookSecret: {
