@@ -123,6 +123,14 @@ Fields otherFields()
             {u"adminPort"_s, {Whole, Texts::tr("Health and metrics port")}}};
 }
 
+Fields allFields()
+{
+    Fields fields = merchantFields();
+    fields.insert(providerFields());
+    fields.insert(otherFields());
+    return fields;
+}
+
 QString durationText(std::int64_t ms)
 {
     for (const DurationUnit& unit : durationUnits())
@@ -145,10 +153,7 @@ QString rangeText(const QJsonObject& facts)
 
 SetupField setupField(const QString& id)
 {
-    for (const auto fields : {merchantFields, providerFields, otherFields})
-        if (const Fields some = fields(); some.contains(id))
-            return some[id];
-    return {Text, id};
+    return allFields().value(id, {Text, id});
 }
 
 QStringList fixedChoices(const QString& id)
@@ -197,7 +202,8 @@ QString setupValueText(const QString& id, const QJsonValue& value)
     if (value.isNull() || value.isUndefined() || (value.isArray() && value.toArray().isEmpty()))
         return u"–"_s;
     QString text = value.toVariant().toString();
-    switch (setupField(id).type) {
+    static const Fields fields = allFields(); // once, as this runs per cell; a type does not depend on the language
+    switch (fields.value(id).type) {
     case Flag: return value.toBool() ? Texts::tr("Yes") : Texts::tr("No");
     case Choice: return choiceText(id, text);
     case Duration: return durationText(value.toInteger());
