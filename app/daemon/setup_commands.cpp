@@ -245,8 +245,8 @@ void addAccountCommands(const Noun& account)
     list->callback([page, c = account.context] {
         c.chosen = [page, c] { return printList(c.target, "account", c.json, page->first, page->second); };
     });
-    const auto set = account.add("set", "set", "Changes the owner's name of an account.");
-    set->field("--owner", "owner", Type::Text, "The owner's name")->required();
+    const auto set = account.add("set", "set", "Changes the account holder's name.");
+    set->field("--owner", "owner", Type::Text, "The account holder's name")->required();
     set->finish();
 }
 
@@ -301,7 +301,8 @@ void addSetupCommands(CLI::App& admin, const CommandContext& context)
     addOperatorCommands({admin.get_subcommand("operator"), context});
     addLimitCommands(
         {admin.add_subcommand("limit", "Approval limits and alarm thresholds.")->require_subcommand(1), context});
-    Noun{admin.add_subcommand("webhook", "Merchants' webhooks; merchant webhook changes one.")->require_subcommand(1),
+    Noun{admin.add_subcommand("webhook", "Lists webhooks. To change one, use admin merchant webhook.")
+             ->require_subcommand(1),
          context}
         .addList();
 }

@@ -6935,14 +6935,6 @@
         <translation>Tüm anahtarları iptal et</translation>
     </message>
     <message>
-        <source>Grant account</source>
-        <translation>Hesap yetkisi ver</translation>
-    </message>
-    <message>
-        <source>Revoke account</source>
-        <translation>Hesap yetkisini kaldır</translation>
-    </message>
-    <message>
         <source>Add provider</source>
         <translation>Sağlayıcı ekle</translation>
     </message>
@@ -7061,6 +7053,14 @@
     <message>
         <source>Open payments will not be sent again, and may need to be resolved manually.</source>
         <translation>Açık ödemeler yeniden gönderilmeyecek; manuel sonuçlandırılmaları gerekebilir.</translation>
+    </message>
+    <message>
+        <source>Grant account access</source>
+        <translation>Hesap yetkisi ver</translation>
+    </message>
+    <message>
+        <source>Revoke account access</source>
+        <translation>Hesap yetkisini kaldır</translation>
     </message>
 </context>
 <context>
@@ -7673,16 +7673,8 @@
         <translation>Yeni API anahtarı onaylanana kadar işyeri istek gönderemez.</translation>
     </message>
     <message>
-        <source>Grant account…</source>
-        <translation>Hesap yetkisi ver…</translation>
-    </message>
-    <message>
         <source>The merchant will be able to debit this account.</source>
         <translation>İşyeri bu hesabı borçlandırabilecek.</translation>
-    </message>
-    <message>
-        <source>Revoke account…</source>
-        <translation>Hesap yetkisini kaldır…</translation>
     </message>
     <message>
         <source>The merchant will no longer be able to debit this account.</source>
@@ -7875,6 +7867,14 @@
     <message>
         <source>Active</source>
         <translation>Aktif</translation>
+    </message>
+    <message>
+        <source>Grant account access…</source>
+        <translation>Hesap yetkisi ver…</translation>
+    </message>
+    <message>
+        <source>Revoke account access…</source>
+        <translation>Hesap yetkisini kaldır…</translation>
     </message>
 </context>
 <context>
@@ -8483,10 +8483,6 @@
         <translation>Geri</translation>
     </message>
     <message>
-        <source>Sign in elsewhere</source>
-        <translation>Başka veritabanına bağlan</translation>
-    </message>
-    <message>
         <source>Finish with operators only</source>
         <translation>Yalnızca operatörlerle bitir</translation>
     </message>
@@ -8501,6 +8497,10 @@
     <message>
         <source>Next</source>
         <translation>İleri</translation>
+    </message>
+    <message>
+        <source>Connect to another database</source>
+        <translation>Başka veritabanına bağlan</translation>
     </message>
 </context>
 <context>
@@ -9298,10 +9298,6 @@
         <translation>Test ortamı</translation>
     </message>
     <message>
-        <source>/.pgpass</source>
-        <translation>~/.pgpass için boş bırakın</translation>
-    </message>
-    <message>
         <source>This workspace has no operators yet.</source>
         <translation>Bu çalışma alanında henüz operatör yok.</translation>
     </message>
@@ -9316,6 +9312,10 @@
     <message>
         <source>Workspace settings…</source>
         <translation>Çalışma alanı ayarları…</translation>
+    </message>
+    <message>
+        <source>Leave empty to use ~/.pgpass</source>
+        <translation>~/.pgpass için boş bırakın</translation>
     </message>
 </context>
 <context>
@@ -10517,16 +10517,16 @@
         <translation>Henüz hesap yok.</translation>
     </message>
     <message>
-        <source>Open one with tekild admin account open.</source>
-        <translation>tekild admin account open komutuyla hesap açabilirsiniz.</translation>
-    </message>
-    <message>
         <source>Press Esc to clear the filter.</source>
         <translation>Filtreyi temizlemek için Esc&apos;ye basın.</translation>
     </message>
     <message>
         <source>%1 or more accounts</source>
         <translation>En az %1 hesap</translation>
+    </message>
+    <message>
+        <source>Open one on the Setup page.</source>
+        <translation>Tanımlar sayfasından hesap açın.</translation>
     </message>
 </context>
 <context>

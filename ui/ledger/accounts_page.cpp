@@ -96,8 +96,7 @@ void AccountsPage::showBooks()
 EmptyText AccountsPage::emptyText() const
 {
     if (filter().isEmpty())
-        return {
-            EmptyText::Kind::NothingYet, tr("No accounts yet."), tr("Open one with tekild admin account open."), {}};
+        return {EmptyText::Kind::NothingYet, tr("No accounts yet."), tr("Open one on the Setup page."), {}};
     return {EmptyText::Kind::NothingMatches, tr("No account matches %1.").arg(filter()),
             tr("Press Esc to clear the filter."), tr("Clear filter")};
 }

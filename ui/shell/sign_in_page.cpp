@@ -635,7 +635,7 @@ void SignInPage::retranslate()
     m_known->setItemText(m_known->count() - 1, tr("Other…"));
     m_forget->setText(tr("Remove"));
     m_test->setText(tr("Test environment"));
-    m_password->setPlaceholderText(m_elsewhere && m_locked.isEmpty() ? tr("/.pgpass") : QString());
+    m_password->setPlaceholderText(m_elsewhere && m_locked.isEmpty() ? tr("Leave empty to use ~/.pgpass") : QString());
     m_signIn->setText(m_locked.isEmpty() ? tr("Sign in") : tr("Unlock"));
     m_other->setText(!m_locked.isEmpty() ? tr("Sign out")
                      : m_elsewhere       ? tr("Back")

@@ -308,7 +308,7 @@ void FirstRunPage::retranslate()
         m_roles.at(i)->setText(roles.at(static_cast<qsizetype>(i)));
     m_merchant->setHint(u"name"_s, tr("The merchant's name: lower-case letters, digits, _ and -."));
     m_back->setText(tr("Back"));
-    m_skip->setText(m_step == Workspace ? tr("Sign in elsewhere") : tr("Finish with operators only"));
+    m_skip->setText(m_step == Workspace ? tr("Connect to another database") : tr("Finish with operators only"));
     m_next->setText(m_step == TestPayment ? tr("Go to sign-in") : m_step == Merchant ? tr("Create") : tr("Next"));
 }
 
