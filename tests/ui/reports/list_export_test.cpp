@@ -133,28 +133,29 @@ private Q_SLOTS:
         detail->findChild<ActionBar*>()->button(u"export"_s)->click();
         QVERIFY(resultOf(saveAs(folder.filePath(u"a.csv"_s))).contains(u"Rows: 4"));
         QCOMPARE(linesOf(folder.filePath(u"a.csv"_s)).filter(u"Total,,3175.00,TRY"_s).size(), 1);
+        QCOMPARE(linesOf(folder.filePath(u"a.csv"_s)).indexOf(QString()), 5); // the header and four rows
 
+        m_console->sql("insert into tekil.alarm (kind, subject, priority, began_at, raised_at, cleared_at, value, peak)"
+                       " values ('provider', 'bank', 2, '2024-03-01Z', '2024-03-01Z', '2024-03-02Z', 1, 1)");
         const DeskPage* metrics = m_console->signInAt(u"metrics"_s, u"support1"_s)->page();
         metrics->findChild<CountTabs*>()->setCurrentIndex(1);
         for (Button* button : metrics->findChildren<Button*>())
             if (button->text() == u"Export")
                 button->click();
         QVERIFY(resultOf(saveAs(folder.filePath(u"b.csv"_s))).contains(u"Export complete"));
+        QCOMPARE(linesOf(folder.filePath(u"b.csv"_s)).filter(u",provider,bank,2,2024-03-01T00:00:00"_s).size(), 1);
     }
 
+    // The export commits its own audit entry between counting the rows and reading them.
     void allRowsComeFromOneSnapshot()
     {
         addAuditEntries(12'345);
-        ListPage* list = open(u"audit"_s, u"auditor1"_s);
-        list->showFiltered(u"action:test.fill"_s);
         const QTemporaryDir folder;
-        list->header().exportButton->click();
-        TaskDialog* dialog = saveAs(folder.filePath(u"a.csv"_s));
-        while (dialog->isRunning() && !textsUnder(dialog).contains(u"12,345"))
-            QCoreApplication::processEvents();
-        addAuditEntries(10);
-        resultOf(dialog);
-        QCOMPARE(linesOf(folder.filePath(u"a.csv"_s)).filter(u",test.fill,"_s).size(), 12'345);
+        exportTo(open(u"audit"_s, u"auditor1"_s), folder.filePath(u"a.csv"_s));
+        const QStringList lines = linesOf(folder.filePath(u"a.csv"_s));
+        QCOMPARE(lines.filter(u",test.fill,"_s).size(), 12'345);
+        QCOMPARE(lines.filter(u",data.export,"_s).size(), 0);
+        QCOMPARE(m_console->sql("select count(*) from tekil.audit_log where act = 'data.export'"), "1");
     }
 
     void cancellingLeavesNoFileButAnAuditEntry()
@@ -189,10 +190,11 @@ private Q_SLOTS:
 
     void aDisabledOperatorsExportIsRefusedAndAudited()
     {
+        const QTemporaryDir folder;
+        open(u"payments"_s, u"support1"_s)->header().exportButton->click();
         m_console->sql("update tekil.operator set disabled = true where login = 'support1'");
-        QCOMPARE(m_console->sql("set session authorization support1;"
-                                "select console.record_export('list payments', 'csv', '{}', 1) ->> 'outcome'"),
-                 "refused");
+        QVERIFY(resultOf(saveAs(folder.filePath(u"a.csv"_s))).contains(u"permission"));
+        QVERIFY(QDir(folder.path()).isEmpty());
         QCOMPARE(m_console->sql("select facts ->> 'code' from tekil.audit_log where act = 'data.export'"),
                  "operator_disabled");
     }
