@@ -1079,6 +1079,10 @@
         <source>Add %1 to account %2.</source>
         <translation>%2 numaralı hesaba %1 yüklenecek.</translation>
     </message>
+    <message>
+        <source>adding %1 to account %2</source>
+        <translation>%2 numaralı hesaba %1 yükleme</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>

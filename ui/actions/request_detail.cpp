@@ -495,6 +495,8 @@ void RequestDetail::showEffect()
     m_warnings->setVisible(!warnings.isEmpty());
     m_changes->setSteps(view.steps);
     m_changes->setRows(view.changes);
+    m_changes->setVisible(!view.changes.isEmpty());
+    m_changesTitle->setVisible(!view.changes.isEmpty());
     m_postings->setPostings(view.postings, view.sums, view.balanced);
     m_postings->setVisible(!view.postings.isEmpty());
     const Tense tense = tenseOf(m_record->head.state);

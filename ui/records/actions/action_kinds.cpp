@@ -218,7 +218,9 @@ ActionText changeAccount(const ActionFacts& f)
 
 ActionText fundAccount(const ActionFacts& f)
 {
-    return {.name = Text::tr("Funding"), .effect = Text::tr("Add %1 to account %2.").arg(f.money, f.objectId)};
+    return {.name = Text::tr("Funding"),
+            .effect = Text::tr("Add %1 to account %2.").arg(f.money, f.objectId),
+            .summary = Text::tr("adding %1 to account %2").arg(f.money, f.objectId)};
 }
 
 } // namespace
