@@ -1,6 +1,7 @@
 # One library a folder; tekil_core is all that the engine's programs link.
 # No precompiled header here: with one, GCC 12 reports false overflows inside std::string.
 tekil_room(tekil_base core/base OpenSSL::Crypto Boost::json)
+target_link_libraries(tekil_base PRIVATE PkgConfig::SODIUM)
 tekil_room(tekil_process core/process tekil_base)
 tekil_room(tekil_db core/db tekil_base PostgreSQL::PostgreSQL spdlog::spdlog)
 tekil_embed_sql(tekil_db schema)

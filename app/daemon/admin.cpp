@@ -8,6 +8,7 @@
 #include "core/ledger/accounts.h"
 #include "core/payments/merchant_store.h"
 #include "core/people/operators.h"
+#include "core/providers/adapters.h"
 #include "core/providers/provider_store.h"
 #include "core/reconciliation/profile_store.h"
 
@@ -63,6 +64,47 @@ int changeOperator(const TargetOptions& target, const std::string& login, people
         return Done{text, role ? login + " is " + *role + " now" : login + " is " + name + "d", text};
     };
     return audited(target, "operator." + name, "operator " + login, json, run);
+}
+
+// Fills in what the provider's kind implies, and refuses what contradicts it.
+Result<AdminOptions> withKindDefaults(AdminOptions options)
+{
+    const providers::Adapter* adapter = providers::findAdapter(options.providerKind);
+    const providers::Kind& kind = adapter ? adapter->kind() : providers::kInternal;
+    const auto wrong = [&options](const std::string& what) {
+        return Error{ErrorCode::InvalidArgument, what + " with --kind " + options.providerKind};
+    };
+    if (!adapter && !options.url.empty())
+        return wrong("--url cannot be used");
+    if (!kind.capability.empty()) {
+        if (!options.capability.empty() && options.capability.size() != kind.capability.size())
+            return wrong("--capability is " + std::string(kind.capability));
+        if (options.notFoundFinal)
+            return wrong("--not-found-final cannot be used");
+        options.capability = kind.capability;
+    }
+    if (options.url.empty())
+        options.url = kind.defaultUrl;
+    if (options.timeout.empty())
+        options.timeout = std::to_string(kind.timeout / std::chrono::seconds(1)) + "s";
+    if (adapter && options.url.empty())
+        return wrong("--url is required");
+    if (options.capability.empty())
+        return wrong("--capability is required");
+    if (kind.needsSecret && options.access.secretFile.empty())
+        return wrong("--secret-file is required");
+    return options;
+}
+
+Result<void> setAccess(db::Connection& owner, const TargetOptions& target, const AdminOptions& options)
+{
+    if (options.access.isEmpty())
+        return {};
+    setup::Change change{"change_provider", options.name, R"({"change":"set","sameAccount":true})"};
+    if (auto added = options.access.addTo(change, owner, target); !added)
+        return added;
+    const auto applied = applyChange(owner, change);
+    return applied ? Result<void>() : applied.error();
 }
 
 } // namespace
@@ -176,9 +218,13 @@ int closeAccount(const TargetOptions& target, const AdminOptions& options, bool 
     });
 }
 
-int addProvider(const TargetOptions& target, const AdminOptions& options, bool json)
+int addProvider(const TargetOptions& target, const AdminOptions& given, bool json)
 {
-    providers::NewProvider provider{.name = options.name, .url = options.url};
+    const auto complete = withKindDefaults(given);
+    if (!complete)
+        return usage(complete.error().detail);
+    const AdminOptions& options = *complete;
+    providers::NewProvider provider{.name = options.name, .url = options.url, .kind = options.providerKind};
     provider.canIdempotent = options.capability.find("idempotent") != std::string::npos;
     provider.canInquiry = options.capability.find("inquiry") != std::string::npos;
     provider.notFoundFinal = options.notFoundFinal;
@@ -197,14 +243,17 @@ int addProvider(const TargetOptions& target, const AdminOptions& options, bool j
     }
     return audited(
         target, "provider.add", "provider " + options.name, json, [&](db::Connection& connection) -> Result<Done> {
-            const auto id = providers::addProvider(connection, provider);
+            const auto registered = providers::registerKinds(connection);
+            const auto id = registered ? providers::addProvider(connection, provider) : registered.error();
             if (!id)
                 return id.error();
+            if (const auto set = setAccess(connection, target, options); !set)
+                return set.error();
             JsonWriter facts;
             facts.number("providerId", *id).member("url", options.url);
             facts.member("capability", options.capability).member("timeout", options.timeout);
             facts.member("keyWindow", options.keyWindow).member("inquiryGrace", options.inquiryGrace);
-            facts.boolean("notFoundFinal", options.notFoundFinal);
+            facts.boolean("notFoundFinal", options.notFoundFinal).member("kind", options.providerKind);
             return Done{JsonWriter().number("providerId", *id).take(), "added provider " + options.name, facts.take()};
         });
 }

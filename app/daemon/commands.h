@@ -1,6 +1,7 @@
 // The commands of tekild. Each returns the exit code: 0 done, 1 failed with one clear line on stderr.
 #pragma once
 
+#include "app/daemon/provider_access.h"
 #include "app/daemon/target.h"
 
 #include <chrono>
@@ -65,7 +66,7 @@ struct WebhookOptions {
 struct AdminOptions {
     std::string name, currency, owner, kind = "customer", amount, id, url, capability, provider, login, role,
                                        passwordFile;
-    std::string timeout = "5s", keyWindow = "24h", inquiryGrace = "30s";
+    std::string timeout, keyWindow = "24h", inquiryGrace = "30s";
     std::optional<std::string> limit;
     std::optional<std::int64_t> rate;
     std::string mode = "plain";
@@ -76,6 +77,8 @@ struct AdminOptions {
     bool existing = false; // the operator's login
     std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files
     WebhookOptions webhook;
+    std::string providerKind = "generic";
+    ProviderAccess access;
 };
 
 int openAccount(const TargetOptions& target, const AdminOptions& options, bool json);

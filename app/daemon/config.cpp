@@ -136,6 +136,8 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
             fits = readText(node, run.tlsKey, given("--tls-key"));
         else if (name == "audit_key")
             fits = readText(node, run.auditKey, false);
+        else if (name == "secrets_key_file")
+            fits = readText(node, target.secretsKeyFile, !target.secretsKeyFile.empty());
         else if (name == "broker")
             fits = readText(node, run.broker, given("--broker"));
         else if (name == "cache")

@@ -4,6 +4,7 @@
 #include "app/daemon/setup_commands.h"
 #include "core/base/json.h"
 #include "core/engine/roles.h"
+#include "core/providers/adapters.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/pattern_formatter.h>
@@ -277,18 +278,25 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     CLI::App* provider = admin.add_subcommand("provider", "Payment providers.")->require_subcommand(1);
     CLI::App* addP = provider->add_subcommand("add", "Adds a provider.");
     addP->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
-    addP->add_option("--url", o.url, "The base URL; use https:// in production")->required();
+    addP->add_option("--url", o.url,
+                     "The base URL; use https:// in production. Stripe and iyzico default to their live API");
+    std::vector<std::string> kinds;
+    for (const providers::Kind& kind : providers::kinds())
+        kinds.emplace_back(kind.name);
+    addP->add_option("--kind", o.providerKind, "The provider's protocol; internal spends wallets and makes no call")
+        ->check(CLI::IsMember(kinds))
+        ->capture_default_str();
     addP->add_option("--capability", o.capability,
-                     "Whether the provider supports idempotency keys and status inquiries")
-        ->required()
+                     "Whether a generic provider supports idempotency keys and status inquiries")
         ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"}));
-    addP->add_option("--timeout", o.timeout, "How long to wait for a response")->capture_default_str();
+    addP->add_option("--timeout", o.timeout, "How long to wait for a response; 5s, or 30s for Stripe and iyzico");
     addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")
         ->capture_default_str();
     addP->add_option("--inquiry-grace", o.inquiryGrace, "How long a charge may take to appear in status inquiries")
         ->capture_default_str();
     addP->add_flag("--not-found-final", o.notFoundFinal,
                    "\"Not found\" after that time proves that nothing was charged");
+    o.access.addOptions(*addP);
     choose(addP, daemon::addProvider, options, chosen);
 
     CLI::App* settlement = provider->add_subcommand("settlement",
@@ -380,6 +388,9 @@ int main(int argc, char** argv)
     app.add_option("--dsn", options.target.dsn, "A database server instead: a libpq connection string or service=NAME")
         ->type_name("CONNINFO")
         ->excludes(workspace);
+    app.add_option("--secrets-key-file", options.target.secretsKeyFile,
+                   "The key that provider secrets are encrypted with; a workspace has its own")
+        ->type_name("FILE");
     app.add_flag("--json", options.json, "Prints results as JSON");
     app.add_flag("--log-json", options.logJson, "Logs JSON lines");
     addRun(app, options, chosen);

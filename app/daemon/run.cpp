@@ -146,6 +146,10 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
         starting.cache = *redis;
     if (const auto found = findAudit(*target, options, starting); !found)
         return fail(found.error());
+    const auto secretsKey = secretsKeyOf(targetOptions);
+    if (!secretsKey)
+        return fail(secretsKey.error());
+    starting.secretsKey = *secretsKey;
     auto engine = engine::Engine::start(std::move(starting));
     if (!engine)
         return engine.error().code == ErrorCode::InvalidArgument ? usage(engine.error().detail) : fail(engine.error());

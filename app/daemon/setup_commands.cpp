@@ -82,6 +82,10 @@ public:
         return added.option;
     }
 
+    // Adds the options of a provider's credentials, proxy and rate limits.
+    void addAccess() { m_access.addOptions(*m_command); }
+    void sealsEventSecret() { m_complete = sealEventSecret; }
+
     void finish(Prepare prepare = {})
     {
         m_prepare = std::move(prepare);
@@ -112,13 +116,13 @@ private:
             fields.raw(one.name, *value);
             hasField = true;
         }
-        if (m_change == "set" && !hasField)
+        if (m_change == "set" && !hasField && m_access.isEmpty())
             return usage("name at least one setting to change; see --help");
         setup::Change change{"change_" + m_noun, m_name, fields.take()};
         const auto report = m_prepare ? m_prepare(change) : Report();
         if (!report)
             return fail(report.error());
-        return applyChange(m_context.target, change, [&](std::int64_t id) {
+        const auto print = [&](std::int64_t id) {
             JsonWriter json;
             json.member(m_noun == "operator" ? "login" : "name", m_name);
             if (id != 0)
@@ -128,7 +132,9 @@ private:
             const std::string updated = "updated " + m_noun + " " + m_name;
             return tell(m_context.json, json.take(),
                         report->member.empty() ? updated : report->text + ", shown only once: " + report->secret);
-        });
+        };
+        return applyChange(m_context.target, change, print,
+                           m_access.isEmpty() ? m_complete : std::bind_front(&ProviderAccess::addTo, &m_access));
     }
 
     CLI::App* m_command;
@@ -136,6 +142,8 @@ private:
     std::string m_noun, m_change, m_name;
     std::deque<Field> m_fields; // the parser keeps their addresses
     Prepare m_prepare;
+    ProviderAccess m_access;
+    CompleteChange m_complete;
 };
 
 using Report = ChangeCommand::Report;
@@ -199,6 +207,7 @@ void addEventSecretCommand(const Noun& provider, const std::string& name, const 
         ->required(needsFile)
         ->check(CLI::ExistingFile);
     command->field("--overlap", "overlapMs", Type::Duration, "How long the previous secret is still accepted", overlap);
+    command->sealsEventSecret();
     command->finish([file](setup::Change& change) -> Result<Report> {
         if (file->empty()) {
             change.secret = randomToken(kSecretBytes);
@@ -216,8 +225,10 @@ void addProviderCommands(const Noun& provider)
 {
     provider.addList();
     const auto set = provider.add("set", "set", "Changes the named settings of a provider. Engines need no restart.");
-    set->field("--url", "url", Type::Text, "The base URL. Open payments are not re-sent to it, unless --same-account");
-    set->field("--same-account", "sameAccount", Type::Flag, "The provider still knows every earlier request");
+    set->field("--url", "url", Type::Text, "The base URL");
+    set->field(
+        "--same-account", "sameAccount", Type::Flag,
+        "The new URL or credentials lead to the same provider account. Without this, open payments are never re-sent");
     set->field("--capability", "capability", Type::Text, "idempotent,inquiry or idempotent or inquiry or none");
     set->field("--timeout", "timeoutMs", Type::Duration, "How long to wait for a response, such as 5s");
     set->field("--key-window", "keyWindowMs", Type::Duration, "How long the provider keeps an idempotency key");
@@ -228,7 +239,13 @@ void addProviderCommands(const Noun& provider)
     set->field("--max-concurrency", "maxConcurrency", Type::Number, "Simultaneous calls per engine");
     set->field("--definite-refusals", "definiteRefusals", Type::Statuses,
                "HTTP statuses that prove that a first attempt charged nothing, such as 400,422; or none");
+    set->addAccess();
     set->finish();
+    const auto name = std::make_shared<std::string>();
+    CLI::App* test = provider.app->add_subcommand("test", "Tests the connection and the credentials. Moves no money.");
+    test->add_option("--name", *name, "The provider")->required();
+    test->callback(
+        [name, c = provider.context] { c.chosen = [name, c] { return testProvider(c.target, *name, c.json); }; });
     provider.add("disable", "disable", "Refuses new payments with 503. Refunds and inquiries continue.")->finish();
     provider.add("enable", "enable", "Accepts new payments again.")->finish();
     addEventSecretCommand(provider, "events", "Sets the secret that the provider signs its events with.", "0", true);

@@ -13,6 +13,8 @@ namespace {
 // "timeoutMs" is --timeout, "keyWindowMs" is --key-window.
 std::string optionOf(std::string field)
 {
+    if (field == "apiSecret")
+        return "--secret-file";
     if (field.ends_with("Ms") || field.ends_with("Id"))
         field.resize(field.size() - 2);
     std::string option = "--";
@@ -52,7 +54,7 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
          {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt"}},
-        {"provider", {"name", "disabled", "capability", "timeoutMs", "profile", "url"}},
+        {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
         {"limit", {"limitId", "value", "unit"}},
@@ -82,16 +84,23 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
 
 } // namespace
 
-int applyChange(const TargetOptions& target, const setup::Change& change,
-                const std::function<int(std::int64_t id)>& report)
+Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change)
+{
+    const auto outcome = setup::apply(owner, change, runBy());
+    if (!outcome)
+        return outcome.error();
+    if (outcome->code != "done" && outcome->code != "no_change")
+        return refusalOf(change, *outcome);
+    return outcome->id.value_or(0);
+}
+
+int applyChange(const TargetOptions& target, setup::Change change, const std::function<int(std::int64_t id)>& report,
+                const CompleteChange& complete)
 {
     return withOwner(target, [&](db::Connection& connection) {
-        const auto outcome = setup::apply(connection, change, runBy());
-        if (!outcome)
-            return fail(outcome.error());
-        if (outcome->code != "done" && outcome->code != "no_change")
-            return fail(refusalOf(change, *outcome));
-        return report(outcome->id.value_or(0));
+        const auto completed = complete ? complete(change, connection, target) : Result<void>();
+        const auto id = completed ? applyChange(connection, change) : completed.error();
+        return id ? report(*id) : fail(id.error());
     });
 }
 

@@ -10,8 +10,12 @@ namespace tekil::daemon {
 
 // Applies the change and calls `report` with the object's number, or prints the refusal. Returns the exit code.
 // A change that is already in effect succeeds, with the number 0.
-int applyChange(const TargetOptions& target, const setup::Change& change,
-                const std::function<int(std::int64_t id)>& report);
+// `complete` adds what needs the database, such as encrypted secrets.
+using CompleteChange = std::function<Result<void>(setup::Change&, db::Connection&, const TargetOptions&)>;
+int applyChange(const TargetOptions& target, setup::Change change, const std::function<int(std::int64_t id)>& report,
+                const CompleteChange& complete = {});
+// The same on an open connection. Returns the object's number.
+Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change);
 
 // The first line of a secret's file, without its line ending. Empty if no file is named.
 Result<std::string> firstLineOf(const std::string& file);

@@ -9,6 +9,15 @@ std::string workspaceDirectory(const TargetOptions& options)
     return options.workspace.empty() ? workspace::Workspace::defaultDirectory().string() : options.workspace;
 }
 
+Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options)
+{
+    if (options.secretsKeyFile.empty() && !options.dsn.empty())
+        return std::optional<SecretsKey>();
+    const auto key = options.secretsKeyFile.empty() ? workspace::openSecretsKey(workspaceDirectory(options))
+                                                    : workspace::readSecretsKey(options.secretsKeyFile);
+    return key ? Result<std::optional<SecretsKey>>(*key) : key.error();
+}
+
 Result<Target> Target::open(const TargetOptions& options, Missing missing)
 {
     Target target;

@@ -1,6 +1,7 @@
 // What a command works on: a local workspace, or a database named by its conninfo.
 #pragma once
 
+#include "core/workspace/secrets_key.h"
 #include "core/workspace/workspace.h"
 
 #include <cstdint>
@@ -12,6 +13,7 @@ namespace tekil::daemon {
 struct TargetOptions {
     std::string workspace; // a directory; empty: the default one
     std::string dsn;       // a conninfo; wins over no workspace
+    std::string secretsKeyFile = {};
 };
 
 class Target {
@@ -34,5 +36,7 @@ private:
 };
 
 std::string workspaceDirectory(const TargetOptions& options);
+// The named key, else the open workspace's own. Nothing for a server without one.
+Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options);
 
 } // namespace tekil::daemon

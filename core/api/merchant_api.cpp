@@ -1,5 +1,6 @@
 #include "core/api/merchant_api.h"
 
+#include "core/api/accounts.h"
 #include "core/api/cached_payments.h"
 #include "core/api/idempotency_key.h"
 #include "core/api/prefer.h"
@@ -24,48 +25,11 @@ using http::ProblemType;
 constexpr std::string_view kCollection = "/payments";
 constexpr std::string_view kDescription = "/openapi.json";
 
-// What a path names: /payments, /payments/{payment}, its refunds, or one of them.
-struct Target {
-    enum class Kind : std::uint8_t { None, Payments, Payment, Refunds, Refund };
-    Kind kind = Kind::None;
-    std::string payment = {};
-    std::string refund = {};
-};
-
-Target targetOf(std::string_view path)
+// The checks that come before a POST's body is read.
+Result<std::string> keyOfPost(const http::Request& request)
 {
-    if (path == kCollection)
-        return {Target::Kind::Payments};
-    if (!path.starts_with(kCollection) || path[kCollection.size()] != '/')
-        return {};
-    path.remove_prefix(kCollection.size() + 1);
-    const std::size_t end = path.find('/');
-    Target target{Target::Kind::Payment, std::string(path.substr(0, end))};
-    if (end == std::string_view::npos)
-        return target;
-    path.remove_prefix(end);
-    constexpr std::string_view kRefunds = "/refunds";
-    if (path == kRefunds) {
-        target.kind = Target::Kind::Refunds;
-        return target;
-    }
-    if (!path.starts_with("/refunds/") || path.find('/', kRefunds.size() + 1) != std::string_view::npos)
-        return {};
-    target.kind = Target::Kind::Refund;
-    target.refund = path.substr(kRefunds.size() + 1);
-    return target;
-}
-
-std::string_view allowedFor(Target::Kind kind)
-{
-    switch (kind) {
-    case Target::Kind::Payments: return "GET, HEAD, POST";
-    case Target::Kind::Refunds: return "POST";
-    case Target::Kind::None:
-    case Target::Kind::Payment:
-    case Target::Kind::Refund: return "GET, HEAD";
-    }
-    return "";
+    const auto json = http::checkJsonBody(request.headers);
+    return json ? readIdempotencyKey(request.headers.values("Idempotency-Key")) : json.error();
 }
 
 Result<std::string_view> readApiKey(const http::Headers& headers)
@@ -85,6 +49,8 @@ Result<std::string_view> readApiKey(const http::Headers& headers)
 
 std::string locationOf(const Answer& answer)
 {
+    if (answer.accountId != 0)
+        return "/accounts/" + std::to_string(answer.accountId);
     const std::string base = std::string(kCollection) + "/";
     return answer.paymentId.isNil() ? base + answer.operationId.text()
                                     : base + answer.paymentId.text() + "/refunds/" + answer.operationId.text();
@@ -146,6 +112,14 @@ http::Response responseOf(const Answer& answer)
     return http::problem(ProblemType::Internal, "");
 }
 
+std::string withRefunds(const PaymentView& view)
+{
+    std::string body = view.body;
+    if (view.refundedAmount)
+        body.insert(body.size() - 1, ",\"refundedAmount\":" + quoteJson(*view.refundedAmount));
+    return body;
+}
+
 http::Response methodNotAllowed(std::string_view allowed)
 {
     return http::problem(ProblemType::MethodNotAllowed, "allowed here: " + std::string(allowed),
@@ -193,8 +167,7 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
     }
     Target target = targetOf(request.path);
     if (target.kind == Target::Kind::None) {
-        refuse(exchange, Error{ErrorCode::NotFound, "the API has /payments, /payments/{operationId} and its /refunds; "
-                                                    "/openapi.json describes it"});
+        refuse(exchange, Error{ErrorCode::NotFound, "the API has /payments and /accounts; /openapi.json describes it"});
         return;
     }
     const std::string_view allowed = allowedFor(target.kind);
@@ -214,7 +187,7 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
         return;
     }
     const std::string apiKey(*key);
-    m_directory.find(apiKey, [this, isGet, target = std::move(target), request = std::move(request),
+    m_directory.find(apiKey, [this, target = std::move(target), request = std::move(request),
                               exchange](const Admitted& admitted) mutable {
         if (admitted.merchant)
             exchange.merchantId = admitted.merchant->id;
@@ -226,24 +199,79 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
                                               std::chrono::ceil<std::chrono::seconds>(admitted.wait).count()))));
         else if (!admitted.merchant)
             refuse(exchange, admitted.merchant.error());
-        else if (target.kind == Target::Kind::Refunds)
-            postRefund(request, exchange, *admitted.merchant, target.payment);
-        else if (target.kind == Target::Kind::Refund)
-            getRefund(exchange, *admitted.merchant, target.payment, target.refund);
-        else if (isGet)
-            get(request, exchange, *admitted.merchant);
         else
-            post(request, exchange, *admitted.merchant);
+            route(target, request, exchange, *admitted.merchant);
     });
+}
+
+void MerchantApi::route(const Target& target, const http::Request& request, const Exchange& exchange,
+                        const Merchant& merchant)
+{
+    const bool isPost = request.method == "POST";
+    const auto list = [&](auto* read) {
+        respondWith(exchange, [read, id = merchant.id, target, query = request.query](db::Connection& connection) {
+            return read(connection, id, target.id, query);
+        });
+    };
+    switch (target.kind) {
+    case Target::Kind::None:
+    case Target::Kind::Payments:
+    case Target::Kind::Payment: return isPost ? post(request, exchange, merchant) : get(request, exchange, merchant);
+    case Target::Kind::Refunds: return isPost ? postRefund(request, exchange, merchant, target.id) : list(listRefunds);
+    case Target::Kind::Refund: return getRefund(exchange, merchant, target.id, target.refund);
+    case Target::Kind::Accounts: return postAccount(request, exchange, merchant);
+    case Target::Kind::Entries: return list(listEntries);
+    case Target::Kind::Account:
+        return respondWith(exchange, [id = merchant.id, target](db::Connection& connection) {
+            return readAccount(connection, id, target.id);
+        });
+    }
+}
+
+void MerchantApi::runOnLookups(const Exchange& exchange, std::function<Result<void>(db::Connection&)> run)
+{
+    const auto failed = [this, exchange](const Error& error) { refuse(exchange, error); };
+    if (!m_pipeline.pushLookUp({std::move(run), failed}))
+        failed(Error{ErrorCode::Overloaded, "too many requests are queued; retry later"});
+}
+
+void MerchantApi::respondWith(const Exchange& exchange, std::function<Result<std::string>(db::Connection&)> read)
+{
+    runOnLookups(exchange, [this, exchange, read = std::move(read)](db::Connection& connection) -> Result<void> {
+        auto body = read(connection);
+        if (!body)
+            return body.error();
+        reply(exchange, http::jsonResponse(200, *std::move(body)));
+        return {};
+    });
+}
+
+void MerchantApi::postAccount(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
+{
+    const auto key = keyOfPost(request);
+    const auto account = key ? readAccountRequest(request.body) : key.error();
+    if (!account) {
+        refuse(exchange, account.error());
+        return;
+    }
+    if (m_pipeline.halted()) {
+        refuse(exchange, {ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
+        return;
+    }
+    runOnLookups(exchange,
+                 [this, exchange, merchant, key = *key, account = *account,
+                  id = Uuid::next()](db::Connection& connection) -> Result<void> {
+                     const auto answer = openWallet(connection, merchant.id, key, id, account, m_pipeline.instance());
+                     if (!answer)
+                         return answer.error();
+                     reply(exchange, responseOf(*answer));
+                     return {};
+                 });
 }
 
 void MerchantApi::post(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
-    if (const auto json = http::checkJsonBody(request.headers); !json) {
-        refuse(exchange, json.error());
-        return;
-    }
-    auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
+    auto key = keyOfPost(request);
     if (!key) {
         refuse(exchange, key.error());
         return;
@@ -270,11 +298,7 @@ void MerchantApi::post(const http::Request& request, const Exchange& exchange, c
 void MerchantApi::postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                              std::string_view payment)
 {
-    if (const auto json = http::checkJsonBody(request.headers); !json) {
-        refuse(exchange, json.error());
-        return;
-    }
-    auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
+    auto key = keyOfPost(request);
     if (!key) {
         refuse(exchange, key.error());
         return;
@@ -350,7 +374,7 @@ void MerchantApi::get(const http::Request& request, const Exchange& exchange, co
         else if (!*view)
             refuse(exchange, nothing);
         else
-            reply(exchange, http::jsonResponse(200, (*view)->body));
+            reply(exchange, http::jsonResponse(200, withRefunds(**view)));
     };
     m_pipeline.lookUp(std::move(query));
 }

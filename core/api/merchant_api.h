@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/api/merchant_directory.h"
+#include "core/api/target.h"
 #include "core/http/server.h"
 #include "core/refunds/refund_door.h"
 
@@ -43,6 +44,11 @@ private:
 
     void reply(const Exchange& exchange, http::Response response);
     void refuse(const Exchange& exchange, const Error& error);
+    void route(const Target& target, const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    void postAccount(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
+    // Responds with the JSON that `read` returns.
+    void respondWith(const Exchange& exchange, std::function<Result<std::string>(db::Connection&)> read);
+    void runOnLookups(const Exchange& exchange, std::function<Result<void>(db::Connection&)> run);
     void post(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     void get(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     void postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,

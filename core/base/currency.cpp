@@ -38,6 +38,15 @@ Result<Currency> Currency::fromCode(std::string_view code)
     return *found;
 }
 
+std::string upperCaseCode(std::string_view code)
+{
+    std::string upper(code);
+    for (char& letter : upper)
+        if (letter >= 'a' && letter <= 'z')
+            letter = static_cast<char>(letter - 'a' + 'A');
+    return upper;
+}
+
 std::span<const Currency> allCurrencies()
 {
     return kCurrencies;

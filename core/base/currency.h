@@ -27,6 +27,9 @@ private:
     int m_exponent;
 };
 
+// A code with its ASCII letters in upper case, whatever the locale.
+std::string upperCaseCode(std::string_view code);
+
 // Every currency Tekil knows, ordered by code; sql/migrations seeds the same rows, and a test holds the two equal.
 // Source: ISO 4217 list one, funds codes and metals (exponent "N.A.") left out.
 std::span<const Currency> allCurrencies();

@@ -35,12 +35,27 @@ bool sameInConstantTime(std::string_view a, std::string_view b)
     return a.size() == b.size() && CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0;
 }
 
+std::string base64(std::string_view bytes)
+{
+    std::string text(((bytes.size() + 2) / 3 * 4) + 1, '\0');
+    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
+                    static_cast<int>(bytes.size()));
+    text.pop_back();
+    return text;
+}
+
 std::string hex(const Sha256& digest)
+{
+    return hex(std::string_view(reinterpret_cast<const char*>(digest.data()), digest.size()));
+}
+
+std::string hex(std::string_view bytes)
 {
     static constexpr char kHex[] = "0123456789abcdef";
     std::string out;
-    out.reserve(digest.size() * 2);
-    for (const std::uint8_t byte : digest) {
+    out.reserve(bytes.size() * 2);
+    for (const char c : bytes) {
+        const auto byte = static_cast<std::uint8_t>(c);
         out += kHex[byte >> 4];
         out += kHex[byte & 0x0F];
     }

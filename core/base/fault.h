@@ -56,6 +56,8 @@ enum class Point : std::uint8_t {
     ConsumeBefore,
     ConsumeAfter, // the inbox row and the lease are committed; the message is not yet acknowledged
     WebhookRecordBefore,
+    PrepareAfter, // the provider has prepared a charge; its id is not yet committed
+    CancelAfter,
 };
 using enum Point;
 
@@ -107,7 +109,9 @@ inline constexpr std::array kPoints{Named{ClaimBefore, "claim.before", true},
                                     Named{RelayCommitAfter, "relay.commit.after", true},
                                     Named{ConsumeBefore, "consume.before", true},
                                     Named{ConsumeAfter, "consume.after", true},
-                                    Named{WebhookRecordBefore, "webhook.record.before", true}};
+                                    Named{WebhookRecordBefore, "webhook.record.before", true},
+                                    Named{PrepareAfter, "prepare.after", true},
+                                    Named{CancelAfter, "cancel.after", true}};
 
 constexpr bool isInOrder()
 {

@@ -214,6 +214,19 @@ const JsonValue* JsonValue::find(std::string_view name) const
     return nullptr;
 }
 
+const JsonValue& JsonValue::at(std::string_view name) const
+{
+    static const JsonValue none;
+    const JsonValue* member = find(name);
+    return member ? *member : none;
+}
+
+std::string_view JsonValue::textOf(std::string_view name) const
+{
+    const JsonValue& member = at(name);
+    return member.isString() || member.isNumber() ? std::string_view(member.text) : std::string_view();
+}
+
 Result<JsonValue> parseJson(std::string_view bytes)
 {
     if (bytes.find_first_not_of(" \t\r\n") == std::string_view::npos)

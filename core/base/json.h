@@ -25,6 +25,11 @@ struct JsonValue {
     // The member of that name, or nullptr. Names are compared byte for byte.
     const JsonValue* find(std::string_view name) const;
 
+    // A member's text if it is a string or a number, else empty.
+    std::string_view textOf(std::string_view name) const;
+    // A member, or a null value without members.
+    const JsonValue& at(std::string_view name) const;
+
     bool isNull() const { return kind == Kind::Null; }
     bool isBool() const { return kind == Kind::Bool; }
     bool isNumber() const { return kind == Kind::Number; }

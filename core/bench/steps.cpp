@@ -135,15 +135,32 @@ std::string stepsScript(const std::string& instance)
     const std::string timeSorted
         = "array[(lpad(to_hex((extract(epoch from clock_timestamp()) * 1000)::bigint), 12, '0') "
           "|| '7' || substr(replace(gen_random_uuid()::text, '-', ''), 14))::uuid]";
-    script += bound(sql::payments::claim,
-                    {"array[:merchant]", "array[gen_random_uuid()::text]", timeSorted,
-                     "array[sha256(int8send(:invoice::bigint))]", "array[:payer]", "array[:provider_name]",
-                     "array[null]", "array['sale']", "array[:invoice::bigint::text]", "array[true]", "array[:amount]",
-                     "array['TRY']", "array[null]", "1", self, "'" + std::string(kLease) + "'", "'{}'"})
+    script += bound(sql::payments::claim, {"array[:merchant]",
+                                           "array[gen_random_uuid()::text]",
+                                           timeSorted,
+                                           "array[sha256(int8send(:invoice::bigint))]",
+                                           "array[:payer]",
+                                           "array[:provider_name]",
+                                           "array[null]",
+                                           "array['sale']",
+                                           "array[:invoice::bigint::text]",
+                                           "array[true]",
+                                           "array[:amount]",
+                                           "array['TRY']",
+                                           "array[null]",
+                                           "1",
+                                           self,
+                                           "'" + std::string(kLease) + "'",
+                                           "'{}'",
+                                           "'{}'",
+                                           "'{}'",
+                                           "'{}'",
+                                           "array['stripe,iyzico']"})
               + "\n\\gset\n";
     script += bound(sql::payments::accept, {id, "array[1]", self}) + ";\n";
-    script += bound(sql::payments::openAttempts, {id, "array[1]", "array[" + charge + " || '}']", self,
-                                                  "'" + std::string(kLease) + "'", "'" + std::string(kMargin) + "'"})
+    script += bound(sql::payments::openAttempts,
+                    {id, "array[1]", "array[" + charge + " || '}']", self, "'" + std::string(kLease) + "'",
+                     "'" + std::string(kMargin) + "'", "array[1]", "array[null]"})
               + ";\n";
     script += bound(sql::payments::finish,
                     {id, "array[1]", "array[1]", "array['captured']", "array['" + std::string(kReference) + "']",

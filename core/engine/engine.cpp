@@ -14,6 +14,8 @@
 #include "core/http/server.h"
 #include "core/messages/brokers.h"
 #include "core/metrics/sampler.h"
+#include "core/providers/provider_store.h"
+#include "core/providers/secret_store.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
 #include "core/refunds/refund_worker.h"
@@ -65,13 +67,13 @@ std::string hostName()
 struct Engine::Impl {
     Impl(EngineOptions given, audit::Sealer sealer, std::unique_ptr<messages::Broker> opened)
         : options(std::move(given)), broker(std::move(opened)),
-          loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop),
+          loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop, options.secretsKey),
           restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
           refunds(loop, pipeline, refundJournal, options.dsn, instance, options.niceness), api(pipeline, refunds),
           refundWorker(
               loop, pipeline, providers, refundJournal,
               {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
-          events(options.dsn, instance, options.niceness),
+          events(options.dsn, instance, options.niceness, options.secretsKey),
           lostCommits(
               pipeline, restores,
               {.remembered = [this] { return refundJournal.ids(); },
@@ -82,7 +84,7 @@ struct Engine::Impl {
                                         .niceness = options.niceness,
                                         .monitorsDatabase = has("metrics") || has("reconcile")}),
           roleTasks(makeRoleTasks(
-              {options, instance, pipeline, refundWorker.task(), events.task(), *broker, relayPausedUntil}))
+              {options, instance, pipeline, refundWorker.task(), events.task(), *broker, relayPausedUntil, providers}))
     {
         restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
             return lostCommits.findMissing(connection, intactAt);
@@ -108,6 +110,7 @@ struct Engine::Impl {
     {
         return pipeline.databaseUp() && bootTime() - std::chrono::nanoseconds(heardAt) < kHeartbeatLimit;
     }
+    Result<void> loadProviders();
     Result<void> listen();
     Result<void> listenToMerchants();
     Result<void> registerInstance(db::Connection& connection);
@@ -163,6 +166,20 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
     made.admission.burst = options.queueTarget * 2;
     made.admission.longest = options.queueTarget * 4;
     return made;
+}
+
+// Before the first request, so that a provider with unreadable credentials is refused before any claim.
+Result<void> Engine::Impl::loadProviders()
+{
+    auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
+    if (!connection)
+        return connection.error();
+    if (auto added = providers::registerKinds(*connection); !added)
+        return added;
+    if (options.secretsKey)
+        if (auto adopted = providers::adoptSecretsKey(*connection, *options.secretsKey); !adopted)
+            return adopted;
+    return providers.refresh(*connection);
 }
 
 Result<void> Engine::Impl::listen()
@@ -415,7 +432,8 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     if (!sealer)
         return sealer.error();
     auto impl = std::make_unique<Impl>(std::move(options), *std::move(sealer), *std::move(broker));
-    if (const auto listening = impl->listen(); !listening) {
+    const auto loaded = impl->loadProviders();
+    if (const auto listening = loaded ? impl->listen() : loaded; !listening) {
         impl->drain(0ms);
         return listening.error();
     }

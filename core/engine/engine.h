@@ -3,6 +3,7 @@
 
 #include "core/audit/files.h"
 #include "core/base/result.h"
+#include "core/base/sealed_box.h"
 #include "core/base/uuid.h"
 #include "core/cache/redis_address.h"
 #include "core/http/tls.h"
@@ -33,6 +34,7 @@ struct EngineOptions {
     std::string broker = "postgres";                // or RabbitMQ's URL
     bool queuesPayments = false;                    // a worker sends the payments that this engine accepts
     std::optional<cache::RedisAddress> cache = {};  // of final responses; only the api role uses it
+    std::optional<SecretsKey> secretsKey = {}; // without it, a provider with credentials gets no payments
 };
 
 struct EngineCounts {

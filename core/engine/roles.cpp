@@ -2,6 +2,7 @@
 
 #include "core/actions/executor.h"
 #include "core/base/clock.h"
+#include "core/engine/connection_tests.h"
 #include "core/engine/reconciler.h"
 #include "core/engine/settlement_folders.h"
 #include "core/engine/settlement_jobs.h"
@@ -104,6 +105,7 @@ void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
     const actions::Executor executor(context.instance, [context] { context.refundPoll.wake(); });
     tasks.add(
         every(500ms, "actions", context, unlessHalted(context, std::bind_front(&actions::Executor::step, executor))));
+    tasks.add(std::make_unique<ConnectionTests>(context.providers, context.pipeline.chores()));
 }
 
 void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)

@@ -14,6 +14,10 @@ namespace tekil::payments {
 class Pipeline;
 } // namespace tekil::payments
 
+namespace tekil::providers {
+class ProviderRegistry;
+} // namespace tekil::providers
+
 namespace tekil::engine {
 
 inline constexpr int kBackgroundNiceness = 5; // added for work that must yield to payments
@@ -27,6 +31,7 @@ struct RoleContext {
     jobs::PeriodicTask& eventPoll;
     const messages::Broker& broker;
     const std::atomic<std::chrono::nanoseconds>& relayPausedUntil; // bootTime()
+    providers::ProviderRegistry& providers;
 };
 
 std::vector<std::string> roleNames(); // all that --roles accepts

@@ -2,7 +2,9 @@
 #include "core/http/client.h"
 
 #include "core/base/clock.h"
+#include "core/base/digest.h"
 #include "core/base/fault.h"
+#include "core/http/client_tls.h"
 #include "core/http/wire.h"
 
 #include <boost/asio/connect.hpp>
@@ -10,6 +12,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/read_until.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/strand.hpp>
@@ -168,6 +171,7 @@ struct ClientState : std::enable_shared_from_this<ClientState> {
     asio::io_context& context;
     const ClientOptions options;
     const BaseUrl url;
+    std::optional<BaseUrl> proxy;
     std::optional<asio::ssl::context> tls;
 
     std::mutex mutex;
@@ -186,6 +190,8 @@ struct ClientConnection : std::enable_shared_from_this<ClientConnection> {
 
     void connect(OnLease onLease);
     void connectTo(const std::vector<tcp::endpoint>& endpoints);
+    void openTunnel();
+    void readTunnelResponse();
     void handshake();
     void connected();
     void failConnect(const std::string& why);
@@ -225,6 +231,7 @@ struct ClientConnection : std::enable_shared_from_this<ClientConnection> {
     Phase phase = Phase::New;
     bool wasUsed = false;
     bool headOnly = false;
+    bool movesMoney = false; // it has a send deadline
     bool timedOut = false;
     bool isIdle = false; // in the pool, waiting for its age
     std::optional<Clock::time_point> deadline;
@@ -340,10 +347,11 @@ void ClientConnection::connect(OnLease callback)
     phase = Phase::Connecting;
     startTimer(state->options.connectTimeout);
     SystemError ec;
-    const auto address = asio::ip::make_address(state->url.host, ec);
+    const BaseUrl& peer = state->proxy ? *state->proxy : state->url;
+    const auto address = asio::ip::make_address(peer.host, ec);
     if (!ec) {
         std::uint16_t port = 0;
-        std::from_chars(state->url.port.data(), state->url.port.data() + state->url.port.size(), port);
+        std::from_chars(peer.port.data(), peer.port.data() + peer.port.size(), port);
         return connectTo({tcp::endpoint(address, port)});
     }
     auto onFound = [self = shared_from_this()](const SystemError& failed, const tcp::resolver::results_type& found) {
@@ -356,7 +364,7 @@ void ClientConnection::connect(OnLease callback)
             endpoints.push_back(entry.endpoint());
         self->connectTo(endpoints);
     };
-    resolver.async_resolve(state->url.host, state->url.port, std::move(onFound));
+    resolver.async_resolve(peer.host, peer.port, std::move(onFound));
 }
 
 void ClientConnection::connectTo(const std::vector<tcp::endpoint>& endpoints)
@@ -368,15 +376,54 @@ void ClientConnection::connectTo(const std::vector<tcp::endpoint>& endpoints)
             return self->failConnect("could not connect: " + ec.message());
         SystemError ignored;
         self->socket.set_option(tcp::no_delay(true), ignored);
-        if (self->state->tls)
+        if (self->state->proxy)
+            self->openTunnel();
+        else
+            self->handshake();
+    });
+}
+
+// The tunnel is open before the attempt is committed, so a proxy's failure never makes a payment Unknown.
+void ClientConnection::openTunnel()
+{
+    const BaseUrl& url = state->url;
+    const std::string target = (url.hostHeader.starts_with('[') ? "[" + url.host + "]" : url.host) + ":" + url.port;
+    const std::string& login = state->options.proxyLogin;
+    out = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n"
+          + (login.empty() ? "" : "Proxy-Authorization: Basic " + base64(login) + "\r\n") + "\r\n";
+    asio::async_write(socket, asio::buffer(out), [self = shared_from_this()](const SystemError& ec, std::size_t) {
+        if (self->phase != Phase::Connecting)
+            return;
+        if (ec)
+            self->failConnect("connection lost: " + ec.message());
+        else
+            self->readTunnelResponse();
+    });
+}
+
+void ClientConnection::readTunnelResponse()
+{
+    auto onHead = [self = shared_from_this()](const SystemError& ec, std::size_t) {
+        if (self->phase != Phase::Connecting)
+            return;
+        const std::string head = std::exchange(self->pending, {});
+        constexpr std::size_t kStatusAt = std::string_view("HTTP/1.1 ").size();
+        int status = 0;
+        if (!ec && head.starts_with("HTTP/1.") && head.size() > kStatusAt)
+            std::from_chars(head.data() + kStatusAt, head.data() + head.size(), status);
+        if (status / 100 == 2)
             self->handshake();
         else
-            self->connected();
-    });
+            self->failConnect(status == 0 ? "no valid response to CONNECT"
+                                          : "CONNECT was refused with HTTP " + std::to_string(status));
+    };
+    asio::async_read_until(socket, asio::dynamic_buffer(pending, kAnswerHeaderBytes), "\r\n\r\n", std::move(onHead));
 }
 
 void ClientConnection::handshake()
 {
+    if (!state->tls)
+        return connected();
     tlsStream.emplace(socket, *state->tls);
     SystemError numeric;
     asio::ip::make_address(state->url.host, numeric);
@@ -409,7 +456,8 @@ void ClientConnection::connected()
 void ClientConnection::failConnect(const std::string& why)
 {
     const OnLease callback = std::exchange(onLease, nullptr);
-    const std::string& host = state->url.hostHeader;
+    const std::string host = state->url.hostHeader
+                             + (state->proxy ? " through the proxy " + state->proxy->hostHeader : "");
     close();
     state->release(nullptr);
     callback(Error{ErrorCode::NotSent, host + ": " + why});
@@ -442,7 +490,8 @@ void ClientConnection::send(std::string bytes, bool head, std::chrono::nanosecon
     phase = Phase::Sending;
     if (bootTime() >= sendBefore) // the last thing before the first byte
         return finishUnsent("the send deadline has passed", true);
-    if (sendBefore != kNoSendDeadline)
+    movesMoney = sendBefore != kNoSendDeadline;
+    if (movesMoney)
         fault::at(fault::SendChecked);
     withStream([&](auto& stream) {
         asio::async_write(
@@ -470,7 +519,7 @@ void ClientConnection::giveBack()
 
 void ClientConnection::written(const SystemError& ec, std::size_t size)
 {
-    if (!ec && !timedOut && out.starts_with("POST") && fault::at(fault::SendAfter))
+    if (!ec && !timedOut && movesMoney && fault::at(fault::SendAfter))
         return finish(NoAnswer{"injected fault: connection lost"}, false);
     if (!ec && !timedOut)
         return read();
@@ -681,10 +730,21 @@ Result<std::unique_ptr<Client>> Client::create(Loop& loop, ClientOptions options
     if (state->url.tls) {
         SystemError ec;
         state->tls.emplace(asio::ssl::context::tls_client);
-        state->tls->set_default_verify_paths(ec);
+        if (state->options.ca.empty())
+            state->tls->set_default_verify_paths(ec);
         if (ec)
             return Error{ErrorCode::IoFailed, "cannot read the system's certificates: " + ec.message()};
         SSL_CTX_set_min_proto_version(state->tls->native_handle(), TLS1_2_VERSION);
+        for (const auto& [pem, use] : {std::pair(&state->options.ca, &trustCa),
+                                       std::pair(&state->options.clientCertificate, &useClientCertificate)})
+            if (const auto used = pem->empty() ? Result<void>() : use(state->tls->native_handle(), *pem); !used)
+                return used.error();
+    }
+    if (!state->options.proxy.empty()) {
+        auto proxy = parseBaseUrl(state->options.proxy);
+        if (!proxy || proxy->tls)
+            return Error{ErrorCode::InvalidArgument, "proxy: use http://host:port"};
+        state->proxy = *std::move(proxy);
     }
     return std::unique_ptr<Client>(new Client(std::move(state)));
 }

@@ -48,6 +48,10 @@ struct ClientOptions {
     std::size_t maxConnections = 64;                 // slots: leases at a time
     std::size_t maxWaiting = 10'000;                 // acquire() calls in the queue; Overloaded beyond
     std::size_t maxAnswerBytes = 256 * 1024;         // a longer body is no answer
+    std::string ca = {}; // PEM; if set, it is trusted instead of the system's store
+    std::string clientCertificate = {}; // PEM: the certificate, its chain and its key
+    std::string proxy = {}; // "http://host:port"; every connection is tunnelled through it with CONNECT
+    std::string proxyLogin = {}; // "user:password"
 };
 
 // InvalidArgument. The message never repeats the URL, which may hold a secret.

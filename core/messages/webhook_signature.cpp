@@ -3,24 +3,11 @@
 #include "core/base/check.h"
 #include "core/base/digest.h"
 
-#include <openssl/evp.h>
 #include <openssl/rand.h>
 
 #include <array>
-#include <vector>
 
 namespace tekil::messages {
-
-namespace {
-
-std::string base64(std::span<const std::uint8_t> bytes)
-{
-    std::vector<std::uint8_t> text(((bytes.size() + 2) / 3 * 4) + 1);
-    const int length = EVP_EncodeBlock(text.data(), bytes.data(), static_cast<int>(bytes.size()));
-    return {text.begin(), text.begin() + length};
-}
-
-} // namespace
 
 std::string newWebhookSecret()
 {
@@ -31,7 +18,7 @@ std::string newWebhookSecret()
 
 std::string secretText(std::string_view secret)
 {
-    return "whsec_" + base64(std::vector<std::uint8_t>(secret.begin(), secret.end()));
+    return "whsec_" + base64(secret);
 }
 
 std::string signWebhook(std::string_view id, std::int64_t timestamp, std::string_view body,
@@ -39,8 +26,10 @@ std::string signWebhook(std::string_view id, std::int64_t timestamp, std::string
 {
     const std::string content = std::string(id) + "." + std::to_string(timestamp) + "." + std::string(body);
     std::string header;
-    for (const std::string& secret : secrets)
-        header += (header.empty() ? "v1," : " v1,") + base64(hmacSha256(secret, content));
+    for (const std::string& secret : secrets) {
+        const Sha256 code = hmacSha256(secret, content);
+        header += (header.empty() ? "v1," : " v1,") + base64(std::string(code.begin(), code.end()));
+    }
     return header;
 }
 

@@ -22,7 +22,20 @@ constexpr std::int64_t kPurgeBatch = 2'000;
 constexpr auto kPurgePause = 50ms;
 
 // Of messages.consume.
-enum Column : std::uint8_t { Id, Epoch, Merchant, Key, Provider, Invoice, IsNumber, Amount, CurrencyCode, IsLate };
+enum Column : std::uint8_t {
+    Id,
+    Epoch,
+    Merchant,
+    Key,
+    Provider,
+    Invoice,
+    IsNumber,
+    Amount,
+    CurrencyCode,
+    IsLate,
+    Method,
+    Buyer
+};
 
 } // namespace
 
@@ -101,15 +114,18 @@ void Worker::start(const db::Rows& rows, int row) const
 {
     const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
     TEKIL_CHECK(currency.ok());
-    m_options.start({.operationId = rows.uuid(row, Id),
-                     .epoch = rows.int64(row, Epoch),
-                     .merchantId = rows.int64(row, Merchant),
-                     .key = std::string(rows.text(row, Key)),
-                     .providerId = rows.int64(row, Provider),
-                     .invoiceId = std::string(rows.text(row, Invoice)),
-                     .invoiceIsNumber = rows.boolean(row, IsNumber),
-                     .amount = Money(rows.int64(row, Amount), *currency),
-                     .chargeBody = {}},
+    payments::Resumed resumed{.operationId = rows.uuid(row, Id),
+                              .epoch = rows.int64(row, Epoch),
+                              .merchantId = rows.int64(row, Merchant),
+                              .key = std::string(rows.text(row, Key)),
+                              .providerId = rows.int64(row, Provider),
+                              .invoiceId = std::string(rows.text(row, Invoice)),
+                              .invoiceIsNumber = rows.boolean(row, IsNumber),
+                              .amount = Money(rows.int64(row, Amount), *currency),
+                              .chargeBody = {}};
+    resumed.method = providers::TextFields::fromJson(rows.optionalText(row, Method).value_or(""));
+    resumed.buyer = providers::TextFields::fromJson(rows.optionalText(row, Buyer).value_or(""));
+    m_options.start(std::move(resumed),
                     rows.boolean(row, IsLate) ? payments::ResumeAt::Send : payments::ResumeAt::SendQueued);
 }
 

@@ -31,6 +31,7 @@ struct Answer {
     bool replayed = false;
     Uuid operationId = {};
     Uuid paymentId = {}; // of a refund's answer: what it gives back a part of
+    std::int64_t accountId = 0; // of an opened wallet
     int retryAfterSeconds = 0; // 0: as the refusal's own row says
     Error error = {ErrorCode::Overloaded, ""};
 };
@@ -60,6 +61,15 @@ public:
     const Submission& submission() const { return m_submission; }
     const PaymentRequest& request() const { return m_submission.request; }
     const Sha256& hash() const { return m_hash; }
+    providers::Subject subject() const
+    {
+        return {.operationId = id,
+                .amount = request().amount,
+                .reference = reference,
+                .invoiceId = request().invoiceId,
+                .method = request().method,
+                .buyer = request().buyer};
+    }
 
     // Answers the client once; later answers are dropped.
     void answer(Answer answer)
@@ -83,6 +93,10 @@ public:
 
     bool asksFirst = false; // taken over without a recorded attempt, which an undetected restore may have lost
     std::int64_t providerId = 0;
+    std::int32_t leastProviderVersion = 0; // older settings are loaded again before they are used
+    std::int32_t providerVersion = 0; // of the settings that it was last prepared or sent with
+    std::int64_t sent = 0; // attempts that may have reached the provider before it was taken over
+    std::string reference; // the provider's id of the charge, once known
     std::int64_t epoch = 1;
     int tries = 0; // of the present step
     std::chrono::nanoseconds started{};  // bootTime() when it came or was taken over

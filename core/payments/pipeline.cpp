@@ -243,7 +243,8 @@ Result<void> Pipeline::view(db::Connection& connection, std::vector<PaymentQuery
                        {.isUnknown = rows->text(row, 3) == "Unknown",
                         .isHeld = rows->boolean(row, 7),
                         .age = std::chrono::milliseconds(rows->int64(row, 6)),
-                        .leaseLeft = std::chrono::milliseconds(rows->optionalInt64(row, 5).value_or(0))})};
+                        .leaseLeft = std::chrono::milliseconds(rows->optionalInt64(row, 5).value_or(0))}),
+            std::optional<std::string>(rows->optionalText(row, 8))};
     for (std::size_t i = 0; i < queries.size(); ++i)
         queries[i].onView(std::move(found[i]));
     return {};
@@ -284,6 +285,8 @@ std::vector<std::int64_t> Pipeline::closedProviders() const
     for (const auto& [id, sender] : m_providers.all())
         if (!sender.gate().mayAccept())
             closed.push_back(id);
+    for (const auto& [id, reason] : m_providers.unusable())
+        closed.push_back(id);
     for (const auto& [id, count] : m_ofProvider)
         if (count >= m_options.maxOfOneProvider && std::find(closed.begin(), closed.end(), id) == closed.end())
             closed.push_back(id);
@@ -309,6 +312,10 @@ std::optional<Answer> Pipeline::notTakenOn(std::int64_t providerId) const
     if (sender && !sender.gate().mayAccept())
         answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable; retry later"};
     answer.retryAfterSeconds = retryAfter(providerId, {});
+    if (m_providers.unusable().contains(providerId)) {
+        answer.error = {ErrorCode::ProviderUnavailable, "this engine cannot use the payment provider's credentials"};
+        answer.retryAfterSeconds = 60;
+    }
     return answer;
 }
 

@@ -39,6 +39,7 @@ struct PaymentView {
     std::string body;
     std::string status;
     int retryAfterSeconds = 1; // where it has not ended
+    std::optional<std::string> refundedAmount = {}; // not part of the body
 };
 using OnPaymentView = std::function<void(Result<std::optional<PaymentView>>)>;
 
@@ -64,6 +65,10 @@ struct Resumed {
     bool graceOver = false; // "not found" counts from here on: no attempt can still arrive
     std::string proof = {}; // of ResumeAt::Book, with its outcome
     providers::ChargeOutcome outcome = {};
+    providers::TextFields method = {}, buyer = {};
+    std::string reference = {}; // the provider's, where the charge may have been sent
+    std::int64_t sent = 0; // attempts that may have reached the provider
+    std::int32_t providerVersion = 0; // the current one when it was taken over
 };
 
 // Where a resumed operation goes on.
@@ -113,6 +118,7 @@ public:
     // Goes on with an operation that was taken over. From any thread.
     void resume(Resumed resumed, ResumeAt step);
 
+    Uuid instance() const { return m_options.instance; }
     metrics::Recorder& recorder() { return m_recorder; }
     std::size_t inFlight() const;
     // How long a payment waits in the lanes, one after the other, and whether that is more than this engine can do.
@@ -170,6 +176,8 @@ private:
     Result<void> replay(db::Connection& connection, const Batch& batch);
     void refuseAsOverloaded(const OperationPtr& operation) const;
     void answerLoser(const OperationPtr& operation, const db::Rows& rows, int row);
+    // Why a request with a free key was not claimed; nothing if no reason is left.
+    std::optional<Answer> refusalOf(const Operation& operation, const db::Rows& rows, int row) const;
     void answerByRecord(const OperationPtr& operation, const db::Rows& rows, int row);
     Result<void> accept(db::Connection& connection, Batch& batch);
     Result<void> openAttempts(db::Connection& connection, Batch& batch);
@@ -179,11 +187,12 @@ private:
     void toAccept(const OperationPtr& operation);
     void toSend(const OperationPtr& operation);
     void sendWith(const OperationPtr& operation, const providers::Sender& sender);
+    void prepare(const OperationPtr& operation, const providers::Sender& sender);
     void useSlot(const OperationPtr& operation, std::unique_ptr<providers::Slot> slot);
     // Calls `use` with the provider, now or once its row is read.
     using UseProvider = std::function<void(const providers::Sender&)>;
     void withProvider(const OperationPtr& operation, const UseProvider& use);
-    void ask(const OperationPtr& operation);
+    void ask(const OperationPtr& operation, bool cancels = false);
     void answered(const OperationPtr& operation, providers::InquiryOutcome outcome);
     // No connection was had, so no attempt was opened.
     void notReached(const OperationPtr& operation, const std::string& why);

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/payments/batch.h"
+#include "core/providers/adapters.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -22,10 +23,10 @@ db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& opti
                                  const std::vector<std::int64_t>& closed)
 {
     std::vector<std::int64_t> merchants, amounts;
-    std::vector<std::string> keys, invoices, currencies;
+    std::vector<std::string> keys, invoices, currencies, refusingKinds;
     std::vector<Sha256> hashes;
-    std::vector<std::optional<std::int64_t>> accounts;
-    std::vector<std::optional<std::string>> providerNames, customers, types, descriptions;
+    std::vector<std::optional<std::int64_t>> accounts, credited;
+    std::vector<std::optional<std::string>> providerNames, customers, types, descriptions, methods, buyers;
     std::vector<bool> numbers;
     for (const OperationPtr& operation : batch) {
         const PaymentRequest& request = operation->request();
@@ -41,11 +42,16 @@ db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& opti
         amounts.push_back(request.amount.minor());
         currencies.emplace_back(request.amount.currency().code());
         descriptions.push_back(request.description);
+        methods.push_back(request.method.json());
+        buyers.push_back(request.buyer.json());
+        credited.push_back(request.creditAccountId);
+        refusingKinds.push_back(providers::refusingKinds(operation->subject()));
     }
     db::Params params;
     params.add(merchants).add(keys).add(idsOf(batch)).add(hashes).add(accounts).add(providerNames).add(customers);
     params.add(types).add(invoices).add(numbers).add(amounts).add(currencies).add(descriptions);
     params.add(kHashVersion).add(options.instance).add(milliseconds(options.lease)).add(closed);
+    params.add(methods).add(buyers).add(credited).add(refusingKinds);
     return params;
 }
 
@@ -154,7 +160,8 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
     for (const OperationPtr& operation : batch) {
         merchants.push_back(operation->submission().merchantId);
         keys.push_back(operation->submission().key);
-        accounts.push_back(operation->request().accountId);
+        const PaymentRequest& request = operation->request();
+        accounts.push_back(request.method.empty() ? request.accountId : request.creditAccountId.value_or(0));
         providerNames.push_back(operation->request().provider);
         amounts.push_back(operation->request().amount.minor());
         currencies.emplace_back(operation->request().amount.currency().code());
@@ -169,7 +176,7 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
 
 // Columns of payments.read_back: ord, operation, hash, status, response status and body, expired, hash version, lease
 // left in ms, merchant known, account usable, provider known, account's currency, above the limit, provider id, age in
-// ms, held, shrunk to a tombstone, provider disabled.
+// ms, held, shrunk to a tombstone, provider disabled, provider's kind, the account is a wallet.
 void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     const auto first = rows.optionalUuid(row, 1);
@@ -183,22 +190,7 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
     if (first) {
         m_recorder.conflicted(operation->submission().merchantId);
         answerByRecord(operation, rows, row);
-    } else if (!rows.boolean(row, 9)) {
-        operation->answer(refused(ErrorCode::Forbidden, "this merchant is disabled"));
-    } else if (!rows.boolean(row, 10)) {
-        operation->answer(refused(ErrorCode::NotFound, "accountId: this merchant has no such account"));
-    } else if (rows.text(row, 12) != operation->request().amount.currency().code()) {
-        operation->answer(
-            refused(ErrorCode::CurrencyInvalid, "currency: the account is in " + std::string(rows.text(row, 12))));
-    } else if (!rows.boolean(row, 11)) {
-        operation->answer(refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name"));
-    } else if (rows.boolean(row, 13)) {
-        operation->answer(refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment"));
-    } else if (rows.boolean(row, 18)) {
-        Answer disabled = refused(ErrorCode::ProviderUnavailable, "the payment provider is disabled");
-        disabled.retryAfterSeconds = 60;
-        operation->answer(std::move(disabled));
-    } else if (auto answer = notTakenOn(rows.int64(row, 14))) {
+    } else if (auto answer = refusalOf(*operation, rows, row)) {
         operation->answer(*std::move(answer));
     } else if (++operation->tries < kMaxTries && m_claims.push(operation)) {
         return; // what stood in the way has gone meanwhile
@@ -207,6 +199,36 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
     }
     m_recorder.claimed(operation->submission().merchantId, first.has_value());
     leave(operation);
+}
+
+std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::Rows& rows, int row) const
+{
+    const PaymentRequest& request = operation.request();
+    const bool isToken = !request.method.empty();
+    if (!rows.boolean(row, 9))
+        return refused(ErrorCode::Forbidden, "this merchant is disabled");
+    if (!isToken || request.creditAccountId) {
+        if (!rows.boolean(row, 10))
+            return refused(ErrorCode::NotFound, std::string(isToken ? "creditAccountId" : "accountId")
+                                                    + ": this merchant has no such account");
+        if (rows.text(row, 12) != request.amount.currency().code())
+            return refused(ErrorCode::CurrencyInvalid,
+                           "currency: the account is in " + std::string(rows.text(row, 12)));
+    }
+    if (!rows.boolean(row, 11))
+        return refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name");
+    if (!isToken && rows.boolean(row, 20) && rows.text(row, 19) != providers::kInternal.name)
+        return refused(ErrorCode::RequestInvalid, "provider: a wallet pays only through an internal provider");
+    if (const auto taken = providers::checkSubject(rows.text(row, 19), operation.subject()); !taken)
+        return Answer{.kind = Answer::Kind::Refused, .error = taken.error()};
+    if (rows.boolean(row, 13))
+        return refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment");
+    if (rows.boolean(row, 18)) {
+        Answer disabled = refused(ErrorCode::ProviderUnavailable, "the payment provider is disabled");
+        disabled.retryAfterSeconds = 60;
+        return disabled;
+    }
+    return notTakenOn(rows.int64(row, 14));
 }
 
 void Pipeline::answerByRecord(const OperationPtr& operation, const db::Rows& rows, int row)

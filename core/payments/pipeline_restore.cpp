@@ -99,7 +99,9 @@ void Pipeline::goOnAfterLoss(const Operation& operation, std::int64_t epoch, int
                     .chargeBody = operation.chargeBody,
                     .openAttempt = attempt,
                     .proof = operation.proof,
-                    .outcome = operation.outcome};
+                    .outcome = operation.outcome,
+                    .method = operation.request().method,
+                    .buyer = operation.request().buyer};
     resumed.outcome.sentAt = {}; // of the lost attempt, so it cannot be compared with the new one's deadline
     const bool isProven = resumed.proof == "captured" || resumed.proof == "declined" || resumed.proof == "refused";
     resume(std::move(resumed), isProven ? ResumeAt::Book : attempt > 0 ? ResumeAt::CloseAttempt : ResumeAt::Send);

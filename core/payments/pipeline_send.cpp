@@ -9,6 +9,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <limits>
 
 namespace tekil::payments {
 
@@ -17,6 +18,9 @@ namespace {
 using namespace std::chrono_literals;
 using providers::kSendMargin;
 using providers::Proof;
+
+// A provider may replay its error under the same key, so an unconfirmed charge is cancelled after one re-send.
+constexpr std::int64_t kMostConfirmations = 2;
 
 providers::ChargeOutcome nothingSent()
 {
@@ -40,7 +44,8 @@ void Pipeline::toSend(const OperationPtr& operation)
 
 void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& use)
 {
-    if (const providers::Sender sender = m_providers.find(operation->providerId)) {
+    if (const providers::Sender sender = m_providers.find(operation->providerId);
+        sender && sender.row().version >= operation->leastProviderVersion) {
         use(sender);
         return;
     }
@@ -50,6 +55,7 @@ void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& us
                                                                                           operation->providerId);
                                                      if (!sender)
                                                          return sender.error();
+                                                     operation->leastProviderVersion = 0;
                                                      use(*sender);
                                                      return {};
                                                  },
@@ -60,17 +66,34 @@ void Pipeline::withProvider(const OperationPtr& operation, const UseProvider& us
 
 void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& sender)
 {
-    if (operation->chargeBody.empty())
-        operation->chargeBody = sender.provider().chargeBody(operation->id, operation->request().invoiceId,
-                                                             operation->request().amount);
     if (halted()) {
         sendAgainLater(operation);
+        return;
+    }
+    if (sender.isInternal()) { // its reservation is all that it needs
+        toFinish(operation, "captured",
+                 {.proof = Proof::Captured, .reference = {}, .code = {}, .httpStatus = {}, .answer = {}});
         return;
     }
     if (operation->asksFirst && sender.row().canInquiry) {
         ask(operation);
         return;
     }
+    // New settings may lead to another provider account, which does not know the prepared charge.
+    if (std::exchange(operation->providerVersion, sender.row().version) != sender.row().version && operation->sent == 0)
+        operation->reference.clear();
+    const providers::Subject subject = operation->subject();
+    if (subject.reference.empty() && sender.adapter().prepare(subject)) {
+        prepare(operation, sender);
+        return;
+    }
+    auto body = sender.bodyOf(subject);
+    if (!body) {
+        notReached(operation, "the provider's adapter cannot build its request");
+        return;
+    }
+    if (operation->chargeBody.empty())
+        operation->chargeBody = *std::move(body);
     sender.acquire([this, operation](Result<std::unique_ptr<providers::Slot>> slot) {
         if (slot)
             useSlot(operation, *std::move(slot));
@@ -78,6 +101,23 @@ void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& 
             sendAgainLater(operation);
         else
             notReached(operation, slot.error().detail);
+    });
+}
+
+// No attempt is open, because this step moves no money. Its reference is committed with the attempt.
+void Pipeline::prepare(const OperationPtr& operation, const providers::Sender& sender)
+{
+    sender.prepare(operation->subject(), [this, operation](providers::ChargeOutcome outcome) {
+        if (outcome.reference) {
+            operation->reference = *outcome.reference;
+            toSend(operation);
+        } else if (outcome.proof == Proof::Refused && operation->sent == 0) {
+            toFinish(operation, "refused", std::move(outcome));
+        } else if (outcome.code) {
+            notReached(operation, "the provider did not prepare it: " + *outcome.code);
+        } else {
+            sendAgainLater(operation);
+        }
     });
 }
 
@@ -101,11 +141,16 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
         return {};
     }
     std::vector<std::string> bodies;
-    for (const OperationPtr& operation : batch)
+    std::vector<std::int32_t> versions;
+    std::vector<std::optional<std::string>> references;
+    for (const OperationPtr& operation : batch) {
         bodies.push_back(operation->chargeBody);
+        versions.push_back(operation->providerVersion);
+        references.push_back(operation->reference.empty() ? std::nullopt : std::optional(operation->reference));
+    }
     db::Params params;
     params.add(idsOf(batch)).add(epochsOf(batch)).add(bodies).add(m_options.instance);
-    params.add(milliseconds(m_options.lease)).add(kSendMargin);
+    params.add(milliseconds(m_options.lease)).add(kSendMargin).add(versions).add(references);
     // Read before the server counts what remains, so that our end is never later than the row's.
     const auto before = bootTime();
     if (fault::at(fault::AttemptBefore))
@@ -119,6 +164,11 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
     for (int row = 0; row < rows->count(); ++row) {
         const OperationPtr operation = waiting.take(rows->uuid(row, 0));
         auto slot = std::move(operation->slot);
+        if (rows->optionalText(row, 4) == "provider_changed") {
+            operation->leastProviderVersion = std::numeric_limits<std::int32_t>::max();
+            toSend(operation);
+            continue;
+        }
         if (!rows->isNull(row, 4)) {
             toFinish(operation, "expired", nothingSent());
             continue;
@@ -127,15 +177,13 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
         operation->wasSent = true;
         operation->attemptBegan = before;
         operation->sendBefore = before + std::chrono::microseconds(rows->int64(row, 3));
-        providers::Charge charge{.call = providers::Call::Charge,
-                                 .operationId = operation->id,
-                                 .amount = operation->request().amount,
+        providers::Charge charge{.subject = operation->subject(),
                                  .body = operation->chargeBody,
                                  .sendBefore = std::string(rows->text(row, 2)),
                                  .sendBeforeBoot = operation->sendBefore,
                                  .firstAttempt = operation->attempt == 1};
         const providers::Sender sender = m_providers.find(operation->providerId);
-        if (operation->lost || halted()) { // found out since: the lease, or what the database had confirmed
+        if (operation->lost || halted() || !sender) { // found out since: the lease, or what the database had confirmed
             slot.reset();
             toFinish(operation, "not_sent", nothingSent());
             continue;
@@ -178,7 +226,7 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
         && operation->tries++ == 0) { // its age is in its rows: they say whether it may still be sent
         providers::ChargeOutcome outcome = nothingSent();
         if (const auto sender = m_providers.find(operation->providerId);
-            operation->asksFirst && sender && sender.row().canInquiry)
+            operation->asksFirst && (!sender || sender.row().canInquiry))
             outcome.code = "inquiry_failed";
         toFinish(operation, "expired", std::move(outcome));
         return;
@@ -211,23 +259,31 @@ void Pipeline::notReached(const OperationPtr& operation, const std::string& why)
     sendAgainLater(operation);
 }
 
-void Pipeline::ask(const OperationPtr& operation)
+void Pipeline::ask(const OperationPtr& operation, bool cancels)
 {
-    withProvider(operation, [this, operation](const providers::Sender& sender) {
+    withProvider(operation, [this, operation, cancels](const providers::Sender& sender) {
+        if (sender.isInternal()) { // only a restore makes it Unknown
+            if (operation->afterEnd)
+                leave(operation);
+            else
+                sendWith(operation, sender);
+            return;
+        }
         const auto skipped = [this, operation] {
             if (operation->asksFirst && !operation->lost)
                 sendAgainLater(operation);
             else
                 leave(operation); // due again when its lease ends
         };
-        sender.inquire(
-            {.call = providers::Call::Charge,
-             .operationId = operation->id,
-             .amount = operation->request().amount,
-             .isWanted = [operation] { return !operation->lost; },
-             .onSkipped = skipped,
-             .onOutcome = [this,
-                           operation](providers::InquiryOutcome outcome) { answered(operation, std::move(outcome)); }});
+        sender.inquire({.subject = operation->subject(),
+                        .cancels = cancels,
+                        .isWanted = [operation] { return !operation->lost; },
+                        .onSkipped = skipped,
+                        .onOutcome =
+                            [this, operation, cancels](providers::InquiryOutcome outcome) {
+                                outcome.isUnconfirmed = outcome.isUnconfirmed && !cancels;
+                                answered(operation, std::move(outcome));
+                            }});
     });
 }
 
@@ -238,7 +294,14 @@ void Pipeline::answered(const OperationPtr& operation, providers::InquiryOutcome
         notReached(operation, "the status inquiry failed");
         return;
     }
-    if (outcome.notFound && (std::exchange(operation->asksFirst, false) || operation->sendIfNotFound)) {
+    const bool mayConfirm = operation->asksFirst || (operation->sendIfNotFound && operation->sent < kMostConfirmations);
+    if (outcome.isUnconfirmed && !mayConfirm) { // a confirmation may still arrive, but not after a cancellation
+        operation->reference = *outcome.charge.reference;
+        ask(operation, true);
+        return;
+    }
+    if ((outcome.notFound || outcome.isUnconfirmed)
+        && (std::exchange(operation->asksFirst, false) || operation->sendIfNotFound)) {
         m_events.note(operation->submission().merchantId, operation->submission().key, operation->id, "inquiry");
         toSend(operation);
         return;
@@ -263,7 +326,9 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
                            .customerId = {},
                            .paymentType = {},
                            .description = {},
-                           .provider = {}};
+                           .provider = {},
+                           .method = std::move(resumed.method),
+                           .buyer = std::move(resumed.buyer)};
     const auto operation = std::make_shared<Operation>(resumed.operationId,
                                                        Submission{.merchantId = resumed.merchantId,
                                                                   .key = std::move(resumed.key),
@@ -281,6 +346,9 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
     operation->providerId = resumed.providerId;
     operation->chargeBody = std::move(resumed.chargeBody);
     operation->graceOver = resumed.graceOver;
+    operation->reference = std::move(resumed.reference);
+    operation->sent = resumed.sent;
+    operation->leastProviderVersion = resumed.providerVersion;
     {
         const std::lock_guard lock(m_mutex);
         if (!m_inFlight.emplace(operation->id, operation).second)

@@ -1,6 +1,6 @@
 #include "core/payments/request.h"
 
-#include "core/base/json.h"
+#include "core/payments/request_members.h"
 
 #include <array>
 #include <charconv>
@@ -17,45 +17,9 @@ constexpr std::size_t kMaxTypeLength = 32;
 constexpr std::size_t kMaxDescriptionLength = 500;
 constexpr std::size_t kMaxProviderLength = 63;
 
-constexpr std::array<std::string_view, 8> kMembers{"invoiceId",  "amount",      "currency",    "accountId",
-                                                   "customerId", "paymentType", "description", "provider"};
-
-Error wrong(std::string_view member, std::string_view what, ErrorCode code = ErrorCode::RequestInvalid)
-{
-    return Error{code, std::string(member) + ": " + std::string(what)};
-}
-
-std::size_t codePoints(std::string_view utf8)
-{
-    std::size_t count = 0;
-    for (const char c : utf8)
-        count += (static_cast<unsigned char>(c) & 0xC0) != 0x80;
-    return count;
-}
-
-bool hasControl(std::string_view text)
-{
-    for (const char c : text)
-        if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F)
-            return true;
-    return false;
-}
-
 bool isInteger(std::string_view number)
 {
     return number.find_first_of(".eE") == std::string_view::npos;
-}
-
-Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength)
-{
-    if (!value.isString())
-        return wrong(member, "must be a string");
-    const std::size_t length = codePoints(value.text);
-    if (length == 0 || length > maxLength)
-        return wrong(member, "must have 1 to " + std::to_string(maxLength) + " characters");
-    if (hasControl(value.text))
-        return wrong(member, "must not contain control characters");
-    return value.text;
 }
 
 Result<void> readInvoice(const JsonValue& value, PaymentRequest& request)
@@ -92,19 +56,25 @@ Result<Money> readMinor(std::string_view text, Currency currency)
     return Money(*minor, currency);
 }
 
-Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency)
+Result<Currency> readCurrency(const JsonValue& currency)
 {
     if (!currency.isString())
         return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
-    const auto known = Currency::fromCode(currency.text);
+    auto known = Currency::fromCode(upperCaseCode(currency.text));
+    return known ? known : wrong("currency", "must be an ISO 4217 code, such as \"TRY\"", ErrorCode::CurrencyInvalid);
+}
+
+Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency)
+{
+    const auto known = readCurrency(currency);
     if (!known)
-        return wrong("currency", "must be an ISO 4217 code in upper case, such as \"TRY\"", ErrorCode::CurrencyInvalid);
+        return known.error();
     if (!amount.isNumber() && !amount.isString())
         return wrong("amount", "must be a number or a decimal string, in major units");
     return readMinor(amount.text, *known);
 }
 
-Result<std::int64_t> readAccount(const JsonValue& value)
+Result<std::int64_t> readAccount(std::string_view member, const JsonValue& value)
 {
     std::int64_t id = 0;
     const char* end = value.text.data() + value.text.size();
@@ -113,7 +83,7 @@ Result<std::int64_t> readAccount(const JsonValue& value)
         if (error == std::errc() && stop == end && id > 0)
             return id;
     }
-    return wrong("accountId", "must be a positive integer");
+    return wrong(member, "must be a positive integer");
 }
 
 Result<std::string> readPaymentType(const JsonValue& value)
@@ -130,7 +100,7 @@ Result<std::string> readPaymentType(const JsonValue& value)
 Result<void> readOptionalMembers(const JsonValue& object, PaymentRequest& request)
 {
     if (const JsonValue* value = object.find("accountId")) {
-        const auto id = readAccount(*value);
+        const auto id = readAccount("accountId", *value);
         if (!id)
             return id.error();
         request.accountId = *id;
@@ -160,6 +130,36 @@ Result<void> readOptionalMembers(const JsonValue& object, PaymentRequest& reques
     return {};
 }
 
+Result<void> readTokenMembers(const JsonValue& object, PaymentRequest& request)
+{
+    const JsonValue* given = object.find("paymentMethod");
+    if (!given) {
+        for (const std::string_view name : {"creditAccountId", "buyer"})
+            if (object.find(name))
+                return wrong(name, "needs a paymentMethod");
+        return {};
+    }
+    if (request.accountId)
+        return wrong("accountId", "cannot be used with a paymentMethod; to top up a wallet, use creditAccountId");
+    auto method = readPaymentMethod(*given);
+    if (!method)
+        return method.error();
+    request.method = *std::move(method);
+    if (const JsonValue* value = object.find("buyer")) {
+        auto buyer = readBuyer(*value);
+        if (!buyer)
+            return buyer.error();
+        request.buyer = *std::move(buyer);
+    }
+    if (const JsonValue* value = object.find("creditAccountId")) {
+        const auto id = readAccount("creditAccountId", *value);
+        if (!id)
+            return id.error();
+        request.creditAccountId = *id;
+    }
+    return {};
+}
+
 // Fields of the encoding: a tag, the length in eight bytes, the bytes.
 class Encoder {
 public:
@@ -185,21 +185,12 @@ private:
 
 Result<PaymentRequest> readPaymentRequest(std::string_view body)
 {
-    const auto json = parseJson(body);
+    constexpr std::array<std::string_view, 3> kRequired{"invoiceId", "amount", "currency"};
+    constexpr std::array<std::string_view, 8> kOptional{"accountId", "customerId",    "paymentType", "description",
+                                                        "provider",  "paymentMethod", "buyer",       "creditAccountId"};
+    const auto json = readObject(body, "a payment", kRequired, kOptional);
     if (!json)
         return json.error();
-    if (!json->isObject())
-        return Error{ErrorCode::RequestInvalid, "the body must be a JSON object"};
-    for (const JsonMember& member : json->members) {
-        bool known = false;
-        for (const std::string_view name : kMembers)
-            known = known || name == member.name;
-        if (!known)
-            return wrong(member.name, "is not a member of a payment");
-    }
-    for (const std::string_view name : {"invoiceId", "amount", "currency"})
-        if (!json->find(name))
-            return wrong(name, "is missing");
     const auto amount = readAmount(*json->find("amount"), *json->find("currency"));
     if (!amount)
         return amount.error();
@@ -214,6 +205,8 @@ Result<PaymentRequest> readPaymentRequest(std::string_view body)
         return invoice.error();
     if (const auto rest = readOptionalMembers(*json, request); !rest)
         return rest.error();
+    if (const auto token = readTokenMembers(*json, request); !token)
+        return token.error();
     return request;
 }
 
@@ -232,29 +225,28 @@ Sha256 canonicalHash(const PaymentRequest& request)
     encoder.optionalField('t', request.paymentType);
     encoder.optionalField('d', request.description);
     encoder.optionalField('p', request.provider);
+    encoder.optionalField('M', request.method.json());
+    encoder.optionalField('B', request.buyer.json());
+    if (request.creditAccountId)
+        encoder.field('C', std::to_string(*request.creditAccountId));
     return sha256(encoder.bytes());
 }
 
 Result<RefundRequest> readRefundRequest(std::string_view body)
 {
-    const auto json = parseJson(body);
+    constexpr std::array<std::string_view, 1> kRequired{"amount"};
+    constexpr std::array<std::string_view, 2> kOptional{"currency", "reason"};
+    const auto json = readObject(body, "a refund", kRequired, kOptional);
     if (!json)
         return json.error();
-    if (!json->isObject())
-        return Error{ErrorCode::RequestInvalid, "the body must be a JSON object"};
-    for (const JsonMember& member : json->members)
-        if (member.name != "amount" && member.name != "currency" && member.name != "reason")
-            return wrong(member.name, "is not a member of a refund");
     const JsonValue* amount = json->find("amount");
-    if (!amount)
-        return wrong("amount", "is missing");
     if (!amount->isNumber() && !amount->isString())
         return wrong("amount", "must be a number or a decimal string, in major units");
     RefundRequest request{.amountText = amount->text, .currency = {}, .reason = {}};
     if (const JsonValue* currency = json->find("currency")) {
         if (!currency->isString())
             return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
-        request.currency = currency->text;
+        request.currency = upperCaseCode(currency->text);
     }
     if (const JsonValue* reason = json->find("reason")) {
         auto text = readText("reason", *reason, kMaxDescriptionLength);
@@ -283,6 +275,35 @@ Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, M
     encoder.field('m', std::to_string(amount.minor()));
     encoder.optionalField('c', request.currency);
     encoder.optionalField('r', request.reason);
+    return sha256(encoder.bytes());
+}
+
+Result<AccountRequest> readAccountRequest(std::string_view body)
+{
+    constexpr std::array<std::string_view, 1> kRequired{"currency"}, kOptional{"customerId"};
+    const auto json = readObject(body, "an account", kRequired, kOptional);
+    if (!json)
+        return json.error();
+    const auto currency = readCurrency(json->at("currency"));
+    if (!currency)
+        return currency.error();
+    AccountRequest request{*currency, {}};
+    if (const JsonValue* value = json->find("customerId")) {
+        auto customer = readText("customerId", *value, kMaxCustomerLength);
+        if (!customer)
+            return customer.error();
+        request.customerId = *std::move(customer);
+    }
+    return request;
+}
+
+Sha256 canonicalHash(const AccountRequest& request)
+{
+    Encoder encoder;
+    encoder.field('v', "1");
+    encoder.field('k', "account");
+    encoder.field('c', request.currency.code());
+    encoder.optionalField('u', request.customerId);
     return sha256(encoder.bytes());
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/digest.h"
 #include "core/base/money.h"
+#include "core/providers/text_fields.h"
 
 #include <cstdint>
 #include <optional>
@@ -21,6 +22,9 @@ struct PaymentRequest {
     std::optional<std::string> paymentType; // a-z, 0-9, _ and -, up to 32; "sale" where absent
     std::optional<std::string> description; // up to 500 characters
     std::optional<std::string> provider;    // a provider's name
+    providers::TextFields method = {}; // token and customer; empty where an account pays
+    providers::TextFields buyer = {};
+    std::optional<std::int64_t> creditAccountId = {}; // the wallet that a token payment tops up
 };
 
 inline constexpr std::string_view kDefaultPaymentType = "sale";
@@ -48,5 +52,14 @@ Result<RefundRequest> readRefundRequest(std::string_view body);
 Result<Money> amountOf(const RefundRequest& request, Currency currencyOfPayment);
 // The kind of operation and its target are in it, so that a key used for something else does not fit.
 Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, Money amount);
+
+// A merchant's request to open a wallet.
+struct AccountRequest {
+    Currency currency;
+    std::optional<std::string> customerId; // up to 128 characters
+};
+
+Result<AccountRequest> readAccountRequest(std::string_view body);
+Sha256 canonicalHash(const AccountRequest& request);
 
 } // namespace tekil::payments

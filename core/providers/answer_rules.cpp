@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/providers/backoff_rules.h"
+#include "core/providers/generic/generic_adapter.h"
 
 #include <algorithm>
 
@@ -21,43 +22,53 @@ std::optional<std::string> textMember(const JsonValue& object, std::string_view 
     return value->text;
 }
 
-bool isSameMoney(const JsonValue& answer, Money money)
+using Status = Report::Status;
+
+std::optional<std::string> upTo(std::size_t maxLength, const std::string& text)
 {
-    const JsonValue* amount = answer.find("amount");
-    const JsonValue* currency = answer.find("currency");
-    if (!amount || !currency || !currency->isString() || currency->text != money.currency().code())
-        return false;
-    if (!amount->isString() && !amount->isNumber())
-        return false;
-    const auto minor = minorFromDecimal(amount->text, money.currency().exponent());
-    return minor.ok() && *minor == money.minor();
+    return text.empty() || text.size() > maxLength ? std::nullopt : std::optional(text);
 }
 
-// A charge or refund ends only by 200 or 201 with our operation id and a status that is an end.
-void readCharge(const JsonValue& answer, Uuid operationId, Money expected, Call call, ChargeOutcome& outcome)
+bool isSameMoney(const Report& report, Money money)
 {
-    const std::string_view done = call == Call::Refund ? "refunded" : "captured";
-    const auto operation = textMember(answer, "operationId", 36);
-    const auto id = operation ? Uuid::fromText(*operation) : Result<Uuid>(Error{ErrorCode::AnswerInvalid, ""});
-    if (!id || *id != operationId) {
+    const auto minor = minorFromDecimal(report.amount, money.currency().exponent());
+    return report.currency == money.currency().code() && minor.ok() && *minor == money.minor();
+}
+
+bool isAbout(const Report& report, const Subject& subject)
+{
+    const auto id = Uuid::fromText(report.operationId);
+    return id && *id == subject.operationId && report.call == subject.call;
+}
+
+// A charge or refund ends only by a report with our operation id and a final status.
+void applyReport(const Report& report, const Subject& subject, ChargeOutcome& outcome)
+{
+    if (!isAbout(report, subject)) {
         outcome.code = "other_operation";
         return;
     }
-    const auto status = textMember(answer, "status", 32);
-    if (status == done && isSameMoney(answer, expected)) {
+    outcome.reference = upTo(kMaxReferenceLength, report.reference);
+    if (report.status == Status::Done && isSameMoney(report, subject.amount)) {
         outcome.proof = Proof::Captured;
         outcome.code.reset(); // what was assumed of the answer until it was read
-        outcome.reference = textMember(answer, "providerReference", kMaxReferenceLength);
-    } else if (status == done || status == "pending") {
-        outcome.code = status == done ? "amount_mismatch" : "pending";
-        outcome.reference = textMember(answer, "providerReference", kMaxReferenceLength);
-    } else if (status == "declined") {
+    } else if (report.status == Status::Done || report.status == Status::Pending) {
+        outcome.code = report.status == Status::Done ? "amount_mismatch" : "pending";
+    } else if (report.status == Status::Declined) {
         outcome.proof = Proof::Declined;
-        outcome.code = textMember(answer, "declineCode", kMaxCodeLength).value_or("declined");
-        outcome.reference = textMember(answer, "providerReference", kMaxReferenceLength);
+        outcome.code = upTo(kMaxCodeLength, report.code).value_or("declined");
+    } else if (report.status == Status::Prepared) {
+        outcome.code = "unconfirmed";
     } else {
         outcome.code = "unreadable_answer";
+        outcome.reference.reset();
     }
+}
+
+bool describesOperation(const Report& report)
+{
+    return report.status == Status::Done || report.status == Status::Declined || report.status == Status::Pending
+           || report.status == Status::Prepared;
 }
 
 std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
@@ -66,72 +77,146 @@ std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
     return values.empty() ? std::nullopt : parseRetryAfter(values.front(), std::chrono::seconds(wallClockMs() / 1'000));
 }
 
-ChargeOutcome readAnswer(const http::Answered& answered, const Charge& charge, const ProviderRow& provider)
+struct Reading {
+    Report report;
+    ChargeOutcome outcome; // Unknown so far
+    bool isTekilObject = false; // a success status with an object of Tekil's protocol
+};
+
+Reading read(const Adapter& adapter, const http::Answered& answered, const Subject& subject, bool isInquiry)
 {
-    ChargeOutcome outcome;
+    auto json = parseJson(answered.body);
+    const bool isJson = json.ok();
+    const JsonValue body = isJson ? *std::move(json) : JsonValue();
+    Reading reading{isInquiry ? adapter.readInquiry(answered.status, body, subject)
+                              : adapter.readResponse(answered.status, body, subject),
+                    {}};
+    const bool isSuccess = answered.status == 200 || (answered.status == 201 && !isInquiry);
+    reading.isTekilObject = adapter.speaksTekilProtocol() && isSuccess && body.isObject();
+    ChargeOutcome& outcome = reading.outcome;
     outcome.httpStatus = answered.status;
+    outcome.sentAt = answered.sentAt;
+    if (!isSuccess)
+        outcome.retryAfter = retryAfterOf(answered);
     // What cannot be stored as text is kept out; the status and the reason say enough.
-    const auto json = parseJson(answered.body);
-    if (json)
-        outcome.answer = answered.body;
-    if (answered.status == 200 || answered.status == 201) {
-        outcome.code = "unreadable_answer";
-        if (json && json->isObject())
-            readCharge(*json, charge.operationId, charge.amount, charge.call, outcome);
-        return outcome;
+    if (isJson)
+        outcome.answer = adapter.speaksTekilProtocol() ? answered.body : reportJson(reading.report);
+    if (reading.report.status == Status::Unauthorized || reading.report.status == Status::RateLimited)
+        outcome.backoff = reading.report.status == Status::Unauthorized ? BreakerCause::Unauthorized
+                                                                        : BreakerCause::RateLimited;
+    outcome.code = !isSuccess        ? "http_" + std::to_string(answered.status)
+                   : outcome.backoff ? std::string(nameOf(*outcome.backoff))
+                   : body.isObject() ? "unknown_status"
+                                     : "unreadable_answer";
+    return reading;
+}
+
+void refuse(const Report& report, ChargeOutcome& outcome)
+{
+    outcome.proof = Proof::Refused;
+    if (const auto code = upTo(kMaxCodeLength, report.code))
+        outcome.code = "refused_" + *code;
+}
+
+ChargeOutcome withoutResponse(const http::Outcome& outcome)
+{
+    ChargeOutcome result;
+    if (const auto* silence = std::get_if<http::NoAnswer>(&outcome)) {
+        result.code = "no_answer";
+        result.sentAt = silence->sentAt;
+        result.unreached = true;
+    } else {
+        result.proof = Proof::NotSent;
+        result.code = "not_sent";
     }
-    outcome.retryAfter = retryAfterOf(answered);
-    const bool listed = answered.status >= 400 && answered.status < 500
-                        && std::find(provider.definiteRefusals.begin(), provider.definiteRefusals.end(),
-                                     answered.status)
-                               != provider.definiteRefusals.end();
-    if (listed && charge.firstAttempt)
-        outcome.proof = Proof::Refused;
-    outcome.code = "http_" + std::to_string(answered.status);
-    return outcome;
+    return result;
+}
+
+std::string_view statusName(const Report& report)
+{
+    switch (report.status) {
+    case Status::Unrecognized: return "unrecognized";
+    case Status::Done: return report.call == Call::Refund ? "refunded" : "captured";
+    case Status::Declined: return "declined";
+    case Status::Pending: return "pending";
+    case Status::Prepared: return "unconfirmed";
+    case Status::Rejected: return "rejected";
+    case Status::NotFound: return "not_found";
+    case Status::Unauthorized: return "unauthorized";
+    case Status::RateLimited: return "rate_limited";
+    case Status::Changed: return "changed";
+    }
+    return "";
 }
 
 } // namespace
 
-ChargeOutcome classify(const http::Outcome& outcome, const Charge& charge, const ProviderRow& provider)
+ChargeOutcome classify(const Adapter& adapter, const http::Outcome& outcome, const Charge& charge,
+                       const ProviderRow& provider)
 {
-    if (std::holds_alternative<http::NotSent>(outcome))
-        return {.proof = Proof::NotSent, .reference = {}, .code = "not_sent", .httpStatus = {}, .answer = {}};
-    if (const auto* answered = std::get_if<http::Answered>(&outcome)) {
-        ChargeOutcome result = readAnswer(*answered, charge, provider);
-        result.sentAt = answered->sentAt;
-        return result;
-    }
-    return {.proof = Proof::Unknown,
-            .reference = {},
-            .code = "no_answer",
-            .httpStatus = {},
-            .answer = {},
-            .sentAt = std::get<http::NoAnswer>(outcome).sentAt,
-            .unreached = true};
+    const auto* answered = std::get_if<http::Answered>(&outcome);
+    if (!answered)
+        return withoutResponse(outcome);
+    auto [report, result, isTekilObject] = read(adapter, *answered, charge.subject, false);
+    const bool isListed = answered->status >= 400 && answered->status < 500
+                          && std::ranges::count(provider.definiteRefusals, answered->status) > 0;
+    if (isTekilObject || describesOperation(report))
+        applyReport(report, charge.subject, result);
+    else if (charge.firstAttempt && (isListed || report.status == Status::Rejected))
+        refuse(report, result);
+    return std::move(result);
 }
 
-InquiryOutcome classifyInquiry(const http::Outcome& outcome, Uuid operationId, Money amount, Call call)
+ChargeOutcome classifyPreparation(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject)
+{
+    const auto* answered = std::get_if<http::Answered>(&outcome);
+    if (!answered) {
+        ChargeOutcome result = withoutResponse(outcome);
+        result.unreached = true;
+        return result;
+    }
+    auto [report, result, isTekilObject] = read(adapter, *answered, subject, false);
+    if (report.status == Status::Rejected)
+        refuse(report, result);
+    else if (describesOperation(report) && isAbout(report, subject) && isSameMoney(report, subject.amount))
+        result.reference = upTo(kMaxReferenceLength, report.reference);
+    return std::move(result);
+}
+
+InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject)
 {
     InquiryOutcome result;
-    result.charge.code = "inquiry_failed";
     const auto* answered = std::get_if<http::Answered>(&outcome);
-    result.charge.unreached = answered == nullptr;
-    if (!answered)
+    if (!answered) {
+        result.charge.code = "inquiry_failed";
+        result.charge.unreached = true;
         return result;
-    result.charge.httpStatus = answered->status;
-    result.charge.retryAfter = retryAfterOf(*answered);
-    const auto json = parseJson(answered->body);
-    if (!json || !json->isObject())
-        return result;
-    result.charge.answer = answered->body;
-    if (answered->status == 200) {
-        readCharge(*json, operationId, amount, call, result.charge);
-    } else if (answered->status == 404 && textMember(*json, "status", 32) == "not_found") {
-        result.notFound = true;
-        result.charge.code = "not_found";
     }
+    auto [report, charge, isTekilObject] = read(adapter, *answered, subject, true);
+    result.charge = std::move(charge);
+    result.charge.sentAt = {};
+    result.notFound = report.status == Status::NotFound;
+    result.charge.code = result.notFound ? "not_found" : "inquiry_failed";
+    if (isTekilObject || describesOperation(report))
+        applyReport(report, subject, result.charge);
+    result.isUnconfirmed = result.charge.code == "unconfirmed" && result.charge.reference;
     return result;
+}
+
+std::string reportJson(const Report& report)
+{
+    JsonWriter json;
+    json.member("status", statusName(report));
+    for (const auto& [name, text] : {std::pair("operationId", &report.operationId),
+                                     {"providerReference", &report.reference},
+                                     {"amount", &report.amount},
+                                     {"currency", &report.currency},
+                                     {report.status == Status::Declined ? "declineCode" : "errorCode", &report.code},
+                                     {"providerStatus", &report.providerStatus},
+                                     {"originalReference", &report.paymentReference}})
+        if (upTo(kMaxReferenceLength, *text))
+            json.member(name, *text);
+    return json.take();
 }
 
 std::optional<Uuid> operationOf(std::string_view object)
@@ -158,8 +243,9 @@ ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money am
     outcome.httpStatus = 200;
     outcome.answer = std::string(object);
     const auto json = parseJson(object);
+    const Subject subject{.call = call, .operationId = operationId, .amount = amount};
     if (json && json->isObject())
-        readCharge(*json, operationId, amount, call, outcome);
+        applyReport(genericAdapter().readResponse(200, *json, subject), subject, outcome);
     return outcome;
 }
 

@@ -1,4 +1,4 @@
-// What an answer of a provider proves (docs/providers.md), read from its bytes alone.
+// What a provider's response proves (docs/providers.md). The same rules apply to the report of every adapter.
 #pragma once
 
 #include "core/http/client.h"
@@ -6,8 +6,16 @@
 
 namespace tekil::providers {
 
-ChargeOutcome classify(const http::Outcome& outcome, const Charge& charge, const ProviderRow& provider);
-InquiryOutcome classifyInquiry(const http::Outcome& outcome, Uuid operationId, Money amount, Call call = Call::Charge);
+ChargeOutcome classify(const Adapter& adapter, const http::Outcome& outcome, const Charge& charge,
+                       const ProviderRow& provider);
+// Refused: the provider will never prepare it. Otherwise it is prepared if there is a reference.
+ChargeOutcome classifyPreparation(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject);
+// Also for the response to a cancellation.
+InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject);
+
+// A report as an object of Tekil's provider protocol. Responses and events of other providers are stored in this form,
+// which has no card data, no personal data and no client secret.
+std::string reportJson(const Report& report);
 
 // The operation that an object of the provider protocol is about; nothing where it is no such object.
 std::optional<Uuid> operationOf(std::string_view object);

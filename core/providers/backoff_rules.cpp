@@ -30,7 +30,7 @@ std::optional<BreakerCause> backoffCause(const ChargeOutcome& outcome)
         return BreakerCause::Unauthorized;
     if (outcome.httpStatus == 429 || (outcome.httpStatus == 503 && outcome.retryAfter))
         return BreakerCause::RateLimited;
-    return std::nullopt;
+    return outcome.backoff;
 }
 
 } // namespace tekil::providers

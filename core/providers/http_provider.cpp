@@ -1,7 +1,8 @@
 #include "core/providers/http_provider.h"
 
+#include "core/base/digest.h"
 #include "core/base/fault.h"
-#include "core/base/json.h"
+#include "core/providers/answer_rules.h"
 
 #include <algorithm>
 
@@ -9,100 +10,116 @@ namespace tekil::providers {
 
 namespace {
 
-const http::Outcome kLost = http::NoAnswer{"injected fault: no answer"};
+using namespace std::chrono_literals;
+using RowPtr = std::shared_ptr<const ProviderRow>;
 
-std::string pathOf(Call call)
+http::OutRequest authorized(http::OutRequest request, const Adapter& adapter, const ProviderRow& row)
 {
-    return call == Call::Refund ? "/refunds" : "/charges";
+    if (!row.credentials.apiSecret.empty())
+        adapter.authorize(request, row.credentials.apiSecret, hex(randomToken(6)));
+    return request;
+}
+
+// An error may quote the credential that it rejects. A short secret could equal a part of an id, so it is removed only
+// from errors.
+http::Outcome withoutSecret(http::Outcome outcome, const ProviderRow& row)
+{
+    constexpr std::size_t kUnmistakable = 16;
+    constexpr std::string_view kMask = "***";
+    const std::string& secret = row.credentials.apiSecret;
+    auto* answered = std::get_if<http::Answered>(&outcome);
+    if (!answered || secret.empty() || (answered->status < 400 && secret.size() < kUnmistakable))
+        return outcome;
+    std::string& body = answered->body;
+    for (std::size_t at = body.find(secret); at != std::string::npos; at = body.find(secret, at + kMask.size()))
+        body.replace(at, secret.size(), kMask);
+    return outcome;
 }
 
 class HttpSlot : public Slot {
 public:
-    HttpSlot(http::Lease lease, ProviderRow row) : m_lease(std::move(lease)), m_row(std::move(row)) {}
+    HttpSlot(http::Lease lease, const Adapter& adapter, RowPtr row)
+        : m_lease(std::move(lease)), m_adapter(adapter), m_row(std::move(row))
+    {
+    }
 
     void charge(Charge charge, OnOutcome onOutcome) && override
     {
-        http::OutRequest request{.method = "POST", .path = pathOf(charge.call), .body = charge.body};
-        request.headers.add("Content-Type", "application/json");
-        request.headers.add("Idempotency-Key", charge.operationId.text());
-        request.headers.add("Send-Before", charge.sendBefore);
-        const auto sendBefore = fault::at(fault::SendBefore) ? std::chrono::nanoseconds(0) : charge.sendBeforeBoot;
-        std::move(m_lease).send(std::move(request), sendBefore,
-                                [charge = std::move(charge), row = std::move(m_row),
-                                 onOutcome = std::move(onOutcome)](const http::Outcome& outcome) {
-                                    const bool lost = fault::at(fault::AnswerReceived);
-                                    onOutcome(classify(lost ? kLost : outcome, charge, row));
+        auto request = m_adapter.request(charge.subject, charge.sendBefore);
+        TEKIL_CHECK(request.has_value()); // its body was stored with the attempt
+        if (m_adapter.mask(charge.subject, request->body) == request->body)
+            request->body = charge.body;
+        const auto sendBefore = fault::at(fault::SendBefore) ? 0ns : charge.sendBeforeBoot;
+        std::move(m_lease).send(authorized(*std::move(request), m_adapter, *m_row), sendBefore,
+                                [charge = std::move(charge), adapter = &m_adapter, row = m_row,
+                                 onOutcome = std::move(onOutcome)](http::Outcome outcome) {
+                                    if (fault::at(fault::AnswerReceived))
+                                        outcome = http::NoAnswer{"injected fault: no answer"};
+                                    onOutcome(
+                                        classify(*adapter, withoutSecret(std::move(outcome), *row), charge, *row));
                                 });
     }
 
 private:
     http::Lease m_lease;
-    ProviderRow m_row;
+    const Adapter& m_adapter;
+    RowPtr m_row;
+};
+
+class HttpProvider : public Provider {
+public:
+    HttpProvider(const Adapter& adapter, RowPtr row, std::unique_ptr<http::Client> client)
+        : m_adapter(adapter), m_row(std::move(row)), m_client(std::move(client))
+    {
+    }
+
+    void acquire(OnSlot onSlot) override
+    {
+        m_client->acquire([adapter = &m_adapter, row = m_row, onSlot = std::move(onSlot)](Result<http::Lease> lease) {
+            if (lease.ok() && fault::at(fault::SlotAcquired))
+                lease = Error{ErrorCode::NotSent, "injected fault: no connection"};
+            if (lease)
+                onSlot(std::unique_ptr<Slot>(std::make_unique<HttpSlot>(*std::move(lease), *adapter, row)));
+            else
+                onSlot(lease.error());
+        });
+    }
+
+    void call(http::OutRequest request, http::OnOutcome onOutcome) override
+    {
+        m_client->request(authorized(std::move(request), m_adapter, *m_row),
+                          [row = m_row, onOutcome = std::move(onOutcome)](http::Outcome outcome) {
+                              onOutcome(withoutSecret(std::move(outcome), *row));
+                          });
+    }
+
+private:
+    const Adapter& m_adapter;
+    RowPtr m_row;
+    std::unique_ptr<http::Client> m_client;
 };
 
 } // namespace
 
-Result<std::shared_ptr<Provider>> HttpProvider::create(http::Loop& loop, ProviderRow row)
+Result<std::shared_ptr<Provider>> makeHttpProvider(http::Loop& loop, const Adapter& adapter, RowPtr row)
 {
+    const Credentials& credentials = row->credentials;
+    if (!credentials.apiSecret.empty() || adapter.kind().needsSecret)
+        if (const auto valid = adapter.checkSecret(credentials.apiSecret); !valid)
+            return valid.error();
+    constexpr std::chrono::milliseconds kShortestConnect = 2s;
     auto client = http::Client::create(
-        loop, {.baseUrl = row.baseUrl,
-               .timeout = row.timeout,
-               .connectTimeout = std::min<std::chrono::milliseconds>(row.timeout, std::chrono::milliseconds(2'000)),
-               .maxConnections = row.maxConcurrency});
+        loop, {.baseUrl = row->baseUrl,
+               .timeout = row->timeout,
+               .connectTimeout = std::min(row->timeout, std::max(kShortestConnect, row->timeout / 6)),
+               .maxConnections = row->maxConcurrency,
+               .ca = credentials.ca,
+               .clientCertificate = credentials.clientCertificate,
+               .proxy = row->proxyUrl,
+               .proxyLogin = credentials.proxyLogin});
     if (!client)
         return client.error();
-    return std::shared_ptr<Provider>(std::make_shared<HttpProvider>(std::move(row), *std::move(client)));
-}
-
-HttpProvider::HttpProvider(ProviderRow row, std::unique_ptr<http::Client> client)
-    : m_row(std::move(row)), m_client(std::move(client))
-{
-}
-
-std::string HttpProvider::chargeBody(Uuid operationId, std::string_view merchantReference, Money amount) const
-{
-    return JsonWriter()
-        .member("operationId", operationId.text())
-        .member("merchantReference", merchantReference)
-        .member("amount", amount.decimal())
-        .member("currency", amount.currency().code())
-        .take();
-}
-
-std::string HttpProvider::refundBody(Uuid refundId, Uuid chargeId, Money amount) const
-{
-    return JsonWriter()
-        .member("operationId", refundId.text())
-        .member("originalOperationId", chargeId.text())
-        .member("amount", amount.decimal())
-        .member("currency", amount.currency().code())
-        .take();
-}
-
-void HttpProvider::inquire(Call call, Uuid operationId, Money amount, OnInquiry onInquiry)
-{
-    if (fault::at(fault::InquiryBefore)) {
-        onInquiry(classifyInquiry(kLost, operationId, amount, call));
-        return;
-    }
-    m_client->get(pathOf(call) + "/" + operationId.text(),
-                  [call, operationId, amount, onInquiry = std::move(onInquiry)](const http::Outcome& outcome) {
-                      const bool lost = fault::at(fault::InquiryAfter);
-                      onInquiry(classifyInquiry(lost ? kLost : outcome, operationId, amount, call));
-                  });
-}
-
-void HttpProvider::acquire(OnSlot onSlot)
-{
-    m_client->acquire([row = m_row, onSlot = std::move(onSlot)](Result<http::Lease> lease) {
-        if (lease.ok() && fault::at(fault::SlotAcquired))
-            lease = Error{ErrorCode::NotSent, "injected fault: no connection"};
-        if (!lease) {
-            onSlot(lease.error());
-            return;
-        }
-        onSlot(std::unique_ptr<Slot>(std::make_unique<HttpSlot>(*std::move(lease), row)));
-    });
+    return std::shared_ptr<Provider>(std::make_shared<HttpProvider>(adapter, std::move(row), *std::move(client)));
 }
 
 } // namespace tekil::providers

@@ -1,26 +1,12 @@
-// The generic adapter: the provider protocol of docs/providers.md over HTTP.
+// A provider's connection pool. It adds the credentials to each request, and removes them from each response.
 #pragma once
 
-#include "core/http/client.h"
-#include "core/providers/answer_rules.h"
+#include "core/providers/provider.h"
 
 namespace tekil::providers {
 
-class HttpProvider : public Provider {
-public:
-    // InvalidArgument: the base URL is not one.
-    static Result<std::shared_ptr<Provider>> create(http::Loop& loop, ProviderRow row);
-
-    HttpProvider(ProviderRow row, std::unique_ptr<http::Client> client);
-    const ProviderRow& row() const override { return m_row; }
-    std::string chargeBody(Uuid operationId, std::string_view merchantReference, Money amount) const override;
-    std::string refundBody(Uuid refundId, Uuid chargeId, Money amount) const override;
-    void acquire(OnSlot onSlot) override;
-    void inquire(Call call, Uuid operationId, Money amount, OnInquiry onInquiry) override;
-
-private:
-    ProviderRow m_row;
-    std::unique_ptr<http::Client> m_client;
-};
+// InvalidArgument: the base URL, the proxy or a credential cannot be used.
+Result<std::shared_ptr<Provider>> makeHttpProvider(http::Loop& loop, const Adapter& adapter,
+                                                   std::shared_ptr<const ProviderRow> row);
 
 } // namespace tekil::providers

@@ -4,7 +4,9 @@
 #include "core/base/money.h"
 #include "core/base/result.h"
 #include "core/base/uuid.h"
+#include "core/providers/adapter.h"
 #include "core/providers/circuit_breaker.h"
+#include "core/providers/rate_limit.h"
 
 #include <chrono>
 #include <cstdint>
@@ -16,6 +18,13 @@
 #include <vector>
 
 namespace tekil::providers {
+
+// In clear text, and only in memory. Empty if not set.
+struct Credentials {
+    std::string apiSecret, clientCertificate, ca, proxyLogin;
+
+    friend bool operator==(const Credentials&, const Credentials&) = default;
+};
 
 // A row of tekil.provider.
 struct ProviderRow {
@@ -30,12 +39,14 @@ struct ProviderRow {
     std::vector<int> definiteRefusals;
     std::chrono::milliseconds sendDeadline{900'000}; // from the request on; not sent by then is Failed
     BreakerRules breaker;
+    std::string kind = "generic";
+    std::int32_t version = 1;
+    std::string proxyUrl = {};
+    Rates rates = {};
+    Credentials credentials = {};
 
     friend bool operator==(const ProviderRow&, const ProviderRow&) = default;
 };
-
-// What a provider is asked to do, and asked about.
-enum class Call : std::uint8_t { Charge, Refund };
 
 // What an attempt proved (docs/providers.md).
 enum class Proof : std::uint8_t {
@@ -67,23 +78,23 @@ struct ChargeOutcome {
     std::chrono::nanoseconds sentAt{};    // bootTime() when its first byte had been written; zero: none was
     bool unreached = false;               // no connection, or no answer in it: what a circuit breaker counts
     std::optional<std::chrono::seconds> retryAfter = {}; // from the response's Retry-After header
+    std::optional<BreakerCause> backoff = {}; // where the body, not the HTTP status, rejects the caller
 };
 
 // What asking for a charge brought. A failed inquiry is Unknown and changes nothing.
 struct InquiryOutcome {
     bool notFound = false; // the provider said so in its protocol's own words
     ChargeOutcome charge;
+    bool isUnconfirmed = false; // it is prepared under charge.reference, and has moved no money so far
 
     // It says neither that the provider has the operation nor that it does not.
-    bool failed() const { return !notFound && charge.httpStatus != 200; }
+    bool failed() const { return !notFound && (charge.httpStatus != 200 || charge.code == "inquiry_failed"); }
 };
 
 // One charge or refund, exactly as it was committed with its attempt.
 struct Charge {
-    Call call = Call::Charge;
-    Uuid operationId;
-    Money amount;
-    std::string body;       // sent byte for byte
+    Subject subject;
+    std::string body;       // as stored; sent byte for byte unless the adapter masks it
     std::string sendBefore; // RFC 3339, told to the provider
     std::chrono::nanoseconds sendBeforeBoot{}; // the same on CLOCK_BOOTTIME: not a byte from there on
     bool firstAttempt = true;
@@ -103,16 +114,10 @@ using OnSlot = std::function<void(Result<std::unique_ptr<Slot>>)>;
 class Provider {
 public:
     virtual ~Provider() = default;
-    virtual const ProviderRow& row() const = 0;
-    // The text of a charge's request, made once and stored with its attempt.
-    virtual std::string chargeBody(Uuid operationId, std::string_view merchantReference, Money amount) const = 0;
     // Errors: NotSent (it cannot be reached: nothing was sent), Overloaded (too many wait).
     virtual void acquire(OnSlot onSlot) = 0;
-    // The same of a refund's: its own id, and that of the charge it gives back a part of.
-    virtual std::string refundBody(Uuid refundId, Uuid chargeId, Money amount) const = 0;
-    // Asks for the charge or refund of this id. The callback runs on a thread of the provider's own.
-    using OnInquiry = std::function<void(InquiryOutcome)>;
-    virtual void inquire(Call call, Uuid operationId, Money amount, OnInquiry onInquiry) = 0;
+    // Sends a request that moves no money, with the credentials. The callback runs on a thread of the provider's own.
+    virtual void call(http::OutRequest request, http::OnOutcome onOutcome) = 0;
 };
 
 } // namespace tekil::providers

@@ -11,14 +11,16 @@ namespace tekil::providers {
 namespace {
 
 constexpr int kSmoothing = 8; // a new time counts for an eighth
+constexpr std::chrono::seconds kLongestTurnWait{10}; // a client's default wait
 
 } // namespace
 
-void ProviderGate::setRules(const BreakerRules& rules, std::size_t maxAsking)
+void ProviderGate::setRules(const BreakerRules& rules, std::size_t maxAsking, const Rates& rates)
 {
     const std::lock_guard lock(m_mutex);
     m_breaker.setRules(rules);
     m_maxAsking = maxAsking;
+    m_rate.setRates(rates);
 }
 
 BreakerState ProviderGate::state() const
@@ -30,7 +32,8 @@ BreakerState ProviderGate::state() const
 bool ProviderGate::mayAccept() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_breaker.mayAccept(bootTime());
+    const auto now = bootTime();
+    return m_breaker.mayAccept(now) && m_rate.wait(now) <= kLongestTurnWait;
 }
 
 bool ProviderGate::admit()
@@ -42,7 +45,15 @@ bool ProviderGate::admit()
 std::chrono::nanoseconds ProviderGate::opensIn() const
 {
     const std::lock_guard lock(m_mutex);
-    return m_breaker.opensIn(bootTime());
+    const auto now = bootTime();
+    return std::max(m_breaker.opensIn(now), m_rate.wait(now) - kLongestTurnWait);
+}
+
+std::optional<std::chrono::nanoseconds> ProviderGate::takeTurn()
+{
+    const std::lock_guard lock(m_mutex);
+    const auto now = bootTime();
+    return m_rate.wait(now) <= kLongestTurnWait ? std::optional(m_rate.take(now)) : std::nullopt;
 }
 
 BreakerCause ProviderGate::cause() const

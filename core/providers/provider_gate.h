@@ -15,13 +15,15 @@ class ProviderGate {
 public:
     // At most maxAsking inquiries at a time, so that a crowd of them leaves connections to new charges.
     ProviderGate(const BreakerRules& rules, std::size_t maxAsking) : m_breaker(rules), m_maxAsking(maxAsking) {}
-    void setRules(const BreakerRules& rules, std::size_t maxAsking);
+    void setRules(const BreakerRules& rules, std::size_t maxAsking, const Rates& rates);
 
     BreakerState state() const;
     BreakerCause cause() const;
     bool mayAccept() const;
     bool admit();
     std::chrono::nanoseconds opensIn() const;
+    // The wait for a call's turn under the rate limit. Nothing, and no turn is taken, if it would be too long.
+    std::optional<std::chrono::nanoseconds> takeTurn();
 
     // What became of a call, and how long it took. True: this opened the breaker.
     bool ended(const ChargeOutcome& outcome, std::chrono::nanoseconds took);
@@ -38,6 +40,7 @@ public:
 private:
     mutable std::mutex m_mutex;
     CircuitBreaker m_breaker;
+    RateLimit m_rate;
     std::size_t m_maxAsking;
     std::size_t m_asking = 0;
     std::deque<Start> m_toAsk;

@@ -1,6 +1,7 @@
 #include "core/providers/provider_store.h"
 
 #include "core/http/client.h"
+#include "core/providers/adapters.h"
 #include "sql_queries.h"
 
 #include <charconv>
@@ -30,12 +31,12 @@ std::vector<int> readIntArray(std::string_view text)
 Result<std::int64_t> addProvider(db::Connection& connection, const NewProvider& provider)
 {
     // Checked here, because the server logs the whole row when a constraint fails.
-    if (const auto valid = http::checkBaseUrl(provider.url); !valid)
+    if (const auto valid = http::checkBaseUrl(provider.url); !valid && provider.kind != kInternal.name)
         return valid.error();
     db::Params params;
     params.add(provider.name).add(provider.url).add(provider.canIdempotent).add(provider.canInquiry);
     params.add(provider.timeout.count()).add(provider.keyWindow.count()).add(provider.inquiryGrace.count());
-    params.add(provider.notFoundFinal);
+    params.add(provider.notFoundFinal).add(provider.kind);
     const auto rows = connection.run(sql::setup::addProvider, params);
     if (rows)
         return rows->int64(0, 0);
@@ -66,16 +67,54 @@ Result<std::int64_t> setSettlement(db::Connection& connection, const std::string
     return rows->int64(0, 0);
 }
 
-Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id)
+Result<FoundProvider> findProvider(db::Connection& connection, const std::string& name)
 {
-    const auto rows = connection.run(sql::setup::provider, db::Params().add(id), db::Mode::Reads);
+    const auto rows = connection.run(sql::providers::byName, db::Params().add(name), db::Mode::Reads);
     if (!rows)
         return rows.error();
-    if (rows->count() != 1)
+    if (rows->count() == 0)
+        return Error{ErrorCode::NotFound, "there is no provider " + name};
+    return FoundProvider{rows->int64(0, 0), std::string(rows->text(0, 1))};
+}
+
+Result<void> registerKinds(db::Connection& connection)
+{
+    for (const Kind& kind : kinds()) {
+        db::Params params;
+        params.add(kind.name).add(kind.title);
+        params.add(kind.funds == Kind::Funds::Any ? "any" : kind.funds == Kind::Funds::Token ? "token" : "account");
+        params.add(kind.capability).add(kind.defaultUrl).add(kind.timeout.count()).add(kind.needsSecret);
+        if (const auto added = connection.run(sql::providers::addKind, params); !added)
+            return added.error();
+    }
+    return {};
+}
+
+Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id, const std::optional<SecretsKey>& key)
+{
+    const auto rows = connection.run(sql::providers::read, db::Params().add(id), db::Mode::Reads);
+    if (!rows)
+        return rows.error();
+    if (rows->count() == 0)
         return Error{ErrorCode::NotFound, "provider " + std::to_string(id) + " is not in the database"};
+    Credentials credentials;
+    for (int row = 0; row < rows->count() && !rows->isNull(row, 18); ++row) {
+        const std::string_view name = rows->text(row, 18);
+        auto value = openSecret(rows->bytes(row, 19), key);
+        if (!value)
+            return Error{ErrorCode::ProviderUnavailable,
+                         "provider " + std::string(rows->text(0, 1)) + ": cannot decrypt its " + std::string(name)
+                             + "; start the engine with the --secrets-key-file that it was encrypted for, or set it "
+                               "again with admin provider set"};
+        (name == "apiSecret"           ? credentials.apiSecret
+         : name == "clientCertificate" ? credentials.clientCertificate
+         : name == "ca"                ? credentials.ca
+                                       : credentials.proxyLogin)
+            = *std::move(value);
+    }
     return ProviderRow{.id = id,
                        .name = std::string(rows->text(0, 1)),
-                       .baseUrl = std::string(rows->text(0, 2)),
+                       .baseUrl = std::string(rows->optionalText(0, 2).value_or("")),
                        .canIdempotent = rows->boolean(0, 3),
                        .canInquiry = rows->boolean(0, 4),
                        .timeout = std::chrono::milliseconds(rows->int64(0, 5)),
@@ -85,7 +124,12 @@ Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id)
                        .breaker = {.window = std::chrono::milliseconds(rows->int64(0, 11)),
                                    .minCalls = rows->int64(0, 9),
                                    .percent = rows->int64(0, 10),
-                                   .openFor = std::chrono::milliseconds(rows->int64(0, 12))}};
+                                   .openFor = std::chrono::milliseconds(rows->int64(0, 12))},
+                       .kind = std::string(rows->text(0, 13)),
+                       .version = static_cast<std::int32_t>(rows->int64(0, 14)),
+                       .proxyUrl = std::string(rows->optionalText(0, 15).value_or("")),
+                       .rates = {rows->optionalInt64(0, 16).value_or(0), rows->optionalInt64(0, 17).value_or(0)},
+                       .credentials = std::move(credentials)};
 }
 
 } // namespace tekil::providers

@@ -1,6 +1,7 @@
 // Providers' rows: adding one, reading one.
 #pragma once
 
+#include "core/base/sealed_box.h"
 #include "core/db/connection.h"
 #include "core/providers/provider.h"
 
@@ -15,6 +16,7 @@ struct NewProvider {
     std::chrono::milliseconds keyWindow{86'400'000};
     std::chrono::milliseconds inquiryGrace{30'000};
     bool notFoundFinal = false;
+    std::string kind = "generic";
 };
 
 // Its id. AlreadyExists: the name is taken. InvalidArgument: a name, URL or time that cannot be.
@@ -35,7 +37,16 @@ struct SettlementSettings {
 Result<std::int64_t> setSettlement(db::Connection& connection, const std::string& name,
                                    const SettlementSettings& settings, std::string_view by);
 
-// How it is spoken to. NotFound.
-Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id);
+// How it is spoken to. NotFound; ProviderUnavailable: the key cannot decrypt its credentials.
+Result<ProviderRow> readProvider(db::Connection& connection, std::int64_t id, const std::optional<SecretsKey>& key);
+
+struct FoundProvider {
+    std::int64_t id = 0;
+    std::string kind;
+};
+Result<FoundProvider> findProvider(db::Connection& connection, const std::string& name); // NotFound
+
+// Adds the kinds of this program's adapters that the database does not list yet.
+Result<void> registerKinds(db::Connection& connection);
 
 } // namespace tekil::providers

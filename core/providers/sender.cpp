@@ -1,6 +1,10 @@
 #include "core/providers/sender.h"
 
 #include "core/base/clock.h"
+#include "core/base/fault.h"
+#include "core/providers/adapters.h"
+#include "core/providers/answer_rules.h"
+#include "core/providers/backoff_rules.h"
 
 #include <spdlog/spdlog.h>
 
@@ -10,30 +14,84 @@ namespace {
 
 Error breakerOpen()
 {
-    return {ErrorCode::ProviderUnavailable, "the provider's circuit breaker is open"};
+    return {ErrorCode::ProviderUnavailable, "the provider's circuit breaker is open, or its rate limit is used up"};
+}
+
+http::Outcome lost()
+{
+    return http::NoAnswer{"injected fault: no answer"};
+}
+
+std::pair<std::string, std::string> testResultOf(const http::Outcome& outcome, const InquiryOutcome& inquiry,
+                                                 const ProviderRow& row)
+{
+    if (const auto* unsent = std::get_if<http::NotSent>(&outcome))
+        return {"unreachable", unsent->why};
+    if (const auto* silence = std::get_if<http::NoAnswer>(&outcome))
+        return {"unreachable", silence->why};
+    const int status = std::get<http::Answered>(outcome).status;
+    const std::string detail = "HTTP " + std::to_string(status);
+    if (status == 403 || backoffCause(inquiry.charge) == BreakerCause::Unauthorized)
+        return {"unauthorized", detail};
+    if (inquiry.notFound)
+        return {"passed", ""};
+    return {row.canInquiry ? "unexpected" : "reachable", detail};
 }
 
 } // namespace
 
-Sender::Sender(std::shared_ptr<Provider> provider, std::shared_ptr<ProviderGate> gate)
-    : m_provider(std::move(provider)), m_gate(std::move(gate))
+Sender::Sender(http::Loop& loop, std::shared_ptr<const ProviderRow> row, std::shared_ptr<Provider> provider,
+               std::shared_ptr<ProviderGate> gate)
+    : m_loop(&loop), m_row(std::move(row)), m_adapter(findAdapter(m_row->kind)), m_provider(std::move(provider)),
+      m_gate(std::move(gate))
 {
+}
+
+std::optional<std::string> Sender::bodyOf(const Subject& subject) const
+{
+    auto request = m_adapter->request(subject, {});
+    return request ? std::optional(m_adapter->mask(subject, std::move(request->body))) : std::nullopt;
+}
+
+bool Sender::inTurn(std::function<void()> work) const
+{
+    const auto wait = m_gate->admit() ? m_gate->takeTurn() : std::nullopt;
+    if (!wait)
+        return false;
+    if (wait->count() > 0)
+        m_loop->after(*wait, std::move(work));
+    else
+        work();
+    return true;
+}
+
+void Sender::prepare(const Subject& subject, OnOutcome onOutcome) const
+{
+    const auto call = [self = *this, subject, onOutcome] {
+        const auto read = [self, subject, onOutcome, began = bootTime()](const http::Outcome& outcome) {
+            ChargeOutcome result = classifyPreparation(self.adapter(),
+                                                       fault::at(fault::PrepareAfter) ? lost() : outcome, subject);
+            self.record(result, bootTime() - began);
+            onOutcome(std::move(result));
+        };
+        self.m_provider->call(*self.adapter().prepare(subject), read);
+    };
+    if (!inTurn(call))
+        onOutcome({});
 }
 
 void Sender::acquire(OnSlot onSlot) const
 {
     const bool isProbe = m_gate->state() == BreakerState::HalfOpen;
-    if (!m_gate->admit()) {
-        onSlot(breakerOpen());
-        return;
-    }
-    m_provider->acquire([self = *this, isProbe, onSlot = std::move(onSlot)](Result<std::unique_ptr<Slot>> slot) {
+    const auto check = [self = *this, isProbe, onSlot](Result<std::unique_ptr<Slot>> slot) {
         if (!slot && slot.error().code == ErrorCode::NotSent)
             self.m_gate->unreached();
         else if (slot && !isProbe && self.m_gate->state() != BreakerState::Closed) // it opened during the wait
             slot = breakerOpen();
         onSlot(std::move(slot));
-    });
+    };
+    if (!inTurn([provider = m_provider, check] { provider->acquire(check); }))
+        onSlot(breakerOpen());
 }
 
 void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const
@@ -47,18 +105,34 @@ void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome
 
 void Sender::inquire(Inquiry inquiry) const
 {
-    m_gate->ask([self = *this, inquiry = std::move(inquiry)] {
-        if (!inquiry.isWanted() || !self.m_gate->admit()) {
-            inquiry.onSkipped();
-            return false;
-        }
-        self.m_provider->inquire(inquiry.call, inquiry.operationId, inquiry.amount,
-                                 [self, began = bootTime(), onOutcome = inquiry.onOutcome](InquiryOutcome outcome) {
-                                     self.record(outcome.charge, bootTime() - began);
-                                     self.m_gate->asked();
-                                     onOutcome(std::move(outcome));
-                                 });
-        return true;
+    const auto call = [self = *this, inquiry] {
+        const auto read = [self, inquiry, began = bootTime()](const http::Outcome& outcome) {
+            const bool isLost = fault::at(inquiry.cancels ? fault::CancelAfter : fault::InquiryAfter);
+            InquiryOutcome result = classifyInquiry(self.adapter(), isLost ? lost() : outcome, inquiry.subject);
+            self.record(result.charge, bootTime() - began);
+            self.m_gate->asked();
+            inquiry.onOutcome(std::move(result));
+        };
+        if (fault::at(fault::InquiryBefore))
+            return read(lost());
+        const auto cancellation = inquiry.cancels ? self.adapter().cancellation(inquiry.subject) : std::nullopt;
+        self.m_provider->call(cancellation ? *cancellation : self.adapter().inquiry(inquiry.subject), read);
+    };
+    m_gate->ask([self = *this, call, inquiry = std::move(inquiry)] {
+        if (inquiry.isWanted() && self.inTurn(call))
+            return true;
+        inquiry.onSkipped();
+        return false;
+    });
+}
+
+void Sender::testConnection(std::function<void(std::string, std::string)> onResult) const
+{
+    // With a reference, the inquiry is a plain lookup by id. Digits are a valid id for every provider.
+    const Subject subject{.operationId = Uuid::next(), .amount = Money(1, allCurrencies().front()), .reference = "0"};
+    m_provider->call(m_adapter->inquiry(subject), [self = *this, subject, onResult](const http::Outcome& outcome) {
+        auto [result, detail] = testResultOf(outcome, classifyInquiry(self.adapter(), outcome, subject), self.row());
+        onResult(std::move(result), std::move(detail));
     });
 }
 

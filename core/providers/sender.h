@@ -2,6 +2,7 @@
 // one circuit breaker. Cheap to copy; usable from any thread.
 #pragma once
 
+#include "core/http/loop.h"
 #include "core/providers/provider_gate.h"
 
 namespace tekil::providers {
@@ -12,31 +13,47 @@ inline constexpr const char* kSendMargin = "500 ms";
 class Sender {
 public:
     Sender() = default;
-    Sender(std::shared_ptr<Provider> provider, std::shared_ptr<ProviderGate> gate);
+    // An internal provider has neither an adapter nor connections.
+    Sender(http::Loop& loop, std::shared_ptr<const ProviderRow> row, std::shared_ptr<Provider> provider,
+           std::shared_ptr<ProviderGate> gate);
 
-    explicit operator bool() const { return m_provider != nullptr; }
-    const Provider& provider() const { return *m_provider; }
-    const ProviderRow& row() const { return m_provider->row(); }
+    explicit operator bool() const { return m_row != nullptr; }
+    bool isInternal() const { return m_adapter == nullptr; }
+    const Adapter& adapter() const { return *m_adapter; }
+    const ProviderRow& row() const { return *m_row; }
     const ProviderGate& gate() const { return *m_gate; }
 
-    // Takes a slot with a ready connection. Errors: ProviderUnavailable (the breaker is open), NotSent, Overloaded.
+    // The body to store with the attempt. Nothing if the provider cannot be asked to do this.
+    std::optional<std::string> bodyOf(const Subject& subject) const;
+    // Sends the adapter's first step of a charge; see classifyPreparation.
+    void prepare(const Subject& subject, OnOutcome onOutcome) const;
+    // Takes a slot with a ready connection. Errors: ProviderUnavailable (the breaker is open, or the rate
+    // limit is used up), NotSent, Overloaded.
     void acquire(OnSlot onSlot) const;
     // Sends an attempt that was committed while holding the slot.
     void send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const;
 
     struct Inquiry {
-        Call call = Call::Charge;
-        Uuid operationId;
-        Money amount;
+        Subject subject;
+        bool cancels = false; // an unconfirmed charge is cancelled instead of asked for
         std::function<bool()> isWanted; // checked when its turn comes
         std::function<void()> onSkipped; // no longer wanted, or the breaker is open
-        Provider::OnInquiry onOutcome;
+        std::function<void(InquiryOutcome)> onOutcome;
     };
     void inquire(Inquiry inquiry) const;
 
+    // Inquires about an operation that cannot exist, even while the breaker is open. The result is a code of
+    // tekil.provider_test.
+    void testConnection(std::function<void(std::string result, std::string detail)> onResult) const;
+
 private:
+    // Runs `work` when the rate limit allows. False if the breaker or the rate limit refuses.
+    bool inTurn(std::function<void()> work) const;
     void record(const ChargeOutcome& outcome, std::chrono::nanoseconds duration) const;
 
+    http::Loop* m_loop = nullptr;
+    std::shared_ptr<const ProviderRow> m_row;
+    const Adapter* m_adapter = nullptr;
     std::shared_ptr<Provider> m_provider;
     std::shared_ptr<ProviderGate> m_gate;
 };

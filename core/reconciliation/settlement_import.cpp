@@ -646,6 +646,10 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     const auto settled = connection.run(sql::settlement::settlePayouts, db::Params().add(instance).add(kMostPayouts));
     if (!settled)
         return settled.error();
+    constexpr std::int64_t kMostFees = 1'000; // the clearing account stays locked while their fees are posted
+    const auto cleared = connection.run(sql::settlement::clear, db::Params().add(instance).add(kMostFees));
+    if (!cleared)
+        return cleared.error();
     ConsequenceReport report;
     for (const db::Rows* told : {&*rows, &*settled})
         for (int row = 0; row < told->count(); ++row) {
@@ -662,7 +666,7 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
     const auto waiting = connection.run(sql::settlement::waiting, db::Params().add(fileId), db::Mode::Reads);
     if (!waiting)
         return waiting.error();
-    report.more = waiting->boolean(0, 0);
+    report.more = waiting->boolean(0, 0) || cleared->boolean(0, 0);
     return report;
 }
 

@@ -5,8 +5,8 @@
 #include "core/base/json.h"
 #include "core/http/content_type.h"
 #include "core/http/problem.h"
+#include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
-#include "core/recovery/event_signature.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -19,6 +19,8 @@ namespace tekil::recovery {
 namespace {
 
 using namespace std::chrono_literals;
+using providers::Report;
+using providers::SignatureCheck;
 
 constexpr auto kLook = 1s;
 constexpr auto kPatience = 2s;
@@ -44,15 +46,57 @@ http::Response notSigned(std::string_view detail)
                          http::RetryAdvice::Never);
 }
 
+// `known` is the row of events.secret.
+SignatureCheck checkEvent(const providers::Adapter& adapter, const db::Rows& known, const http::Request& request,
+                          const std::optional<SecretsKey>& key)
+{
+    const auto now = std::chrono::seconds(wallClockMs() / 1'000);
+    for (const int column : adapter.signsEventsWithApiSecret() ? std::vector{4} : std::vector{1, 2}) {
+        const auto secret = known.isNull(0, column) ? std::nullopt : openSecret(known.bytes(0, column), key);
+        if (const auto check = secret ? adapter.checkEvent(request, *secret, now) : SignatureCheck::Wrong;
+            check != SignatureCheck::Wrong)
+            return check;
+    }
+    return SignatureCheck::Wrong;
+}
+
+Result<std::string> paymentOfReference(db::Connection& connection, std::int64_t provider, const std::string& reference)
+{
+    const auto rows = connection.run(sql::events::prepared, db::Params().add(provider).add(reference), db::Mode::Reads);
+    if (!rows)
+        return rows.error();
+    return rows->count() == 0 ? std::string() : rows->uuid(0, 0).text();
+}
+
+// Another provider's event as an object of Tekil's protocol. Empty if it is about nothing of Tekil's: the provider
+// account may serve other systems too.
+Result<std::string> translate(db::Connection& connection, std::int64_t provider, Report report)
+{
+    if (report.status == Report::Status::Unrecognized || report.status == Report::Status::Prepared)
+        return std::string();
+    if (Uuid::fromText(report.operationId))
+        return providers::reportJson(report);
+    const bool isRefund = report.call == providers::Call::Refund;
+    const auto payment = paymentOfReference(connection, provider,
+                                            isRefund ? report.paymentReference : report.reference);
+    if (!payment || payment->empty())
+        return payment;
+    report.operationId = isRefund ? "" : *payment;
+    std::string object = providers::reportJson(report);
+    if (isRefund) // made in the provider's dashboard
+        object.insert(1, R"("originalOperationId":)" + quoteJson(*payment) + ",");
+    return object;
+}
+
 } // namespace
 
-ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness)
-    : m_instance(instance), m_lane({.name = "events",
-                                    .dsn = std::move(dsn),
-                                    .niceness = niceness,
-                                    .maxBatch = 16,
-                                    .capacity = 2'000,
-                                    .patience = kPatience}),
+ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key)
+    : m_instance(instance), m_key(std::move(key)), m_lane({.name = "events",
+                                                           .dsn = std::move(dsn),
+                                                           .niceness = niceness,
+                                                           .maxBatch = 16,
+                                                           .capacity = 2'000,
+                                                           .patience = kPatience}),
       m_task("event poll", kLook, m_lane, std::bind_front(&ProviderEvents::applyWaiting, this))
 {
 }
@@ -87,28 +131,31 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
     const auto known = connection.run(sql::events::secret, db::Params().add(provider), db::Mode::Reads);
     if (!known)
         return known.error();
-    const auto signatures = request.headers.values(kSignatureHeader);
-    const auto now = std::chrono::seconds(wallClockMs() / 1'000);
-    auto check = SignatureCheck::Wrong;
-    if (known->count() == 1 && signatures.size() == 1) {
-        check = checkSignature(signatures.front(), request.body, known->bytes(0, 1), now);
-        if (check == SignatureCheck::Wrong && !known->isNull(0, 2))
-            check = checkSignature(signatures.front(), request.body, known->bytes(0, 2), now);
-    }
+    const providers::Adapter* adapter = known->count() == 1 ? providers::findAdapter(known->text(0, 3)) : nullptr;
+    const auto check = adapter ? checkEvent(*adapter, *known, request, m_key) : SignatureCheck::Wrong;
     if (check != SignatureCheck::Good) {
         responder.answer(notSigned(check == SignatureCheck::Stale
                                        ? "its time is more than five minutes from this server's"
                                        : "sign \"t.body\" with the agreed secret: t=<unix>,v1=<hex>"));
         return {};
     }
-    if (!providers::operationOf(request.body) && !providers::reportsMovement(request.body)) {
+    Result<std::string> object = request.body;
+    if (!adapter->speaksTekilProtocol()) {
+        const auto json = parseJson(request.body);
+        object = translate(connection, known->int64(0, 0), json ? adapter->readEvent(*json) : Report());
+    } else if (!providers::operationOf(request.body) && !providers::reportsMovement(request.body)) {
         responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or not a UUID"}));
+        return {};
+    }
+    if (!object)
+        return object.error();
+    if (object->empty()) {
+        responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", false).take()));
         return {};
     }
     const Sha256 hash = sha256(request.body);
     const auto stored = connection.run(
-        sql::events::store,
-        db::Params().add(known->int64(0, 0)).add(std::span<const std::uint8_t>(hash)).add(request.body));
+        sql::events::store, db::Params().add(known->int64(0, 0)).add(std::span<const std::uint8_t>(hash)).add(*object));
     if (!stored)
         return stored.error();
     responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
@@ -155,6 +202,16 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
                           .key = std::string(rows->text(0, 5)),
                           .paymentId = rows->uuid(0, 6)};
     const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.call);
+    // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
+    const auto object = parseJson(body);
+    if (object && object->find("providerStatus")
+        && (object->textOf("status") == "changed"
+            || (outcome.proof == providers::Proof::Declined && subject.call == providers::Call::Charge
+                && outcome.reference != rows->optionalText(0, 7)))) {
+        if (const auto due = connection.run(sql::events::inquire, db::Params().add(subject.paymentId)); !due)
+            return due.error();
+        return end(connection, event, "applied", "inquiry", &subject);
+    }
     if (subject.call == providers::Call::Charge && outcome.code == "unreadable_answer"
         && providers::reportsMovement(body))
         return applyUnmatched(connection, event); // a refund, reported under its payment's id

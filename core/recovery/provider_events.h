@@ -2,6 +2,7 @@
 // as an inquiry's answer would be. Late truth is a case, never a revival.
 #pragma once
 
+#include "core/base/sealed_box.h"
 #include "core/http/server.h"
 #include "core/jobs/chore_task.h"
 #include "core/providers/provider.h"
@@ -14,7 +15,7 @@ namespace tekil::recovery {
 
 class ProviderEvents {
 public:
-    ProviderEvents(std::string dsn, Uuid instance, int niceness);
+    ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key);
 
     static bool isFor(std::string_view path) { return path.starts_with("/providers/"); }
     // Runs on a loop thread and does not block; answers later.
@@ -44,6 +45,7 @@ private:
                      const Subject* subject) const;
 
     const Uuid m_instance;
+    const std::optional<SecretsKey> m_key;
     jobs::ChoreLane m_lane;
     jobs::ChoreTask m_task;
 };

@@ -41,7 +41,11 @@ enum Column {
     RequestBody,
     Sent,
     WindowOver,
-    GraceOver
+    GraceOver,
+    ProviderVersion,
+    Method,
+    Buyer,
+    Reference
 };
 
 } // namespace
@@ -123,7 +127,8 @@ Result<void> Recovery::askFailed(db::Connection& connection)
                            .providerId = rows->int64(row, 3),
                            .invoiceId = {},
                            .amount = Money(rows->int64(row, 4), *currency),
-                           .chargeBody = {}},
+                           .chargeBody = {},
+                           .reference = std::string(rows->optionalText(row, 6).value_or(""))},
                           payments::ResumeAt::AskEnded);
     }
     return {};
@@ -144,11 +149,16 @@ void Recovery::goOn(const db::Rows& rows, int row)
                               .amount = Money(rows.int64(row, Amount), *currency),
                               .chargeBody = std::string(rows.optionalText(row, RequestBody).value_or("")),
                               .openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0)),
-                              .graceOver = rows.boolean(row, GraceOver)};
+                              .graceOver = rows.boolean(row, GraceOver),
+                              .method = providers::TextFields::fromJson(rows.optionalText(row, Method).value_or("")),
+                              .buyer = providers::TextFields::fromJson(rows.optionalText(row, Buyer).value_or("")),
+                              .reference = std::string(rows.optionalText(row, Reference).value_or("")),
+                              .sent = rows.int64(row, Sent),
+                              .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion))};
     Situation situation{.state = *state,
                         .isAccepted = rows.boolean(row, Accepted),
                         .hasOpenAttempt = resumed.openAttempt > 0,
-                        .sent = rows.int64(row, Sent),
+                        .sent = resumed.sent,
                         .canIdempotent = rows.boolean(row, Idempotent),
                         .canInquiry = rows.boolean(row, Inquiry),
                         .mayNotBeSent = rows.boolean(row, WindowOver)};

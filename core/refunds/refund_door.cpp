@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/payments/batch.h"
+#include "core/providers/adapters.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -112,6 +113,11 @@ Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked
     const auto amount = amountOf(submission.request, *currency);
     if (!amount) {
         refuse(asked, amount.error());
+        return {};
+    }
+    const providers::Subject subject{.call = providers::Call::Refund, .operationId = asked->id, .amount = *amount};
+    if (const auto taken = providers::checkSubject(rows->text(0, 4), subject); !taken && !isUsedKey) {
+        refuse(asked, taken.error());
         return {};
     }
     asked->amountMinor = amount->minor();

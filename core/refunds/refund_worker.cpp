@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/fault.h"
 #include "core/payments/batch.h"
+#include "core/providers/adapters.h"
 #include "core/recovery/recovery_rules.h"
 #include "sql_queries.h"
 
@@ -40,7 +41,9 @@ enum Column {
     WindowOver,
     GraceOver,
     Inherited,
-    Snapshot
+    Snapshot,
+    Reference,
+    PaymentReference
 };
 
 } // namespace
@@ -115,11 +118,16 @@ void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int ro
         return;
     }
     m_journal.remember(rows.uuid(row, Id), rows.text(row, Snapshot));
+    providers::Subject subject{.call = providers::Call::Refund,
+                               .operationId = rows.uuid(row, Id),
+                               .amount = Money(rows.int64(row, Amount), *currency),
+                               .reference = std::string(rows.optionalText(row, Reference).value_or("")),
+                               .paymentId = rows.uuid(row, Payment),
+                               .paymentReference = std::string(rows.optionalText(row, PaymentReference).value_or(""))};
     const auto held = std::make_shared<Held>(Held{.id = rows.uuid(row, Id),
                                                   .epoch = rows.int64(row, Epoch),
-                                                  .chargeId = rows.uuid(row, Payment),
+                                                  .subject = std::move(subject),
                                                   .sender = *sender,
-                                                  .amount = Money(rows.int64(row, Amount), *currency),
                                                   .body = std::string(rows.optionalText(row, RequestBody).value_or("")),
                                                   .sent = rows.int64(row, Sent),
                                                   .graceOver = rows.boolean(row, GraceOver)});
@@ -138,6 +146,19 @@ void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int ro
     {
         const std::lock_guard lock(m_mutex);
         m_held.insert(held->id);
+    }
+    if (held->sender.isInternal()) {
+        Ending ending{.proof = "refunded"};
+        ending.outcome.proof = providers::Proof::Captured;
+        toFinish(held, std::move(ending));
+        return;
+    }
+    if (held->sent == 0
+        && !(providers::checkSubject(sender->row().kind, held->subject) && sender->bodyOf(held->subject))) {
+        Ending ending{.proof = "refused"};
+        ending.outcome.code = held->subject.paymentReference.empty() ? "no_provider_reference" : "amount_not_supported";
+        toFinish(held, std::move(ending));
+        return;
     }
     switch (held->asksFirst ? NextStep::Ask : step) {
     case NextStep::Accept:
@@ -163,8 +184,13 @@ void RefundWorker::push(const HeldPtr& held, std::function<Result<void>(db::Conn
 
 void RefundWorker::send(const HeldPtr& held)
 {
+    auto body = held->sender.bodyOf(held->subject);
+    if (!body) {
+        toFinish(held, {.proof = "left"});
+        return;
+    }
     if (held->body.empty())
-        held->body = held->sender.provider().refundBody(held->id, held->chargeId, held->amount);
+        held->body = *std::move(body);
     held->sender.acquire([this, held](Result<std::unique_ptr<providers::Slot>> slot) {
         if (!slot) {
             spdlog::warn("refund {} cannot be sent yet: {}", held->id.text(), slot.error().detail);
@@ -193,7 +219,7 @@ Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr
     const auto lease = std::max<std::chrono::milliseconds>(m_options.lease, held->sender.row().timeout + 2s);
     db::Params params;
     params.add(held->id).add(held->epoch).add(held->body).add(m_options.instance);
-    params.add(payments::milliseconds(lease)).add(providers::kSendMargin);
+    params.add(payments::milliseconds(lease)).add(providers::kSendMargin).add(held->sender.row().version);
     // Read before the server counts what remains, so that our end is never later than the row's.
     const auto before = bootTime();
     if (fault::at(fault::RefundAttemptBefore))
@@ -209,14 +235,12 @@ Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr
         return {};
     }
     if (!rows->isNull(0, 3)) {
-        toFinish(held, {.proof = held->sent == 0 ? "expired" : "left"});
+        toFinish(held, {.proof = held->sent == 0 || rows->text(0, 3) == "provider_changed" ? "expired" : "left"});
         return {};
     }
     const auto attempt = static_cast<int>(rows->int64(0, 0));
     const auto sendBefore = before + std::chrono::microseconds(rows->int64(0, 2));
-    providers::Charge refund{.call = providers::Call::Refund,
-                             .operationId = held->id,
-                             .amount = held->amount,
+    providers::Charge refund{.subject = held->subject,
                              .body = held->body,
                              .sendBefore = std::string(rows->text(0, 1)),
                              .sendBeforeBoot = sendBefore,
@@ -236,9 +260,7 @@ Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr
 void RefundWorker::ask(const HeldPtr& held)
 {
     held->sender.inquire(
-        {.call = providers::Call::Refund,
-         .operationId = held->id,
-         .amount = held->amount,
+        {.subject = held->subject,
          .isWanted = [this] { return !m_stopped; },
          .onSkipped = [this, held] { toFinish(held, {.proof = "not_sent"}); },
          .onOutcome = [this, held](providers::InquiryOutcome outcome) { answered(held, std::move(outcome)); }});

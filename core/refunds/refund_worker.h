@@ -37,9 +37,8 @@ private:
     struct Held {
         Uuid id;
         std::int64_t epoch = 0;
-        Uuid chargeId;
+        providers::Subject subject;
         providers::Sender sender;
-        Money amount;
         std::string body;        // of its first attempt; empty where there was none
         std::int64_t sent = 0;   // attempts that may have reached the provider
         bool sendIfNotFound = false;

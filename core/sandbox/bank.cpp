@@ -5,17 +5,11 @@
 #include "core/base/money.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
-#include "core/sandbox/bank_books.h"
-#include "core/sandbox/bank_journal.h"
-#include "core/sandbox/bank_request.h"
-#include "core/sandbox/bank_script.h"
+#include "core/sandbox/dialects/iyzico_dialect.h"
+#include "core/sandbox/dialects/reports.h"
+#include "core/sandbox/dialects/stripe_dialect.h"
 
 #include <algorithm>
-#include <array>
-#include <functional>
-#include <mutex>
-#include <optional>
-#include <unordered_map>
 
 namespace tekil::sandbox {
 
@@ -35,16 +29,13 @@ Response lateAnswer()
 
 } // namespace
 
-struct Bank::Impl : std::enable_shared_from_this<Bank::Impl> {
-    explicit Impl(http::Loop& owner) : loop(owner) {}
+struct Bank::Impl : BankCore {
+    using BankCore::BankCore;
 
     void route(const Request& request, const Responder& responder);
-    void operate(BankKind kind, const Request& request, const Responder& responder);
-    void book(const BankOperation& operation, const BankRule& rule, std::int64_t sendBeforeUs,
-              const Responder& responder);
-    Response bookNow(const BankOperation& operation, const BankRule& rule, std::int64_t sendBeforeUs, bool& refused);
-    void conclude(const BankRule& rule, bool refused, Response response, const Responder& responder);
-    void later(std::int64_t ms, std::function<void()> work);
+    bool isAuthorized(const Request& request);
+    void receive(BankKind kind, const Request& request, const Responder& responder);
+    std::optional<Response> intercept(const BankOperation& operation, std::int64_t sendBeforeUs);
     Response inquiry(BankKind kind, const std::string& operationId);
     Result<void> follow(std::string_view json);
     Response script(const std::string& json);
@@ -52,14 +43,8 @@ struct Bank::Impl : std::enable_shared_from_this<Bank::Impl> {
     Response settlementAnswer(const Request& request);
     std::string countsJson();
 
-    http::Loop& loop;
+    StripeDialect stripe{*this};
     std::unique_ptr<http::Server> server; // its handler holds this weakly
-
-    std::mutex mutex;
-    BankScript rules;
-    BankBooks books;
-    std::optional<BankJournal> journal;
-    std::array<std::unordered_map<std::string, std::int64_t>, kBankKinds> attempts; // by kind and operation
 };
 
 void Bank::Impl::route(const Request& request, const Responder& responder)
@@ -71,8 +56,15 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
     const std::string& path = request.path;
     const bool isPosted = path == "/charges" || path == "/refunds" || path == "/script";
     const bool isInquiry = path.starts_with(kOfCharge) || path.starts_with(kOfRefund);
-    const bool isRead = isInquiry || path == "/ledger" || path == "/ledger/counts" || path == "/settlement";
-    if (!isPosted && !isRead)
+    const bool isRead = isInquiry || path == "/ledger" || path == "/ledger/counts" || path == "/settlement"
+                        || path == "/settlement/stripe" || path == "/settlement/iyzico";
+    if (path.starts_with("/v1/"))
+        stripe.route(request, responder);
+    else if (path.starts_with("/payment/") || path.starts_with("/v2/"))
+        routeIyzico(*this, request, responder);
+    else if ((isInquiry || (isPosted && path != "/script")) && !isAuthorized(request))
+        responder.answer(http::problem(ProblemType::Unauthorized, "Send the script's secret as a Bearer token."));
+    else if (!isPosted && !isRead)
         responder.answer(
             http::problem(ProblemType::NotFound, "The bank has /charges, /refunds, /script, /ledger and /settlement."));
     else if (isPosted ? !isPost : !isGet)
@@ -80,16 +72,23 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
     else if (path == "/script")
         responder.answer(script(request.body));
     else if (isPosted)
-        operate(path == "/charges" ? BankKind::Charge : BankKind::Refund, request, responder);
+        receive(path == "/charges" ? BankKind::Charge : BankKind::Refund, request, responder);
     else if (path.starts_with(kOfCharge))
         responder.answer(inquiry(BankKind::Charge, path.substr(kOfCharge.size())));
     else if (path.starts_with(kOfRefund))
         responder.answer(inquiry(BankKind::Refund, path.substr(kOfRefund.size())));
     else
-        responder.answer(path == "/settlement" ? settlementAnswer(request) : ledgerAnswer(request));
+        responder.answer(path.starts_with("/settlement") ? settlementAnswer(request) : ledgerAnswer(request));
 }
 
-void Bank::Impl::operate(BankKind kind, const Request& request, const Responder& responder)
+bool Bank::Impl::isAuthorized(const Request& request)
+{
+    const std::lock_guard lock(mutex);
+    const std::string* given = request.headers.find("Authorization");
+    return rules.secret.empty() || (given && *given == "Bearer " + rules.secret);
+}
+
+void Bank::Impl::receive(BankKind kind, const Request& request, const Responder& responder)
 {
     const auto read = readOperation(request, kind);
     const auto sendBeforeUs = readSendBefore(request);
@@ -97,86 +96,30 @@ void Bank::Impl::operate(BankKind kind, const Request& request, const Responder&
         responder.answer(http::problemOf(read ? sendBeforeUs.error() : read.error()));
         return;
     }
-    BankRule rule;
-    {
-        const std::lock_guard lock(mutex);
-        ++(kind == BankKind::Charge ? books.counts.requests : books.counts.refundRequests);
-        if (const BankRule* found = rules.decide(*read, ++attempts[indexOf(kind)][read->operationId]))
-            rule = *found;
-    }
-    later(rule.delayBeforeBooking ? rule.delayMs : 0,
-          [self = shared_from_this(), operation = *read, rule, sendBefore = *sendBeforeUs, responder] {
-              self->book(operation, rule, sendBefore, responder);
-          });
+    operate({.operation = *read,
+             .intercept = [this, operation = *read, before = *sendBeforeUs] { return intercept(operation, before); },
+             .respond = [](const BankEntry& entry) { return http::jsonResponse(201, entryJson(entry)); },
+             .fail =
+                 [](int status) {
+                     return http::problem(status, "scripted-error", "The script says so", "A scripted error.",
+                                          RetryAdvice::SameKey);
+                 }},
+            responder);
 }
 
-void Bank::Impl::book(const BankOperation& operation, const BankRule& rule, std::int64_t sendBeforeUs,
-                      const Responder& responder)
+std::optional<Response> Bank::Impl::intercept(const BankOperation& operation, std::int64_t sendBeforeUs)
 {
-    Response response;
-    bool refused = false;
-    if (rule.takesUp())
-        response = bookNow(operation, rule, sendBeforeUs, refused);
-    later(rule.delayBeforeBooking ? 0 : rule.delayMs,
-          [self = shared_from_this(), rule, refused, response = std::move(response), responder] {
-              self->conclude(rule, refused, response, responder);
-          });
-}
-
-// The instant of booking: the key, Send-Before and the entry are looked at and written under one lock.
-Response Bank::Impl::bookNow(const BankOperation& operation, const BankRule& rule, std::int64_t sendBeforeUs,
-                             bool& refused)
-{
-    const std::lock_guard lock(mutex);
-    if (rules.idempotent) {
-        if (const BankEntry* known = books.ofKey(operation.idempotencyKey, rules.forgetKeysAfter)) {
-            refused = !samePayload(known->operation, operation);
-            if (refused)
-                return http::problem(ProblemType::PayloadMismatch, "This key was used with another payload.");
-            ++books.counts.replayed;
-            return http::jsonResponse(200, entryJson(*known));
-        }
+    if (const BankEntry* known = rules.idempotent ? books.ofKey(operation.idempotencyKey, rules.forgetKeysAfter)
+                                                  : nullptr) {
+        if (!samePayload(known->operation, operation))
+            return http::problem(ProblemType::PayloadMismatch, "This key was used with another payload.");
+        ++books.counts.replayed;
+        return http::jsonResponse(200, entryJson(*known));
     }
-    if (wallClockUs() >= sendBeforeUs) {
-        refused = true;
-        ++books.counts.late;
-        return lateAnswer();
-    }
-    BankEntry& entry = books.take(operation, rule);
-    if (journal)
-        journal->write(entry);
-    if (rule.act == BankAct::LateCapture && entry.status == BankStatus::Pending)
-        later(rule.captureAfterMs, [self = shared_from_this(), &entry] {
-            const std::lock_guard locked(self->mutex);
-            self->books.book(entry);
-            if (self->journal)
-                self->journal->write(entry);
-        });
-    return http::jsonResponse(201, entryJson(entry));
-}
-
-void Bank::Impl::conclude(const BankRule& rule, bool refused, Response response, const Responder& responder)
-{
-    if (rule.act == BankAct::Drop || rule.act == BankAct::Close || rule.unanswered) {
-        const std::lock_guard lock(mutex);
-        ++books.counts.unanswered;
-        responder.cut(rule.reset ? Responder::Cut::Reset : Responder::Cut::Fin);
-        return;
-    }
-    if (rule.act == BankAct::Error)
-        response = http::problem(rule.status, "scripted-error", "The script says so", "A scripted error.",
-                                 RetryAdvice::SameKey);
-    else if (rule.act == BankAct::Malformed && !refused)
-        response.body.resize(response.body.size() / 2);
-    responder.answer(std::move(response));
-}
-
-void Bank::Impl::later(std::int64_t ms, std::function<void()> work)
-{
-    if (ms > 0)
-        loop.after(std::chrono::milliseconds(ms), std::move(work));
-    else
-        work();
+    if (wallClockUs() < sendBeforeUs)
+        return std::nullopt;
+    ++books.counts.late;
+    return lateAnswer();
 }
 
 Response Bank::Impl::inquiry(BankKind kind, const std::string& operationId)
@@ -198,8 +141,10 @@ Result<void> Bank::Impl::follow(std::string_view json)
         return read.error();
     const std::lock_guard lock(mutex);
     rules = std::move(*read);
-    if (rules.forgetKeys)
+    if (rules.forgetKeys) {
         books.forgetKeys();
+        stripe.forgetKeys();
+    }
     return {};
 }
 
@@ -269,7 +214,9 @@ Response Bank::Impl::settlementAnswer(const Request& request)
     const auto period = readPeriod(request, wallClockUs());
     if (!period)
         return http::problemOf(period.error());
-    auto csv = books.settlementCsv(*period);
+    auto csv = request.path.ends_with("stripe")   ? stripeReport(books, *period)
+               : request.path.ends_with("iyzico") ? iyzicoReport(books, *period)
+                                                  : books.settlementCsv(*period);
     if (!csv)
         return http::problemOf(csv.error());
     std::string name = period->text;

@@ -47,6 +47,13 @@ std::string csvField(std::string_view text)
     return out + '"';
 }
 
+struct Total {
+    std::int64_t count = 0;
+    Money sum;
+};
+
+} // namespace
+
 std::string csvLine(std::initializer_list<std::string_view> fields)
 {
     std::string out;
@@ -55,12 +62,10 @@ std::string csvLine(std::initializer_list<std::string_view> fields)
     return out + "\r\n";
 }
 
-struct Total {
-    std::int64_t count = 0;
-    Money sum;
-};
-
-} // namespace
+std::size_t BankEntry::number() const
+{
+    return std::stoul(reference.substr(reference.find('-') + 1));
+}
 
 std::string entryJson(const BankEntry& entry)
 {
@@ -234,7 +239,15 @@ void BankBooks::forgetKeys()
     m_byKey.clear();
 }
 
-Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
+const BankEntry* BankBooks::ofNumber(std::string_view number) const
+{
+    std::size_t place = 0;
+    const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), place);
+    const bool isKnown = end == number.data() + number.size() && place > 0 && place <= m_entries.size();
+    return isKnown ? &m_entries[place - 1] : nullptr;
+}
+
+std::vector<const BankEntry*> BankBooks::bookedIn(const BankPeriod& period) const
 {
     std::vector<const BankEntry*> booked;
     for (const BankEntry& entry : m_entries)
@@ -243,10 +256,15 @@ Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
     std::sort(booked.begin(), booked.end(), [](const BankEntry* a, const BankEntry* b) {
         return std::tie(a->bookedAtUs, a->reference) < std::tie(b->bookedAtUs, b->reference);
     });
+    return booked;
+}
+
+Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
+{
     std::string csv = csvLine(
         {"type", "provider_reference", "operation_id", "merchant_reference", "amount", "currency", "booked_at"});
     std::map<std::string, Total> totals;
-    for (const BankEntry* entry : booked) {
+    for (const BankEntry* entry : bookedIn(period)) {
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
         const Money amount(isRefund ? -entry->bookedMinor : entry->bookedMinor, operation.currency);

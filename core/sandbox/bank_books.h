@@ -32,11 +32,14 @@ struct BankEntry {
     std::chrono::nanoseconds takenAt{};      // both of bootTime
     std::chrono::nanoseconds hiddenUntil{};  // an inquiry before it finds nothing
 
+    std::size_t number() const; // its place among all entries, from 1
     bool isInBooks() const { return status == BankStatus::Booked && bookedMinor > 0; }
 };
 
 // The protocol's object, with status captured, refunded, declined or pending.
 std::string entryJson(const BankEntry& entry);
+
+std::string csvLine(std::initializer_list<std::string_view> fields);
 
 class BankBooks {
 public:
@@ -56,6 +59,9 @@ public:
     void forgetKeys();
 
     const std::deque<BankEntry>& entries() const { return m_entries; }
+
+    const BankEntry* ofNumber(std::string_view number) const; // nullptr if there is none
+    std::vector<const BankEntry*> bookedIn(const BankPeriod& period) const; // in the order of booking
 
     // Every booking of the period, in the order of booking, and a trailer (app/bank/README.md).
     // AmountOverflow: a sum does not fit.

@@ -23,7 +23,7 @@ struct BankOperation {
     std::string idempotencyKey;
     std::string operationId;
     std::string originalOperationId; // Refund: the charge it gives back
-    std::string merchantReference;   // Charge
+    std::string merchantReference;   // Charge: its invoice; in Stripe's dialect its intent, in iyzico's "iyzico"
     std::int64_t amountMinor = 0;    // above zero
     Currency currency;
 };

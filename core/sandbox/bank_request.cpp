@@ -18,7 +18,8 @@ namespace {
 constexpr std::int64_t kSecondUs = 1'000'000;
 constexpr std::int64_t kDayUs = 86'400 * kSecondUs;
 
-constexpr std::array<std::string_view, 4> kChargeMembers{"operationId", "merchantReference", "amount", "currency"};
+constexpr std::array<std::string_view, 5> kChargeMembers{"operationId", "merchantReference", "amount", "currency",
+                                                         "paymentMethod"};
 constexpr std::array<std::string_view, 4> kRefundMembers{"operationId", "originalOperationId", "amount", "currency"};
 
 Error invalid(std::string detail)
@@ -149,7 +150,8 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
     if (!body->isObject())
         return invalid("the body must be an object");
     const bool isCharge = kind == BankKind::Charge;
-    const std::span<const std::string_view> known = isCharge ? kChargeMembers : kRefundMembers;
+    using Names = std::span<const std::string_view>;
+    const Names known = isCharge ? Names(kChargeMembers) : Names(kRefundMembers);
     for (const JsonMember& member : body->members)
         if (std::find(known.begin(), known.end(), member.name) == known.end())
             return invalid("member \"" + member.name + "\" is not known");

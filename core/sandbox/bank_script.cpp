@@ -252,6 +252,7 @@ Result<BankScript> BankScript::fromJson(std::string_view json)
     constexpr std::int64_t kLongestMemoryMs = 86'400'000;
     if (const auto after = top.integer("forgetKeysAfterMs", 0, kLongestMemoryMs))
         script.forgetKeysAfter = std::chrono::milliseconds(*after);
+    script.secret = top.text("secret").value_or("");
     const JsonValue* rules = top.take("rules");
     top.refuseUnknown();
     if (rules && !rules->isArray())

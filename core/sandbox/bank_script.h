@@ -63,6 +63,7 @@ struct BankScript {
     bool inquiry = true;
     bool forgetKeys = false; // those that are known when the script is set
     std::optional<std::chrono::milliseconds> forgetKeysAfter;
+    std::string secret; // that callers must authenticate with; empty: any
     std::vector<BankRule> rules;
 
     // RequestInvalid, naming the member, for anything that the format does not know.

@@ -29,11 +29,8 @@ Result<std::vector<std::string>> firstColumn(const Result<db::Rows>& rows)
 
 Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_view by)
 {
-    std::string secret;
-    for (const char byte : change.secret)
-        secret += fmt::format("{:02x}", static_cast<unsigned char>(byte));
     db::Params params;
-    params.add(change.kind).add(change.name).add(change.amount).add(change.fields).add(secret).add(by);
+    params.add(change.kind).add(change.name).add(change.amount).add(change.fields).add(hex(change.secret)).add(by);
     const auto rows = owner.run(sql::setup::change, params);
     const auto answer = rows ? parseJson(rows->text(0, 0)) : Result<JsonValue>(rows.error());
     if (!answer)

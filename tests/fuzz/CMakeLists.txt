@@ -14,11 +14,13 @@ set(fuzz_sources
   core/base/money.cpp core/base/uuid.cpp core/base/clock.cpp core/base/digest_stream.cpp
   core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
   core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
-  core/providers/answer_rules.cpp core/providers/backoff_rules.cpp)
+  core/providers/answer_rules.cpp core/providers/backoff_rules.cpp core/providers/adapters.cpp
+  core/providers/event_signature.cpp core/payments/request_members.cpp)
+file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
 list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs") # what needs a database
-list(APPEND fuzz_sources ${settlement_sources})
+list(APPEND fuzz_sources ${settlement_sources} ${adapter_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
 
 add_library(tekil_fuzz STATIC ${fuzz_sources})

@@ -1,5 +1,6 @@
 // Answers of a provider: nothing but our operation with our money proves an end.
 #include "core/base/json.h"
+#include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
 #include "tests/fuzz/property.h"
 
@@ -55,13 +56,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const http::Outcome answered = http::Answered{status, {}, body};
     const Claim claim = claimOf(body, operation, money);
 
-    const Charge first{.operationId = operation, .amount = money, .body = {}, .sendBefore = {}, .firstAttempt = true};
+    const Adapter& generic = *findAdapter("generic");
+    const Charge first{
+        .subject = {.operationId = operation, .amount = money}, .body = {}, .sendBefore = {}, .firstAttempt = true};
     Charge second = first;
     second.firstAttempt = false;
     ProviderRow row;
     row.definiteRefusals = {402, 422};
     for (const Charge& charge : {first, second}) {
-        const ChargeOutcome outcome = classify(answered, charge, row);
+        const ChargeOutcome outcome = classify(generic, answered, charge, row);
         const bool good = status == 200 || status == 201;
         fuzz::holds(outcome.proof != Proof::NotSent, "what was answered was sent");
         if (outcome.proof == Proof::Captured)
@@ -73,7 +76,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         if (good && claim.ours && claim.sameMoney && claim.status == "captured")
             fuzz::holds(outcome.proof == Proof::Captured, "a proof is not overlooked");
     }
-    const InquiryOutcome inquiry = classifyInquiry(answered, operation, money);
+    const InquiryOutcome inquiry = classifyInquiry(generic, answered, first.subject);
     if (inquiry.notFound)
         fuzz::holds(status == 404 && claim.status == "not_found", "not found is the protocol's own word");
     if (inquiry.charge.proof == Proof::Captured)
@@ -81,5 +84,18 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                     "found is this charge");
     fuzz::holds(inquiry.charge.proof != Proof::Refused && inquiry.charge.proof != Proof::NotSent,
                 "asking refuses nothing");
+    const auto json = parseJson(body);
+    for (const Adapter* adapter : adapters()) {
+        for (const Call call : {Call::Charge, Call::Refund}) {
+            second.subject.call = call;
+            const ChargeOutcome outcome = classify(*adapter, answered, second, row);
+            const InquiryOutcome asked = classifyInquiry(*adapter, answered, second.subject);
+            fuzz::holds(outcome.proof != Proof::Refused, "a repeated request is never refused");
+            fuzz::holds(status / 100 == 2 || (outcome.proof != Proof::Captured && asked.charge.proof == Proof::Unknown),
+                        "an error proves no capture");
+        }
+        if (json)
+            fuzz::holds(parseJson(reportJson(adapter->readEvent(*json))).ok(), "a translated event is JSON");
+    }
     return 0;
 }

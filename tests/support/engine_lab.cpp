@@ -380,8 +380,9 @@ std::string EngineLab::judge(const std::optional<std::vector<BankCharge>>& bank)
 std::string payment(std::string_view amount, std::string_view currency, std::string_view moreMembers)
 {
     static std::atomic<int> invoice = 1000;
+    const std::string comma = moreMembers.empty() || moreMembers.starts_with(',') ? "" : ",";
     return "{\"invoiceId\":" + std::to_string(++invoice) + ",\"amount\":" + std::string(amount) + ",\"currency\":\""
-           + std::string(currency) + "\"" + std::string(moreMembers) + "}";
+           + std::string(currency) + "\"" + comma + std::string(moreMembers) + "}";
 }
 
 std::string freshKey()

@@ -139,6 +139,12 @@ private:
     mutable std::string m_dsn;
 };
 
+// The members of a token payment that every kind of provider takes.
+inline constexpr const char* kTokenMembers
+    = R"("paymentMethod":{"token":"pm_card","customer":"cus_1"},"buyer":{"name":"Sample","surname":"Buyerson",)"
+      R"("identityNumber":"11111111110","email":"buyer@example.com","registrationAddress":"1 Example Street",)"
+      R"("city":"Istanbul","country":"Turkey","ip":"192.0.2.7"})";
+
 // A body of a payment for a fresh invoice.
 std::string payment(std::string_view amount, std::string_view currency = "TRY", std::string_view moreMembers = {});
 std::string freshKey();

@@ -91,6 +91,7 @@ struct Payment {
     std::int64_t amount = 0;
     std::int64_t captured = 0; // what was taken, where people have resolved it; else the amount
     std::int64_t held = 0, givenBack = 0;
+    bool isByToken = false, isInternal = false;
 };
 
 struct Refund {
@@ -106,9 +107,11 @@ public:
         for (const Row& row :
              m_reader.read("select operation_id, merchant_id, account_id, collection_account_id, invoice_id, "
                            "payment_type, currency, status, amount_minor, coalesce(captured_minor, amount_minor), "
-                           "refund_held_minor, refunded_minor from tekil.payment"))
-            m_payments[row[0]] = {row[0], row[1], row[2],         row[3],         row[4],          row[5],
-                                  row[6], row[7], number(row[8]), number(row[9]), number(row[10]), number(row[11])};
+                           "refund_held_minor, refunded_minor, source <> 'account', provider_id in (select provider_id "
+                           "from tekil.provider where kind = 'internal') from tekil.payment"))
+            m_payments[row[0]] = {row[0],          row[1],          row[2],         row[3],         row[4],
+                                  row[5],          row[6],          row[7],         number(row[8]), number(row[9]),
+                                  number(row[10]), number(row[11]), row[12] == "t", row[13] == "t"};
         for (const Row& row : m_reader.read(
                  "select refund_id, operation_id, account_id, currency, status, "
                  "merchant_key, amount_minor, case_id is not null, reversed_at is not null from tekil.refund"))
@@ -164,7 +167,7 @@ void Bookkeeper::judgeLedger()
         known.insert(row[0]);
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
         if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
-            || row[1] == "chargeback" || row[1] == "refund_failure")
+            || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout")
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);
@@ -234,8 +237,9 @@ void Bookkeeper::judgePayments()
                    name + " has a reservation of other money");
         const auto holder = holders.find({payment.merchant, payment.invoice, payment.type});
         const bool holds = holder != holders.end() && holder->second == id;
+        expect(!payment.isByToken || held == "none", name + " is paid by a token, and has a reservation");
         if (payment.status == "Completed") {
-            expect(held == "Finalized", name + " has a reservation that is " + held);
+            expect(held == "Finalized" || payment.isByToken, name + " has a reservation that is " + held);
             const decltype(m_entriesOf)::mapped_type wanted{{payment.account, -payment.captured, payment.currency},
                                                             {payment.collection, payment.captured, payment.currency}};
             const auto& posted = m_entriesOf[id];
@@ -245,7 +249,7 @@ void Bookkeeper::judgePayments()
         } else if (payment.status == "Failed") {
             expect(held == "Released" || held == "none", name + " has a reservation that is " + held);
         } else {
-            expect(held == "Active", name + " has a reservation that is " + held);
+            expect(held == "Active" || payment.isByToken, name + " has a reservation that is " + held);
         }
         expect(payment.status == "Completed" || m_entriesOf[id].empty(), name + " has entries");
         expect(holds == (payment.status != "Failed"),
@@ -320,6 +324,8 @@ void Bookkeeper::judgeRecords()
     for (const Row& row :
          m_reader.read("select operation_id, status, response_status, response_body, amount_minor, account_id, "
                        "merchant_id, currency, shrunk_at is not null, kind from tekil.idempotency_record")) {
+        if (row[9] == "account")
+            continue;
         if (row[9] == "refund") {
             const auto refund = m_refunds.find(row[0]);
             expect(refund != m_refunds.end() && refund->second.status == row[1]
@@ -351,7 +357,8 @@ void Bookkeeper::judgeRecords()
         expect(row[3].empty() || row[3].find("\"status\":\"" + row[1] + "\"") != std::string::npos,
                name + " answers another status");
         expect(!exists
-                   || (payment->second.amount == number(row[4]) && payment->second.account == row[5]
+                   || (payment->second.amount == number(row[4])
+                       && (payment->second.isByToken ? "" : payment->second.account) == row[5]
                        && payment->second.merchant == row[6] && payment->second.currency == row[7]),
                name + " asked for another payment than there is");
     }
@@ -404,9 +411,10 @@ void Bookkeeper::judgeBank(const std::vector<BankCharge>& bank)
         told.insert(row[0]);
     for (const auto& [id, payment] : m_payments) {
         const int charged = times.contains(id) ? times[id] : 0;
-        const bool fits = payment.status == "Completed" ? charged == 1
-                          : payment.status == "Failed"  ? charged == (told.contains(id) ? 1 : 0)
-                                                        : charged <= 1;
+        const bool fits = payment.isInternal              ? charged == 0
+                          : payment.status == "Completed" ? charged == 1
+                          : payment.status == "Failed"    ? charged == (told.contains(id) ? 1 : 0)
+                                                          : charged <= 1;
         expect(fits,
                "payment " + id + " is " + payment.status + " and was charged " + std::to_string(charged) + " times");
     }
@@ -428,9 +436,10 @@ void Bookkeeper::judgeBankRefunds(const std::vector<BankRefund>& bank)
     }
     for (const auto& [id, refund] : m_refunds) {
         const int given = times.contains(id) ? times[id] : 0;
-        expect(refund.status == "Completed" ? given == 1
-               : refund.status == "Failed"  ? given == 0
-                                            : given <= 1,
+        expect(m_payments[refund.payment].isInternal ? given == 0
+               : refund.status == "Completed"        ? given == 1
+               : refund.status == "Failed"           ? given == 0
+                                                     : given <= 1,
                "refund " + id + " is " + refund.status + " and was given back " + std::to_string(given) + " times");
     }
 }

@@ -54,6 +54,11 @@ Reply exchange(std::uint16_t port, std::string_view method, std::string_view tar
     return {statusOf(message), bodyOf(message), message.substr(0, message.find("\r\n\r\n"))};
 }
 
+std::string paymentFor(const ProviderClass& provider, std::string_view amount)
+{
+    return payment(amount, "TRY", provider.hasAdapter ? kTokenMembers : "");
+}
+
 Banks::Banks(const std::string& rules)
 {
     for (Bank& bank : m_banks) {
@@ -126,15 +131,27 @@ Site::Site(const Banks& banks, const SiteOptions& options)
     sql("select tekil.open_account('TRY', 'A payer', 'customer')");
     sql("select tekil.fund_account(gen_random_uuid(), (select max(account_id) from tekil.account), 100000000000, "
         "'site')");
-    for (std::size_t i = 0; i < kProviderClasses.size(); ++i) {
-        const ProviderClass& provider = kProviderClasses[i];
-        const std::uint16_t port = options.ports[i] != 0 ? options.ports[i] : banks.portOf(provider);
-        const std::string name = "'" + std::string(provider.name) + "'";
-        sql("insert into tekil.provider (name, base_url, can_idempotent, can_inquiry, timeout_ms, inquiry_grace, "
-            "not_found_final) values ("
-            + name + ", 'http://127.0.0.1:" + std::to_string(port) + "', " + truth(provider.canIdempotent) + ", "
-            + truth(provider.canInquiry) + ", extract(epoch from interval '" + options.timeout + "') * 1000, '"
-            + options.grace + "', " + truth(provider.notFoundFinal) + ")");
+    std::ofstream(m_directory / "key") << "the key of a throw-away test site";
+    std::ofstream(m_directory / "secret") << "api-key:secret-key";
+    for (std::size_t i = 0; i < (options.hasAdapters ? kAllClasses : kProviderClasses.size()); ++i) {
+        const ProviderClass& provider = providerClass(i);
+        const std::uint16_t port = !provider.hasAdapter && options.ports[i] != 0 ? options.ports[i]
+                                                                                 : banks.portOf(provider);
+        const std::string name = "'" + std::string(provider.name) + "'",
+                          url = "http://127.0.0.1:" + std::to_string(port);
+        if (!provider.hasAdapter)
+            sql("insert into tekil.provider (name, base_url, can_idempotent, can_inquiry, timeout_ms, inquiry_grace, "
+                "not_found_final) values ("
+                + name + ", '" + url + "', " + truth(provider.canIdempotent) + ", " + truth(provider.canInquiry)
+                + ", extract(epoch from interval '" + options.timeout + "') * 1000, '" + options.grace + "', "
+                + truth(provider.notFoundFinal) + ")");
+        else if (runToEnd({buildDirectory() + "/bin/tekild", "admin", "provider", "add", "--name", provider.name,
+                           "--kind", provider.name, "--url", url, "--timeout", options.timeout, "--secret-file",
+                           m_directory / "secret", "--secrets-key-file", m_directory / "key", "--dsn",
+                           m_database.dsn("tekil_owner")})
+                     .exitCode
+                 != 0)
+            die("cannot add the provider " + name);
         sql("with a as (select min(account_id) as id from tekil.account where kind = 'customer'), m as (insert into "
             "tekil.merchant (name, api_key_hash, default_account_id, default_provider_id) select "
             + name + ", sha256(convert_to('key-' || " + name
@@ -152,18 +169,25 @@ Site::~Site()
 std::unique_ptr<Engine> Site::start(const std::string& roles, const std::string& fault, const std::string& dsn) const
 {
     static std::atomic<int> count = 0;
-    Texts arguments{
-        "--dsn",    dsn.empty() ? m_database.dsn() : dsn, "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0",
-        "--config", (m_directory / "lease.toml").string()};
+    Texts arguments{"--dsn",
+                    dsn.empty() ? m_database.dsn() : dsn,
+                    "--listen",
+                    "127.0.0.1:0",
+                    "--admin-listen",
+                    "127.0.0.1:0",
+                    "--config",
+                    (m_directory / "lease.toml").string(),
+                    "--secrets-key-file",
+                    (m_directory / "key").string()};
     if (!roles.empty())
         arguments.insert(arguments.end(), {"--roles", roles});
     const Texts environment = fault.empty() ? Texts{} : Texts{"TEKIL_FAULT=" + fault};
     return Engine::start(arguments, environment, m_directory / ("tekild-" + std::to_string(++count) + ".log"));
 }
 
-Texts Site::headers(std::size_t providerClass, const std::string& key)
+Texts Site::headers(std::size_t index, const std::string& key)
 {
-    Texts all{"Authorization: Bearer key-" + std::string(kProviderClasses[providerClass].name)};
+    Texts all{"Authorization: Bearer key-" + std::string(providerClass(index).name)};
     if (!key.empty())
         all.insert(all.end(), {"Content-Type: application/json", "Idempotency-Key: " + key});
     return all;

@@ -18,6 +18,7 @@ namespace tekil::test {
 struct ProviderClass {
     const char* name;
     bool canIdempotent, canInquiry, notFoundFinal;
+    bool hasAdapter = false; // its name is its kind, and it takes token payments
 };
 inline constexpr std::array<ProviderClass, 6> kProviderClasses{{{"both", true, true, false},
                                                                 {"both-final", true, true, true},
@@ -25,6 +26,16 @@ inline constexpr std::array<ProviderClass, 6> kProviderClasses{{{"both", true, t
                                                                 {"inquiry", false, true, false},
                                                                 {"inquiry-final", false, true, true},
                                                                 {"none", false, false, false}}};
+
+inline constexpr std::array<ProviderClass, 2> kAdapterClasses{
+    {{"stripe", true, true, false, true}, {"iyzico", false, true, false, true}}};
+inline constexpr std::size_t kAllClasses = kProviderClasses.size() + kAdapterClasses.size();
+inline constexpr std::size_t kStripeClass = kProviderClasses.size();
+constexpr const ProviderClass& providerClass(std::size_t index) // those of the generic protocol first
+{
+    return index < kProviderClasses.size() ? kProviderClasses[index] : kAdapterClasses[index - kProviderClasses.size()];
+}
+std::string paymentFor(const ProviderClass& provider, std::string_view amount);
 
 // Four banks, for each of what a bank can do: what one cannot, it truly cannot.
 class Banks {
@@ -54,6 +65,7 @@ struct SiteOptions {
     std::string timeout = "2s"; // of every provider
     std::string grace = "300ms"; // of its inquiries
     std::array<std::uint16_t, 6> ports{}; // instead of the banks', where not 0
+    bool hasAdapters = false; // also the providers of kAdapterClasses
 };
 
 class Site {
@@ -67,7 +79,7 @@ public:
     // did not start, or died before it was ready.
     std::unique_ptr<Engine> start(const std::string& roles = {}, const std::string& fault = {},
                                   const std::string& dsn = {}) const;
-    static Texts headers(std::size_t providerClass, const std::string& key);
+    static Texts headers(std::size_t index, const std::string& key);
     static Reply post(std::uint16_t port, std::size_t providerClass, const std::string& body, const std::string& key,
                       std::chrono::milliseconds patience = std::chrono::seconds(30));
     static Reply get(std::uint16_t port, std::size_t providerClass, const std::string& target);

@@ -4,6 +4,7 @@
 #include "app/console/engine/workspace_settings.h"
 #include "core/recovery/left_behind.h"
 #include "core/setup/changes.h"
+#include "core/workspace/secrets_key.h"
 
 #include <QJsonDocument>
 #include <spdlog/sinks/rotating_file_sink.h>
@@ -306,6 +307,12 @@ bool ConsoleEngine::startEngine()
         return false;
     }
     options.audit = *std::move(audit);
+    const auto secretsKey = workspace::openSecretsKey(m_workspace->directory());
+    if (!secretsKey) {
+        fail(secretsKey.error());
+        return false;
+    }
+    options.secretsKey = *secretsKey;
     auto started = engine::Engine::start(std::move(options));
     if (!started) {
         fail(started.error());

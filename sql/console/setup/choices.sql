@@ -4,4 +4,6 @@ union all
 select 'merchant', m.id from console.setup_entries('merchant') m
 union all
 select 'profile', p.name from console.settlement_profile p
+union all
+select 'providerKind', k.kind from console.provider_kind k
 order by 1, 2

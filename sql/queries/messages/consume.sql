@@ -1,7 +1,7 @@
 -- Processes the request messages of the payments $1: the inbox rows and the leases commit together. Copies that arrive at
 -- the same time wait for each other at the inbox's primary key. A payment waits for a worker while nobody holds its first
 -- lease; any other payment is left alone. Returns a row for each leased payment, and a bare id for each missing one.
--- The last column: the payment waited past its grace or across a server restart, which may have been a restore.
+-- is_late: the payment waited past its grace or across a server restart, which may have been a restore.
 with input as (
     select i.operation_id, (select true from tekil.payment p where p.operation_id = i.operation_id) is true as is_known
       from (select distinct x from unnest($1::uuid[]) x) i (operation_id)),
@@ -27,7 +27,7 @@ events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id)
     select t.merchant_id, t.idempotency_key, t.operation_id, 'dequeued', $2::uuid from taken t)
 select t.operation_id, t.lease_epoch, t.merchant_id, t.idempotency_key, t.provider_id, t.invoice_id, t.invoice_is_number,
-       t.amount_minor, t.currency, t.is_late
+       t.amount_minor, t.currency, t.is_late, t.payment_method, t.buyer
   from taken t
 union all
-select i.operation_id, null, null, null, null, null, null, null, null, null from input i where not i.is_known
+select i.operation_id, null, null, null, null, null, null, null, null, null, null, null from input i where not i.is_known

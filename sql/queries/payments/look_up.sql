@@ -1,4 +1,5 @@
 -- The current state of payments that merchants ask for, by operation id or by key, within the merchant's own.
+-- The last column is the refunded amount, if there is one. It is not part of the body, which also serves as a stored response.
 with input as (
     select * from unnest($1::bigint[], $2::uuid[], $3::text[]) with ordinality
         as i (merchant_id, operation_id, idempotency_key, ord)),
@@ -14,7 +15,8 @@ select r.ord, r.operation_id,
        tekil.with_charged(tekil.payment_body(r.operation_id, r.status, r.invoice_id, r.invoice_is_number, r.amount_minor, r.currency,
            p.provider_reference, p.decline_code, p.failure_code, r.created_at, r.completed_at), p.captured_minor, r.currency), r.status, r.provider_id,
        (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
-       (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null
+       (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null,
+       (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0)
   from found r
   left join tekil.payment p on p.operation_id = r.operation_id
 union all
@@ -22,7 +24,8 @@ union all
 select i.ord, p.operation_id,
        tekil.with_charged(tekil.payment_body(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency,
            p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at), p.captured_minor, p.currency), p.status, p.provider_id,
-       null, 0, false
+       null, 0, false,
+       (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0)
   from input i
   join tekil.payment p on p.operation_id = i.operation_id and p.merchant_id = i.merchant_id
  where not exists (select from tekil.idempotency_record r where r.operation_id = i.operation_id)

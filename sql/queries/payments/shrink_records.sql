@@ -9,7 +9,7 @@ with due as (
 shrunk as (
     update tekil.idempotency_record r
        set shrunk_at = clock_timestamp(), expires_at = clock_timestamp() + m.tombstone_retention, response_status = null,
-           response_body = null, description = null, customer_id = null
+           response_body = null, description = null, customer_id = null, payment_method = null
       from due d join tekil.merchant m on m.merchant_id = d.merchant_id
      where not d.is_tombstone and r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key
     returning 1),

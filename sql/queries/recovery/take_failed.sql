@@ -17,5 +17,5 @@ moved as (
        and not exists (select from tekil.reconciliation_case c
                         where c.operation_id = d.operation_id and c.kind = 'late_capture')
     returning l.operation_id)
-select p.operation_id, p.merchant_id, p.idempotency_key, p.provider_id, p.amount_minor, p.currency
+select p.operation_id, p.merchant_id, p.idempotency_key, p.provider_id, p.amount_minor, p.currency, p.provider_reference
   from moved m join tekil.payment p on p.operation_id = m.operation_id and p.status = 'Failed'

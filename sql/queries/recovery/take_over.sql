@@ -1,7 +1,7 @@
 -- Takes operations that are due: whose holder's lease has ended, or that are Unknown and given back. Processing first.
 -- Each comes with its stored request and what is known of its attempts, so that this engine can go on without the client.
 -- What this engine still works on is left to it, also where its lease could not be renewed in time ($4).
--- The last column: whether a "not found" that is asked for from now on counts, by every attempt's grace.
+-- The second boolean after the attempts: whether a "not found" that is asked for from now on counts, by every attempt's grace.
 -- Fair over providers: each has places of its own ($5, $6; $3 where it is not named), so that a silent one starves none.
 with room as (
     select v.provider_id, coalesce(h.places, $3::bigint) as places
@@ -38,15 +38,17 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
        t.invoice_is_number, t.amount_minor, t.currency, p.operation_id is not null, v.can_idempotent, v.can_inquiry,
        a.last_open, a.request_body, coalesce(a.sent, 0),
        coalesce(least(a.first_at + v.key_window, p.created_at + v.send_deadline) < clock_timestamp(), false)
-           or coalesce(a.first_at < v.switched_until, false)
+           or a.is_earlier is true
            -- A provider that reported the charge and now cannot find it may also have lost its key.
            or v.can_inquiry and exists (select from tekil.provider_report e where e.operation_id = t.operation_id),
-       coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true)
+       coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true),
+       v.version, t.payment_method, t.buyer, p.provider_reference
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join tekil.payment p on p.operation_id = t.operation_id
   left join lateral (
        select max(x.attempt) filter (where x.state = 'open') as last_open, min(x.request_body) as request_body,
               count(*) filter (where x.state <> 'not_sent') as sent, min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
-              max(x.send_before) as last_before
+              max(x.send_before) as last_before,
+              bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
          from tekil.provider_attempt x where x.operation_id = t.operation_id) a on true

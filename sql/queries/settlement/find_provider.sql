@@ -18,7 +18,7 @@ placed as (
                 when not exists (select from told) and v.provider_id in (
                      select p.provider_id from tekil.payment p where p.invoice_id = any ($4::text[])) then 2
                 when coalesce(v.settlement_profile, $2) = $2 then 3 else 4 end as place
-      from tekil.provider v)
+      from tekil.provider v where v.kind <> 'internal')
 select p.provider_id, p.name, p.is_trusted, p.settlement_zone, p.cut_off,
        exists (select from told) and p.provider_id not in (select t.provider_id from told t)
   from placed p

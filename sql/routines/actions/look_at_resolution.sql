@@ -8,6 +8,7 @@ create or replace function tekil.look_at_resolution(look tekil.action_look, paid
 as $$
 declare
     charged boolean := resolution = 'charged';
+    is_reserved boolean := paid.source = 'account';
 begin
     look.facts := jsonb_build_object('status', paid.status);
     look.amount_minor := case when charged then coalesce(amount_minor, paid.amount_minor) else paid.amount_minor end;
@@ -17,10 +18,10 @@ begin
     if look.code is null then
         look.effect := tekil.effect_json(array(select e from tekil.resolution_effect(paid.operation_id, resolution,
                            case when charged then look.amount_minor end) e))
-            || jsonb_build_object('before', jsonb_build_object('status', 'Unknown', 'reservation', 'Active',
-                    'heldMinor', paid.amount_minor),
+            || jsonb_build_object('before', jsonb_build_object('status', 'Unknown', 'reservation', case when is_reserved then 'Active' end,
+                    'heldMinor', case when is_reserved then paid.amount_minor else 0 end),
                 'after', jsonb_build_object('status', case when charged then 'Completed' else 'Failed' end,
-                    'reservation', case when charged then 'Finalized' else 'Released' end, 'heldMinor', 0));
+                    'reservation', case when not is_reserved then null when charged then 'Finalized' else 'Released' end, 'heldMinor', 0));
         look.warnings := case when tekil.may_be_under_way(paid.operation_id, not charged) then '["send_under_way"]' else '[]' end::jsonb;
         look := tekil.with_evidence(look, paid.operation_id, not charged);
     end if;

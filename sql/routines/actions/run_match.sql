@@ -33,6 +33,11 @@ begin
          where b.provider_id = s.provider_id and b.kind in ('chargeback', 'chargeback_reversal') and b.payment_id is null))
        from tekil.reconciliation_case c join tekil.settlement_line s on s.line_id = c.line_id where c.case_id::text = held.object_id;
     perform tekil.follow_chargebacks(array[held.operation_id]);
+    -- The line may be a token payment's now, with a fee to post.
+    update tekil.settlement_file f set cleared_line = least(f.cleared_line, c.line_id - 1)
+      from tekil.reconciliation_case c join tekil.settlement_line l on l.line_id = c.line_id
+     where c.case_id::text = held.object_id and f.file_id = l.file_id
+       and (select p.source <> 'account' from tekil.payment p where p.operation_id = held.operation_id);
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -73,6 +73,7 @@ begin
     select 'chargebacks ' || c.subject, 'chargeback', sum(l.amount_minor)::bigint, l.currency, null, null, null
       from line l
      where c.kind in ('chargeback', 'chargeback_reversed') and l.kind in ('chargeback', 'chargeback_reversal')
+       and not exists (select from tekil.clearing_chargeback b where b.line_id = l.line_id)
      group by l.currency
     union all
     select 'chargebacks ' || c.subject, 'chargeback', (r.facts ->> 'amountMinor')::bigint, r.currency, null, r.reference, null
@@ -80,7 +81,8 @@ begin
     union all
     select 'fees ' || c.subject, 'adjustment', (c.facts ->> 'expectedMinor')::bigint - (c.facts ->> 'amountMinor')::bigint,
            c.currency, null, null, null
-     where c.kind = 'fee_variance'
+     -- The fees of token payments are posted as the provider kept them.
+     where c.kind = 'fee_variance' and not exists (select from tekil.clearing_line l where l.line_id = c.line_id)
     union all
     select 'correction ' || r.line_id, 'adjustment', sum((v.facts ->> 'amountMinor')::bigint * v.sign)::bigint,
            v.facts ->> 'currency', null, null, null

@@ -1,4 +1,4 @@
--- needs: recovery/server_identity
+-- needs: recovery/server_identity payments/of_earlier_account
 -- No "not found" overruled a provider's report, nothing was re-sent to a provider without idempotency, and no open operation
 -- awaits the handling of a restore. A row names a problem.
 create or replace function tekil.verify_evidence() returns table (subject text, problem text)
@@ -15,7 +15,7 @@ as $$
     select 'payment ' || a.operation_id, 'was sent again after a restore, to a provider without idempotency'
       from tekil.provider_attempt a
       join tekil.provider v on v.provider_id = a.provider_id and not v.can_idempotent
-     where a.why = 'restored' and (a.started_at < v.switched_until) is not true
+     where a.why = 'restored' and not tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until)
        and exists (select from tekil.provider_attempt n
                     where n.operation_id = a.operation_id and n.attempt > a.attempt and n.started_at > a.send_before)
     union all

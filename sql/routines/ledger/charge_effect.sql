@@ -1,5 +1,6 @@
 -- What a captured charge posts, decided from rows alone: the payer is debited, the merchant's collection account
 -- credited, the reservation finalized. What comes for a collection account that was closed meanwhile goes to suspense.
+-- The payer of a token payment is its provider's clearing account, on which nothing is reserved.
 -- Parts are 'entry' (signed: credits positive) and 'reservation'.
 -- A plan is kept from call to call, which a function of SQL alone would make anew for each batch.
 create or replace function tekil.charge_effect(operation_ids uuid[])
@@ -22,7 +23,8 @@ begin
                else (select s.account_id from tekil.account s where s.kind = 'system' and s.purpose = 'suspense'
                         and s.currency = p.currency) end, p.amount_minor, null),
           ('reservation', null, p.account_id, p.amount_minor, 'Finalized'))
-          as e (part, line, account_id, amount_minor, reservation_status);
+          as e (part, line, account_id, amount_minor, reservation_status)
+     where e.part = 'entry' or p.source = 'account';
 end
 $$;
 revoke all on function tekil.charge_effect(uuid[]) from public;

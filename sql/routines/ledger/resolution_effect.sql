@@ -11,9 +11,8 @@ create or replace function tekil.resolution_effect(operation_id uuid, resolution
 as $$
     select p.operation_id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status, e.facts
       from tekil.payment p
-      join tekil.balance_reservation r on r.operation_id = p.operation_id
       cross join lateral (select coalesce(resolution_effect.amount_minor, p.amount_minor) as taken) t
-      cross join lateral (select least(t.taken, r.amount_minor) as charged, greatest(t.taken - r.amount_minor, 0) as excess) c
+      cross join lateral (select least(t.taken, p.amount_minor) as charged, greatest(t.taken - p.amount_minor, 0) as excess) c
       cross join lateral (values
           ('entry', 1::smallint, p.account_id, -c.charged, null, null::jsonb),
           ('entry', 2::smallint,
@@ -30,12 +29,12 @@ as $$
                (select s.account_id from tekil.account s where s.kind = 'system' and s.purpose = 'suspense'
                    and s.currency = p.currency),
                c.excess, null, '{"purpose":"suspense"}'),
-          ('reservation', null, r.account_id, r.amount_minor,
+          ('reservation', null, p.account_id, p.amount_minor,
                case resolution_effect.resolution when 'charged' then 'Finalized' else 'Released' end,
                jsonb_build_object('releasedMinor',
-                   case resolution_effect.resolution when 'charged' then r.amount_minor - c.charged else r.amount_minor end)))
+                   case resolution_effect.resolution when 'charged' then p.amount_minor - c.charged else p.amount_minor end)))
           as e (part, line, account_id, amount_minor, reservation_status, facts)
-     where p.operation_id = resolution_effect.operation_id and p.status = 'Unknown'
+     where p.operation_id = resolution_effect.operation_id and p.status = 'Unknown' and (e.part = 'entry' or p.source = 'account')
        and (resolution_effect.resolution = 'charged' and t.taken > 0 and e.amount_minor <> 0
             or resolution_effect.resolution = 'not_charged' and e.part = 'reservation')
 $$;

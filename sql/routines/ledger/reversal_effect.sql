@@ -28,7 +28,7 @@ as $$
                jsonb_build_object('call', 'refund', 'provider', v.name, 'originalOperationId', p.operation_id,
                    'remainsMinor', l.remains)))
           as e (part, line, account_id, amount_minor, reservation_status, facts)
-     where p.operation_id = reversal_effect.operation_id and p.status = 'Completed'
+     where p.operation_id = reversal_effect.operation_id and p.status = 'Completed' and (e.part <> 'provider_call' or v.kind <> 'internal')
 $$;
 revoke all on function tekil.reversal_effect(uuid, bigint) from public;
 grant execute on function tekil.reversal_effect(uuid, bigint) to tekil_engine;

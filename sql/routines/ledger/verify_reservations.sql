@@ -12,8 +12,8 @@ as $$
     union all
     select 'payment ' || p.operation_id, p.status || ' with reservation ' || coalesce(r.status, 'missing')
       from tekil.payment p left join tekil.balance_reservation r on r.operation_id = p.operation_id
-     where coalesce(r.status, 'none') <> all (case p.status when 'Completed' then array['Finalized']
-                when 'Failed' then array['Released', 'none'] else array['Active'] end)
+     where coalesce(r.status, 'none') <> all (case when p.source <> 'account' then array['none'] when p.status = 'Completed' then array['Finalized']
+                when p.status = 'Failed' then array['Released', 'none'] else array['Active'] end)
         or r.amount_minor <> p.amount_minor or r.account_id <> p.account_id
     union all
     select 'reservation ' || r.operation_id, 'is held for no ' || r.holder

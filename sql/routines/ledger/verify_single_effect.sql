@@ -15,9 +15,9 @@ as $$
       cross join lateral (select x.kind, coalesce(p.captured_minor, p.amount_minor) as taken
                             from tekil.ledger_transaction x where x.transaction_id = p.operation_id) t
      where p.status = 'Completed'
-       and (select count(*) filter (where e.account_id = p.account_id and e.amount_minor = -t.taken
+       and (select count(*) filter (where e.line <= 2 and (e.account_id = p.account_id and e.amount_minor = -t.taken
                                        or e.amount_minor = t.taken and (e.account_id = p.collection_account_id or exists (
-                                          select from tekil.account s where s.account_id = e.account_id and s.purpose = 'suspense')))
+                                          select from tekil.account s where s.account_id = e.account_id and s.purpose = 'suspense'))))
                    * 10 + count(*) from tekil.ledger_entry e where e.transaction_id = p.operation_id)
            <> all (case t.kind when 'charge' then array[22] else array[22, 24] end)
     union all

@@ -3,7 +3,7 @@ do $$
 begin
     if to_regtype('tekil.attempt_row') is null then
         create type tekil.attempt_row as (operation_id uuid, lease_epoch bigint, request_body text, merchant_id bigint,
-            idempotency_key text, locked_until timestamptz);
+            idempotency_key text, locked_until timestamptz, provider_version int, reference text);
     end if;
 end
 $$;

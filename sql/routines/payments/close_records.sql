@@ -20,6 +20,8 @@ begin
            response_status = case d.becomes when 'Completed' then 201 when 'Failed' then 402 end,
            response_body = case when d.completed_at is not null then d.body end,
            lease_holder = null,
+           buyer = case when r.buyer is not null and d.completed_at is null
+                             and (select v.can_idempotent from tekil.provider v where v.provider_id = r.provider_id) then r.buyer end,
            locked_until = case when d.completed_at is null then moment + case
                when d.proof = 'left' or not d.can_ask then interval '1 day'
                when r.status = 'Processing' then interval '1 second'

@@ -1,4 +1,4 @@
--- needs: payments/finish_row payments/payment_json evidence/provider_evidence
+-- needs: payments/finish_row payments/payment_json evidence/provider_evidence payments/of_earlier_account
 -- Decides what each payment becomes by its proof; null where it stays as it is. Locks the payments, in key order. The
 -- attempts have been ended before: what was sent at all, and until when, is read from them.
 create or replace function tekil.decide_endings(held tekil.finish_row[], moment timestamptz) returns tekil.finish_row[]
@@ -41,7 +41,7 @@ begin
                                         where a.operation_id = h.operation_id and a.state <> 'not_sent') then 'Failed'
                   when h.proof = 'not_found' and v.not_found_final and tekil.provider_evidence(h.operation_id) is null
                        and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id
-                                          and a.state <> 'not_sent' and a.started_at < v.switched_until)
+                                          and a.state <> 'not_sent' and tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until))
                        and (select coalesce(max(a.send_before), p.created_at + v.send_deadline)
                               from tekil.provider_attempt a where a.operation_id = h.operation_id)
                            + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'

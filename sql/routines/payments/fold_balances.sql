@@ -1,6 +1,7 @@
 -- needs: payments/accept_row payments/lock_payers
 -- Decides which payments their accounts can bear: locks the payers in order, then runs through each one's payments in
 -- arrival order over the locked balance and skips only those that do not fit. Nothing else declines.
+-- A token payment is funded by its provider, so it always fits.
 create or replace function tekil.fold_balances(claims tekil.accept_row[]) returns tekil.accept_row[]
     language plpgsql
     set search_path = pg_catalog
@@ -9,7 +10,7 @@ declare
     drawn uuid[] := tekil.lock_payers(claims);
     candidate record;
     claim tekil.accept_row;
-    decided tekil.accept_row[] := '{}';
+    decided tekil.accept_row[] := array(select c from unnest(claims) c where c.source <> 'account');
     current_account bigint;
     available bigint;
 begin
@@ -18,6 +19,7 @@ begin
                a.posting_mode = 'sharded' as sharded
           from unnest(claims) c
           cross join lateral (select * from tekil.account x where x.account_id = c.account_id offset 0) a
+         where c.source = 'account'
          order by c.account_id, c.arrival
     loop
         if current_account is distinct from candidate.account_id then

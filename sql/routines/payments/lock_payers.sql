@@ -6,7 +6,7 @@ create or replace function tekil.lock_payers(claims tekil.accept_row[]) returns 
     set search_path = pg_catalog
 as $$
 declare
-    payers bigint[] := array(select distinct c.account_id from unnest(claims) c);
+    payers bigint[] := array(select distinct c.account_id from unnest(claims) c where c.source = 'account');
     sharded bigint[] := array(select a.account_id from tekil.account a
                                where a.account_id = any (payers) and a.posting_mode = 'sharded' order by a.account_id);
     account bigint;

@@ -1,4 +1,4 @@
--- needs: evidence/provider_evidence
+-- needs: evidence/provider_evidence payments/of_earlier_account
 -- What a proof makes of a refund that has not ended: Completed, Failed or Unknown; null: it stays as it is. Its attempt has
 -- been ended before: what was sent at all, and until when, is read from the rows.
 create or replace function tekil.decide_refund(held tekil.refund, proof text, code text, moment timestamptz) returns text
@@ -18,7 +18,7 @@ as $$
             then 'Failed'
         when proof = 'not_found' and v.not_found_final and tekil.provider_evidence(held.refund_id) is null
              and not exists (select from tekil.refund_attempt a where a.refund_id = held.refund_id
-                                and a.state <> 'not_sent' and a.started_at < v.switched_until)
+                                and a.state <> 'not_sent' and tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until))
              and (select coalesce(max(a.send_before), held.created_at + v.send_deadline)
                     from tekil.refund_attempt a where a.refund_id = held.refund_id)
                  + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'

@@ -1,4 +1,4 @@
--- needs: setup/setup_entry
+-- needs: setup/setup_entry setup/may_change_account setup/credentials_of
 -- Applies a change that tekil.preview_setup has accepted. Returns the provider's number.
 create or replace function tekil.apply_provider_change(provider_name text, change jsonb, secret bytea) returns bigint
     language plpgsql
@@ -11,10 +11,15 @@ declare
     was jsonb;
     wanted jsonb;
     id bigint;
+    is_new_version boolean;
+    is_new_account boolean;
 begin
     if action = 'add' then
-        insert into tekil.provider (name, base_url, can_idempotent, can_inquiry)
-        values (provider_name, change ->> 'url', change ->> 'capability' like '%idempotent%', change ->> 'capability' like '%inquiry%');
+        insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry, timeout_ms)
+        select provider_name, k.kind, coalesce(change ->> 'url', k.default_url), c.capability like '%idempotent%',
+               c.capability like '%inquiry%', k.timeout_ms
+          from tekil.provider_kind k cross join lateral (select coalesce(k.capability, change ->> 'capability') as capability) c
+         where k.kind = coalesce(change ->> 'providerKind', 'generic');
     end if;
     select e.settings into strict was from tekil.setup_entry e where e.noun = 'provider' and e.id = provider_name;
     id := (was ->> 'providerId')::bigint;
@@ -26,15 +31,24 @@ begin
                old_secret = case when overlap > '0' then s.events_secret end,
                old_expires_at = case when overlap > '0' then moment + overlap end;
         return id;
+    elsif action = 'test' then
+        insert into tekil.provider_test (provider_id, requested_at) values (id, moment)
+        on conflict (provider_id) do update set requested_at = moment, started_at = null, result = null, detail = null;
+        return id;
     end if;
+    is_new_account := action = 'set' and tekil.may_change_account(was, change) and change -> 'sameAccount' is distinct from 'true';
+    is_new_version := action = 'set' and (tekil.may_change_account(was, change) or change ?| '{proxy,ca,proxyLogin}');
+    delete from tekil.provider_test t where t.provider_id = id and is_new_version;
+    delete from tekil.provider_credential c where c.provider_id = id and change ? c.name;
+    insert into tekil.provider_credential (provider_id, name, value, set_at) select id, c.name, c.value, moment from tekil.credentials_of(secret) c;
     update tekil.provider v
        set disabled = case action when 'disable' then true when 'enable' then false else v.disabled end,
            base_url = coalesce(change ->> 'url', v.base_url),
            simulated = v.simulated and wanted -> 'url' = was -> 'url',
-           -- Engines reload a provider every five seconds. The margin covers the attempts that they open until then.
-           switched_until = case when change -> 'sameAccount' is distinct from 'true'
-                                      and (wanted -> 'url' <> was -> 'url' or wanted -> 'capability' <> was -> 'capability')
-                                 then moment + interval '20 seconds' else v.switched_until end,
+           version = v.version + is_new_version::int,
+           account_version = case when is_new_account then v.version + 1 else v.account_version end,
+           switched_until = case when is_new_account then moment else v.switched_until end,
+           proxy_url = wanted ->> 'proxy', rate_per_second = (wanted ->> 'rate')::int, rate_per_minute = (wanted ->> 'ratePerMinute')::int,
            can_idempotent = wanted ->> 'capability' like '%idempotent%', can_inquiry = wanted ->> 'capability' like '%inquiry%',
            timeout_ms = (wanted ->> 'timeoutMs')::int,
            key_window = make_interval(secs => (wanted ->> 'keyWindowMs')::bigint / 1000.0),

@@ -11,6 +11,9 @@ declare
     known bigint;
 begin
     perform clock_timestamp() at time zone zone; -- an unknown zone fails here
+    if exists (select from tekil.provider v where v.name = provider_name and v.kind = 'internal') then
+        raise exception 'an internal provider has no settlement' using errcode = 'P0001';
+    end if;
     update tekil.provider v
        set settlement_profile = profile, settlement_cut_off = cut_off, settlement_zone = zone, settlement_folder = folder,
            settlement_grace = coalesce(grace, v.settlement_grace), settlement_fee_percent = fee_percent,

@@ -28,6 +28,8 @@ begin
                  then 'other_merchants_account' end], null));
     version := coalesce((extract(epoch from case change
         when 'rotate_key' then (select m.api_key_set_at from tekil.merchant m where m.merchant_id = (known ->> 'merchantId')::bigint)
+        when 'set' then (select max(c.set_at) from tekil.provider_credential c
+                          where c.provider_id = (known ->> 'providerId')::bigint and fields ? c.name)
         when 'rotate_secret' then (known ->> 'secretCreatedAt')::timestamptz
         when 'reset_password' then (select o.password_reset_at from tekil.operator o where o.operator_id = (known ->> 'operatorId')::bigint)
         end) * 1000000)::bigint, 0);

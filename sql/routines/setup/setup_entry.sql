@@ -1,4 +1,4 @@
--- needs: people/bound_operator payments/utc_text
+-- needs: people/bound_operator payments/utc_text setup/secret_status
 -- Merchants, providers, webhooks, operators and limits, each with its settings under the field names of setup changes.
 -- The command line and the console list these. It holds no secret, and no query of a webhook URL.
 create or replace view tekil.setup_entry as
@@ -22,8 +22,17 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'cutOff', to_char(v.settlement_cut_off, 'HH24:MI'), 'zone', v.settlement_zone, 'folder', v.settlement_folder,
            'feePercent', trim_scale(v.settlement_fee_percent)::text, 'feeFixed', trim_scale(v.settlement_fee_fixed)::text,
            'secretCreatedAt', tekil.utc_text(s.set_at),
-           'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end)
-  from tekil.provider v left join tekil.provider_secret s on s.provider_id = v.provider_id
+           'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end,
+           'providerKind', v.kind, 'version', v.version, 'proxy', v.proxy_url, 'rate', v.rate_per_second, 'ratePerMinute', v.rate_per_minute,
+           'eventSecret', tekil.secret_status(s.events_secret),
+           'connection', case when t.provider_id is not null then coalesce(t.result, 'waiting') end, 'connectionDetail', t.detail,
+           'connectionTestedAt', tekil.utc_text(t.requested_at))
+       || (select jsonb_object_agg(n.name, tekil.secret_status(c.value))
+             from unnest('{apiSecret,clientCertificate,ca,proxyLogin}'::text[]) n (name)
+             left join tekil.provider_credential c on c.provider_id = v.provider_id and c.name = n.name)
+  from tekil.provider v
+  left join tekil.provider_secret s on s.provider_id = v.provider_id
+  left join tekil.provider_test t on t.provider_id = v.provider_id
 union all
 select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regexp_replace(e.url, '[?].*', '?…'),
            'allowPrivate', e.allow_private,

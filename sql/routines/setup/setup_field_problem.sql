@@ -10,12 +10,14 @@ declare
     has_port boolean := coalesce(substring(given from '^https?://[^/?]*:([0-9]{1,5})(?:[/?]|$)')::int, 1) between 1 and 65535;
     bounds int8range := case field
         when 'timeoutMs' then '[100,120000]' when 'keyWindowMs' then '[1,31536000000]' when 'inquiryGraceMs' then '[0,86400000]'
-        when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]' end::int8range;
+        when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]'
+        when 'ratePerMinute' then '[1,1000000]' end::int8range;
     whole bigint := case when jsonb_typeof(value) = 'number' and given ~ '^[0-9]{1,18}$' then given::bigint end;
     decimal_value numeric := case when jsonb_typeof(value) = 'string' and given ~ '^[0-9]{1,15}([.][0-9]{1,4})?$' then given::numeric end;
 begin
     if given is null then
-        return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed}')
+        return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy}')
+                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
         return case when (whole <@ bounds) is not true
@@ -36,6 +38,9 @@ begin
                  when decimal_value > case field when 'feePercent' then 100 else 10000 end then 'range' end
         when field = 'url' then
             case when given !~ ('^https?://' || host || '(/[!-~]*)?$') or given ~ '[?#@\\]' or not has_port or length(given) > 2000 then 'url' end
+        when field = 'proxy' then case when given !~ ('^http://' || host || '/?$') or not has_port or length(given) > 300 then 'proxy' end
+        when field in ('apiSecret', 'clientCertificate', 'ca', 'proxyLogin') then case when given <> 'new' then 'choice' end
+        when field = 'providerKind' then case when not exists (select from tekil.provider_kind k where k.kind = given) then 'choice' end
         when field = 'webhookUrl' then
             case when given !~ ('^https?://' || host || '([/?][!-~]*)?$') or not has_port or length(given) > 2000 then 'webhook_url' end
         when field = 'capability' then case when given not in ('idempotent,inquiry', 'idempotent', 'inquiry', 'none') then 'choice' end

@@ -11,6 +11,8 @@ select * from (values
     ('login', 'use 1 to 63 of a-z, 0-9, _ and ., starting with a letter; names of the system are reserved'),
     ('taken', 'this name is already in use'),
     ('url', 'use http://host:port/path or https://host/path, without credentials or a query'),
+    ('proxy', 'use http://host:port, without credentials or a path'),
+    ('not_for_kind', 'a provider of this kind does not have this setting'),
     ('webhook_url', 'use an http:// or https:// URL of at most 2000 ASCII characters, without credentials'),
     ('private_address', 'this is a private address; allow private addresses if that is intended'),
     ('statuses', 'list HTTP statuses from 400 to 499, except 408, 409, 425 and 429'),

@@ -16,9 +16,12 @@ as $$
         ('change_merchant', 'revoke_all_keys', '{}', '{}', null, false),
         ('change_merchant', 'grant',           '{accountId}', '{}', null, true),
         ('change_merchant', 'revoke_grant',    '{accountId}', '{}', null, false),
-        ('change_provider', 'add',             '{url,capability}', '{timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal}', null, true),
+        ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
+            'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
-            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed}', null, true),
+            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,'
+            'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
+        ('change_provider', 'test',            '{}', '{}', null, false),
         ('change_provider', 'enable',          '{}', '{}', null, true),
         ('change_provider', 'disable',         '{}', '{}', null, false),
         ('change_provider', 'rotate_secret',   '{overlapMs}', '{}', 'event_secret', true),

@@ -245,7 +245,7 @@ public:
             return 0;
         db::Params open;
         open.add(std::vector{wanted.id}).add(std::vector<std::int64_t>{1}).add(std::vector<std::string>{"{}"});
-        open.add(m_books.instance).add("30 s").add("500 ms");
+        open.add(m_books.instance).add("30 s").add("500 ms").addNull().addNull();
         again([&] { return m_connection.run(sql::payments::openAttempts, open); });
         for (int tries = 0;; ++tries) {
             const auto done = endOnce(wanted.id, proof);

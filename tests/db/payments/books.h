@@ -96,8 +96,8 @@ public:
             .add(amounts)
             .add(std::vector<std::string>(n, "TRY"))
             .add(none);
-        return std::move(
-            params.add(payments::kHashVersion).add(instanceId).add("30 s").add(std::vector<std::int64_t>{}));
+        params.add(payments::kHashVersion).add(instanceId).add("30 s").add(std::vector<std::int64_t>{});
+        return std::move(params.add("{}").add("{}").add("{}").add("{}"));
     }
 
     // How many keys were new.
@@ -130,8 +130,8 @@ public:
     {
         db::Params params;
         params.add(std::vector<Uuid>{id}).add(std::vector<std::int64_t>{epoch}).add(std::vector<std::string>{"{}"});
-        const db::Rows rows = must(
-            engine.run(sql::payments::openAttempts, params.add(instance).add("30 s").add("500 ms")));
+        const db::Rows rows = must(engine.run(sql::payments::openAttempts,
+                                              params.add(instance).add("30 s").add("500 ms").addNull().addNull()));
         return rows.count() == 0 ? "" : std::string(rows.optionalText(0, 2).value_or(""));
     }
 

@@ -191,7 +191,8 @@ void UpkeepTest::anAttemptOpenedWhileTheReleaseWaitedKeepsItsLease()
     auto sending = must(db::Transaction::begin(other));
     db::Params params;
     params.add(std::vector<Uuid>{waiting.id}).add(std::vector<std::int64_t>{1}).add(std::vector<std::string>{"{}"});
-    must(sending.run(sql::payments::openAttempts, params.add(m_books->instance).add("30 s").add("500 ms")));
+    must(sending.run(sql::payments::openAttempts,
+                     params.add(m_books->instance).add("30 s").add("500 ms").addNull().addNull()));
     auto releasing = std::async(std::launch::async, [&] { return release(waiting.id); });
     for (int i = 0;
          i < 500 && m_books->sql("select count(*) from pg_stat_activity where wait_event_type = 'Lock'") == "0"; ++i)

@@ -52,7 +52,7 @@ public:
     std::int64_t open(Uuid refund, std::int64_t epoch)
     {
         db::Params params;
-        params.add(refund).add(epoch).add("{\"body\":1}").add(instance).add("30 s").add("500 ms");
+        params.add(refund).add(epoch).add("{\"body\":1}").add(instance).add("30 s").add("500 ms").addNull();
         const db::Rows rows = must(engine.run(sql::refunds::openAttempt, params));
         return rows.count() == 0 ? 0 : rows.optionalInt64(0, 0).value_or(0);
     }

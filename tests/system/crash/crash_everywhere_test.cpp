@@ -33,18 +33,21 @@ struct Behaviour {
     const char* name;
     const char* amount; // by which the bank knows what to do
 };
-constexpr std::array<Behaviour, 6> kBehaviours{{{"answered", "11.00"},
+constexpr std::array<Behaviour, 7> kBehaviours{{{"answered", "11.00"},
                                                 {"dropped", "12.00"},
                                                 {"slow", "13.00"},
                                                 {"declined", "14.00"},
                                                 {"5xx", "15.00"},
-                                                {"reset", "16.00"}}};
+                                                {"reset", "16.00"},
+                                                {"stuck", "18.00"}}};
+constexpr std::size_t kStuck = 6; // only for Stripe, where it leads to a cancellation
 constexpr const char* kRules = R"(
     {"when":{"amount":"12.00","attempt":1},"do":"drop"},
     {"when":{"amount":"13.00","attempt":1},"do":"delay","ms":2600},
     {"when":{"amount":"14.00"},"do":"decline"},
     {"when":{"amount":"15.00","attempt":1},"do":"error","status":503},
     {"when":{"amount":"16.00","attempt":1},"do":"close","how":"rst"},
+    {"when":{"amount":"18.00"},"do":"error","status":500},
     {"when":{"amount":"17.00","attempt":1},"do":"delay","ms":25000})";
 constexpr const char* kNeverAnswered = "17.00"; // in the time that a test has
 constexpr std::size_t kSlow = 2;
@@ -60,7 +63,7 @@ struct Scenario {
     std::string place() const { return first.substr(0, first.find(':')); }
     std::string name() const
     {
-        return std::string(kProviderClasses[provider].name) + " / " + kBehaviours[behaviour].name + " / " + first
+        return std::string(providerClass(provider).name) + " / " + kBehaviours[behaviour].name + " / " + first
                + (second.empty() ? "" : ", then " + second);
     }
 };
@@ -68,8 +71,8 @@ struct Scenario {
 template <class Use>
 void forEachPair(Use use)
 {
-    for (std::size_t provider = 0; provider < kProviderClasses.size(); ++provider)
-        for (std::size_t behaviour = 0; behaviour < kBehaviours.size(); ++behaviour)
+    for (std::size_t provider = 0; provider < kAllClasses; ++provider)
+        for (std::size_t behaviour = 0; behaviour < kStuck; ++behaviour)
             use(provider, behaviour);
 }
 
@@ -83,9 +86,12 @@ std::vector<Scenario> firstLife()
         forEachPair([&](std::size_t provider, std::size_t behaviour) {
             all.push_back({provider, behaviour, std::string(place) + ":crash"});
         });
-    for (std::size_t provider = 0; provider < kProviderClasses.size(); ++provider)
+    for (std::size_t provider = 0; provider < kAllClasses; ++provider)
         for (const char* place : {"renew.before", "renew.after", "drain"}) // only a slow bank gives the time
             all.push_back({provider, kSlow, std::string(place) + ":crash"});
+    for (std::size_t behaviour = 0; behaviour < kBehaviours.size(); ++behaviour)
+        for (const char* fault : {"prepare.after:crash", "prepare.after:fail", "prepare.after:pause"})
+            all.push_back({kStripeClass, behaviour, fault});
     return all;
 }
 
@@ -98,7 +104,7 @@ std::vector<Scenario> secondLife()
             all.push_back({provider, behaviour, "send.after:crash", place});
         for (const char* place : {"attempt.after:crash", "send.after:crash", "finish.before:crash"})
             all.push_back({provider, behaviour, "accept.after:crash", place});
-        const ProviderClass& can = kProviderClasses[provider];
+        const ProviderClass& can = providerClass(provider);
         if (can.canInquiry)
             for (const char* place : {"inquiry.before:crash", "inquiry.after:crash"})
                 all.push_back({provider, behaviour, "send.after:crash", place});
@@ -107,6 +113,7 @@ std::vector<Scenario> secondLife()
                                       "answer.received:crash", "finish.before:crash:2"})
                 all.push_back({provider, behaviour, "send.after:crash", place});
     });
+    all.push_back({kStripeClass, kStuck, "send.after:crash", "cancel.after:crash"});
     return all;
 }
 
@@ -168,9 +175,8 @@ Outcome outcomeOf(const Site& site, const std::string& key)
 class Run {
 public:
     Run(const Banks& banks, const Site& site, Scenario scenario)
-        : m_banks(banks), m_site(site), m_scenario(std::move(scenario)),
-          m_provider(kProviderClasses[m_scenario.provider]), m_body(payment(kBehaviours[m_scenario.behaviour].amount)),
-          m_key(freshKey())
+        : m_banks(banks), m_site(site), m_scenario(std::move(scenario)), m_provider(providerClass(m_scenario.provider)),
+          m_body(paymentFor(m_provider, kBehaviours[m_scenario.behaviour].amount)), m_key(freshKey())
     {
     }
     // "" where all is well. `survivor` goes on; without one an engine is started.
@@ -376,7 +382,7 @@ private Q_SLOTS:
     {
         makeClusterDurable();
         m_banks = std::make_unique<Banks>(kRules);
-        m_front = std::make_unique<Site>(*m_banks);
+        m_front = std::make_unique<Site>(*m_banks, SiteOptions{.hasAdapters = true});
     }
     void cleanupTestCase()
     {
@@ -422,7 +428,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivo
     // Where the one that takes over is killed, it must find its own payment only: a database for each worker.
     std::vector<std::unique_ptr<Site>> sites;
     for (std::size_t i = 0; i < (withSurvivor ? 0 : std::min(kWorkers, scenarios.size())); ++i)
-        sites.push_back(std::make_unique<Site>(*m_banks));
+        sites.push_back(std::make_unique<Site>(*m_banks, SiteOptions{.hasAdapters = true}));
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
     QStringList wrong;

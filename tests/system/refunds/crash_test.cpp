@@ -49,21 +49,21 @@ struct Scenario {
     std::string place;
     std::string name() const
     {
-        return std::string(kProviderClasses[provider].name) + " / " + kBehaviours[behaviour].name + " / " + place;
+        return std::string(providerClass(provider).name) + " / " + kBehaviours[behaviour].name + " / " + place;
     }
 };
 
 std::vector<Scenario> allScenarios()
 {
     std::vector<Scenario> all;
-    for (std::size_t provider = 0; provider < kProviderClasses.size(); ++provider) {
+    for (std::size_t provider = 0; provider < kAllClasses; ++provider) {
         for (const char* place :
              {"refund.start.before", "refund.start.after", "refund.take.before", "refund.take.after", "slot.acquired",
               "refund.attempt.before", "refund.attempt.after", "send.before", "send.checked", "send.after",
               "answer.received", "refund.finish.before", "refund.finish.after", "reply.before", "reply.after"})
             for (std::size_t behaviour = 0; behaviour < kBehaviours.size(); ++behaviour)
                 all.push_back({provider, behaviour, place});
-        if (kProviderClasses[provider].canInquiry)
+        if (providerClass(provider).canInquiry)
             for (const char* place : {"inquiry.before", "inquiry.after", "refund.finish.before:2"})
                 all.push_back({provider, kDropped, place});
     }
@@ -108,7 +108,8 @@ Reply ask(std::uint16_t port, const Scenario& scenario, const std::string& targe
 // "" where all is well.
 std::string RefundCrashTest::play(const Scenario& scenario) const
 {
-    const Site site(*m_banks);
+    const ProviderClass& provider = providerClass(scenario.provider);
+    const Site site(*m_banks, {.hasAdapters = provider.hasAdapter});
     site.sql("update tekil.merchant set refunds_allowed = true");
     const bool dies = scenario.place.starts_with("refund.take"); // before anybody can ask it
     const std::string key = freshKey();
@@ -117,7 +118,7 @@ std::string RefundCrashTest::play(const Scenario& scenario) const
         const auto before = site.start("api");
         if (!before)
             return "no engine starts";
-        const Reply paid = Site::post(before->port(), scenario.provider, payment("100.00"), freshKey());
+        const Reply paid = Site::post(before->port(), scenario.provider, paymentFor(provider, "100.00"), freshKey());
         if (paid.status != 201)
             return "not paid: " + paid.body;
         target = "/payments/" + paid.member("operationId") + "/refunds";
@@ -151,7 +152,7 @@ bool RefundCrashTest::isSettled(const Site& site, const ProviderClass& provider)
 std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, const std::string& target,
                                   const std::string& key, const Reply& first) const
 {
-    const ProviderClass& provider = kProviderClasses[scenario.provider];
+    const ProviderClass& provider = providerClass(scenario.provider);
     const auto second = site.start();
     if (!second)
         return "the second engine does not start";

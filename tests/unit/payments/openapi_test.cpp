@@ -89,7 +89,13 @@ void OpenApiTest::itKnowsTheMembersOfAPayment()
         described.insert(member.name);
     for (const auto& [name, value] : kSamples)
         known.insert(name);
+    auto byToken = kSamples;
+    byToken.erase("accountId");
+    byToken.insert({{"paymentMethod", R"({"token":"t"})"}, {"buyer", R"({"name":"A"})"}, {"creditAccountId", "102"}});
+    for (const auto& [name, value] : byToken)
+        known.insert(name);
     QVERIFY(described == known);
+    QVERIFY(payments::readPaymentRequest(bodyOf(byToken)).ok());
     QVERIFY(payments::readPaymentRequest(bodyOf(kSamples)).ok());
     std::set<std::string> required;
     for (const JsonValue& name : payment().find("required")->items)

@@ -1,5 +1,6 @@
 // What a provider's answer proves, and what it does not.
-#include "core/providers/http_provider.h"
+#include "core/providers/answer_rules.h"
+#include "core/providers/generic/generic_adapter.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -13,8 +14,7 @@ const Uuid kOperation = *Uuid::fromText("019cbdae-17be-7d51-84cb-d30304861d02");
 
 Charge charge(bool first = true)
 {
-    return {.operationId = kOperation,
-            .amount = Money(100'000, *Currency::fromCode("TRY")),
+    return {.subject = {.operationId = kOperation, .amount = Money(100'000, *Currency::fromCode("TRY"))},
             .body = {},
             .sendBefore = {},
             .firstAttempt = first};
@@ -31,7 +31,7 @@ ChargeOutcome read(int status, std::string body, bool first = true)
 {
     ProviderRow row;
     row.definiteRefusals = {422};
-    return classify(http::Answered{status, {}, std::move(body)}, charge(first), row);
+    return classify(genericAdapter(), http::Answered{status, {}, std::move(body)}, charge(first), row);
 }
 
 class HttpProviderTest : public QObject {
@@ -84,14 +84,14 @@ private Q_SLOTS:
 
     void silenceIsUnknownAndWhatWasNotSentIsSaidSo()
     {
-        QVERIFY(classify(http::NoAnswer{"reset"}, charge(), {}).proof == Proof::Unknown);
-        QVERIFY(classify(http::NotSent{"refused"}, charge(), {}).proof == Proof::NotSent);
+        QVERIFY(classify(genericAdapter(), http::NoAnswer{"reset"}, charge(), {}).proof == Proof::Unknown);
+        QVERIFY(classify(genericAdapter(), http::NotSent{"refused"}, charge(), {}).proof == Proof::NotSent);
     }
 
     void anInquiryFindsOrFindsNothingAndAllElseChangesNothing()
     {
         const auto ask = [](int status, std::string body) {
-            return classifyInquiry(http::Answered{status, {}, std::move(body)}, kOperation, charge().amount);
+            return classifyInquiry(genericAdapter(), http::Answered{status, {}, std::move(body)}, charge().subject);
         };
         const InquiryOutcome found = ask(200, answer("captured"));
         QVERIFY(found.charge.proof == Proof::Captured && !found.notFound);

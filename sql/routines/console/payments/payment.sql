@@ -11,7 +11,8 @@ select p.operation_id, p.status, p.amount_minor, p.currency, c.exponent, p.creat
        case when console.reads_customers() then p.description end as description,
        v.name as provider, p.provider_reference, p.decline_code, p.failure_code, p.unknown_reason, p.version,
        coalesce(p.captured_minor, p.amount_minor) - p.refund_held_minor - p.refunded_minor - p.charged_back_minor as left_minor,
-       coalesce(p.captured_minor, p.amount_minor) as charged_minor, p.refund_held_minor, p.refunded_minor
+       coalesce(p.captured_minor, p.amount_minor) as charged_minor, p.refund_held_minor, p.refunded_minor,
+       case when v.kind = 'internal' then 'wallet' else p.source end as source
   from tekil.payment p
   join tekil.currency c on c.code = p.currency
   join tekil.merchant m on m.merchant_id = p.merchant_id

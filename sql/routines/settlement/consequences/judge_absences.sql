@@ -1,4 +1,4 @@
--- needs: settlement/consequences/settlement_verdict settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told recovery/may_be_under_way
+-- needs: settlement/consequences/settlement_verdict settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told recovery/may_be_under_way payments/of_earlier_account
 -- What follows from payments and refunds that complete reports lack. Of a Completed one: a case. An Unknown one was not charged where the
 -- reports cover all the time in which it could have been, nothing may be under way, and the last word of a provider that can be
 -- asked is "not found", said after that time; until it is, it is to be asked.
@@ -37,7 +37,7 @@ as $$
                                                                     and upper(w.booked_in) + interval '1 day')) then 'wait'
           -- It may have gone to an earlier provider account, which these reports do not cover.
           when exists (select from tekil.provider_attempt a where a.operation_id = p.operation_id
-                          and a.state <> 'not_sent' and a.started_at < o.switched_until) then 'settled'
+                          and a.state <> 'not_sent' and tekil.of_earlier_account(a.provider_version, a.started_at, o.account_version, o.switched_until)) then 'settled'
           -- The provider has said that it has it: its own word goes before what a report lacks.
           when not o.can_inquiry and exists (
               select from tekil.provider_attempt a

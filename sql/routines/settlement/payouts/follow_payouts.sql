@@ -10,6 +10,8 @@ declare
 begin
     update tekil.payout p set next_at = case when s.parts = 0 then moment when s.awaited_minor > 0 then 'infinity'::timestamptz end
       from tekil.payout_standing s where s.payout_id = p.payout_id and p.payout_id = any (payout_ids);
+    insert into tekil.clearing_payout as c (payout_id) select distinct x from unnest(payout_ids) x order by x
+    on conflict (payout_id) do update set is_due = true;
     update tekil.reconciliation_case c
        set state = case when c.kind = s.outcome then 'open' else 'resolved' end,
            resolved_at = case when c.kind = s.outcome then null else moment end,

@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_standing settlement/payouts/paid_elsewhere
+-- needs: settlement/payouts/payout_standing settlement/payouts/paid_elsewhere settlement/payouts/card_scheme
 -- What a settlement file's lines come to that should reach a bank account: by their payout's reference, or by merchant number, value
 -- date and card scheme. A scheme whose refunds are more than its charges is netted with the others. known_id is the payout of
 -- another file that has this reference: the provider has issued its file again, with more in it. What another file's payouts have already is
@@ -25,8 +25,7 @@ as $$
                            case when s.payout is null and min(s.total) over (partition by s.payout, s.merchant_no, s.currency, s.pays_on) > 0
                                 then s.scheme end as scheme
                       from (select l.provider_id, l.other_refs ->> 'payout' as payout, l.other_refs ->> 'acquirerMerchant' as merchant_no,
-                                   case left(l.other_refs ->> 'cardBin', 1) when '4' then 'visa' when '5' then 'mastercard'
-                                        when '2' then 'mastercard' when '9' then 'troy' when '3' then 'amex' end as scheme,
+                                   tekil.card_scheme(l.other_refs ->> 'cardBin') as scheme,
                                    l.net_currency as currency, l.value_date as pays_on,
                                    sum(l.net_minor) + coalesce(sum(l.net_remainder), 0) * 1e-8 as total,
                                    bool_and(l.net_minor is not null) as is_told

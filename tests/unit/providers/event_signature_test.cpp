@@ -1,10 +1,10 @@
 // The signature of a provider's event: right, wrong, old, and everything that is no signature.
-#include "core/recovery/event_signature.h"
+#include "core/providers/event_signature.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
-using namespace tekil::recovery;
+using namespace tekil::providers;
 using namespace std::chrono_literals;
 
 namespace {

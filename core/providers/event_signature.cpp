@@ -1,4 +1,4 @@
-#include "core/recovery/event_signature.h"
+#include "core/providers/event_signature.h"
 
 #include "core/base/digest.h"
 
@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace tekil::recovery {
+namespace tekil::providers {
 
 namespace {
 
@@ -18,7 +18,7 @@ std::string codeOf(std::string_view time, std::string_view body, std::string_vie
 } // namespace
 
 SignatureCheck checkSignature(std::string_view header, std::string_view body, std::string_view secret,
-                              std::chrono::seconds now)
+                              std::chrono::seconds now, OtherSchemes others)
 {
     std::optional<std::string_view> time;
     std::vector<std::string_view> codes;
@@ -29,7 +29,7 @@ SignatureCheck checkSignature(std::string_view header, std::string_view body, st
             time = part.substr(2);
         else if (part.starts_with("v1="))
             codes.push_back(part.substr(3));
-        else
+        else if (others == OtherSchemes::Refused)
             return SignatureCheck::Malformed;
     }
     std::int64_t seconds = 0;
@@ -54,4 +54,4 @@ std::string signatureOf(std::string_view body, std::string_view secret, std::chr
     return "t=" + time + ",v1=" + codeOf(time, body, secret);
 }
 
-} // namespace tekil::recovery
+} // namespace tekil::providers

@@ -1,0 +1,193 @@
+#include "app/daemon/provider_access.h"
+
+#include "app/daemon/admin_support.h"
+#include "core/http/client_tls.h"
+#include "core/providers/adapters.h"
+#include "core/providers/provider_registry.h"
+#include "core/providers/provider_store.h"
+#include "core/providers/secret_store.h"
+
+#include <CLI/CLI.hpp>
+#include <spdlog/spdlog.h>
+
+#include <fstream>
+#include <future>
+
+namespace tekil::daemon {
+
+namespace {
+
+constexpr std::size_t kLargestCredential = 64 * 1'024;
+constexpr const char* kNone = "none";
+
+// Empty if there is no key. A running engine's key wins over a workspace's own, which may not be the one in use.
+Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& target)
+{
+    const auto published = providers::publishedKey(owner);
+    if (!published)
+        return published.error();
+    if (target.secretsKeyFile.empty() && (published->hasEngine || !target.dsn.empty()))
+        return published->publicKey;
+    const auto key = secretsKeyOf(target);
+    if (!key)
+        return key.error();
+    if (published->hasEngine && published->publicKey != (*key)->publicKey())
+        spdlog::warn("the running engines have another secrets key; restart them with this one");
+    return (*key)->publicKey();
+}
+
+Result<std::string> contentOf(const std::string& file)
+{
+    std::ifstream in(file, std::ios::binary);
+    std::string text(kLargestCredential + 1, '\0');
+    in.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    if (text.size() > kLargestCredential)
+        return Error{ErrorCode::InvalidArgument, "the file is larger than 64 KiB"};
+    text.erase(text.find_last_not_of(" \t\r\n") + 1);
+    // The option may have been given the secret instead of a file, so its value is not printed.
+    return text.empty() ? Result<std::string>(Error{ErrorCode::IoFailed, "the file is empty or cannot be read"}) : text;
+}
+
+// The two lines of a key pair or a login are joined with a colon.
+std::string oneLine(std::string text)
+{
+    std::erase(text, '\r');
+    if (std::ranges::count(text, '\n') == 1)
+        std::ranges::replace(text, '\n', ':');
+    return text;
+}
+
+Result<std::string> readCredential(const ProviderAccess& access, std::string_view name, const std::string& file,
+                                   const providers::Adapter& adapter)
+{
+    auto text = contentOf(file);
+    if (!text)
+        return text;
+    Result<void> valid;
+    if (name == "apiSecret") {
+        text = oneLine(*text);
+        valid = adapter.checkSecret(*text);
+    } else if (name == "proxyLogin") {
+        text = oneLine(*text);
+        if (text->find(':') == std::string::npos)
+            valid = Error{ErrorCode::InvalidArgument, "the file must contain user:password"};
+    } else if (name == "ca") {
+        valid = http::trustCa(nullptr, *text += '\n');
+    } else {
+        const auto key = access.clientKey.empty() ? std::string() : contentOf(access.clientKey);
+        if (!key)
+            return Error{key.error().code, "its key: " + key.error().detail};
+        valid = http::useClientCertificate(nullptr, *text += "\n" + *key + "\n");
+    }
+    return valid ? text : valid.error();
+}
+
+} // namespace
+
+void ProviderAccess::addOptions(CLI::App& command)
+{
+    const auto wholeOrNone = CLI::IsMember({kNone}) | CLI::Range(1, 1'000'000);
+    command.add_option("--secret-file", secretFile,
+                       "A file with the API secret; for iyzico, the API key and the secret key on two lines");
+    CLI::Option* certificate = command.add_option("--client-certificate", clientCertificate,
+                                                  "A PEM file with the TLS client certificate and its chain, or none");
+    command.add_option("--client-key", clientKey, "Its private key, if that is in another file")->needs(certificate);
+    command.add_option("--ca-file", ca, "A PEM file with the CA to trust instead of the system's, or none");
+    command.add_option("--proxy", proxy, "A proxy that supports CONNECT, as http://host:port, or none");
+    command.add_option("--proxy-login-file", proxyLoginFile, "A file with user:password for the proxy, or none");
+    command.add_option("--rate", rate, "The most calls per second from each engine, or none")->check(wholeOrNone);
+    command.add_option("--rate-per-minute", ratePerMinute, "The same per minute")->check(wholeOrNone);
+}
+
+bool ProviderAccess::isEmpty() const
+{
+    return (secretFile + clientCertificate + ca + proxy + proxyLoginFile + rate + ratePerMinute).empty();
+}
+
+Result<void> ProviderAccess::addTo(setup::Change& change, db::Connection& owner, const TargetOptions& target) const
+{
+    const auto provider = providers::findProvider(owner, change.name);
+    if (!provider)
+        return provider.error();
+    const providers::Adapter* adapter = providers::findAdapter(provider->kind);
+    if (!adapter)
+        return Error{ErrorCode::InvalidArgument, "an internal provider has no credentials, proxy or rate limit"};
+    JsonWriter fields, values;
+    for (const auto& [name, text] : {std::pair("rate", &rate), {"ratePerMinute", &ratePerMinute}})
+        if (!text->empty())
+            fields.raw(name, *text == kNone ? "null" : std::to_string(std::stoll(*text)));
+    if (!proxy.empty())
+        fields.raw("proxy", proxy == kNone ? "null" : quoteJson(proxy));
+    for (const auto& [name, option, file] : {std::tuple("apiSecret", "--secret-file", &secretFile),
+                                             {"clientCertificate", "--client-certificate", &clientCertificate},
+                                             {"ca", "--ca-file", &ca},
+                                             {"proxyLogin", "--proxy-login-file", &proxyLoginFile}}) {
+        if (file->empty())
+            continue;
+        fields.raw(name, *file == kNone ? "null" : R"("new")");
+        if (*file == kNone)
+            continue;
+        auto value = readCredential(*this, name, *file, *adapter);
+        if (value && file != &ca) {
+            const auto key = publicKeyOf(owner, target);
+            if (key && key->empty())
+                return Error{ErrorCode::InvalidArgument,
+                             "secrets are stored encrypted: add --secrets-key-file, and start the engines with it"};
+            value = key ? sealSecret(*value, *key) : key;
+        }
+        if (!value)
+            return Error{value.error().code, option + (": " + value.error().detail)};
+        values.member(name, hex(*value));
+    }
+    if (const std::string added = fields.take(); added != "{}")
+        change.fields.replace(change.fields.size() - 1, 1, "," + added.substr(1));
+    change.secret = values.take();
+    return {};
+}
+
+Result<void> sealEventSecret(setup::Change& change, db::Connection& owner, const TargetOptions& target)
+{
+    const auto key = publicKeyOf(owner, target);
+    if (key && key->empty()) {
+        spdlog::warn("the event secret is stored unencrypted until an engine starts with --secrets-key-file");
+        return {};
+    }
+    const auto sealed = key ? sealSecret(change.secret, *key) : key;
+    if (!sealed)
+        return sealed.error();
+    change.secret = *sealed;
+    return {};
+}
+
+int testProvider(const TargetOptions& target, const std::string& name, bool json)
+{
+    return withOwner(target, [&](db::Connection& owner) {
+        const auto key = secretsKeyOf(target);
+        const auto provider = key ? providers::findProvider(owner, name) : key.error();
+        if (!provider)
+            return fail(provider.error());
+        std::promise<std::pair<std::string, std::string>> tested;
+        http::Loop loop({.name = "test"});
+        providers::ProviderRegistry registry(loop, *key);
+        const auto sender = registry.load(owner, provider->id);
+        if (!sender)
+            return 1; // the registry has logged the reason
+        if (sender->isInternal())
+            return usage("an internal provider has no connection to test");
+        sender->testConnection([&tested](std::string result, std::string detail) {
+            tested.set_value({std::move(result), std::move(detail)});
+        });
+        const auto [result, detail] = tested.get_future().get();
+        const std::string text = result == "passed"         ? "the provider accepted a status inquiry"
+                                 : result == "reachable"    ? "the provider responded"
+                                 : result == "unauthorized" ? "the provider rejected the credentials"
+                                 : result == "unreachable"  ? "cannot reach the provider"
+                                                            : "unexpected response; check the URL and the kind";
+        tell(json, JsonWriter().member("name", name).member("result", result).member("detail", detail).take(),
+             name + ": " + text + (detail.empty() ? "" : " (" + detail + ")"));
+        return result == "passed" || result == "reachable" ? 0 : 1;
+    });
+}
+
+} // namespace tekil::daemon

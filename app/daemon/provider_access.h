@@ -1,0 +1,30 @@
+// The options of `admin provider add` and `set` that say how a provider is reached: credentials, proxy and rate limits.
+#pragma once
+
+#include "app/daemon/target.h"
+#include "core/setup/changes.h"
+
+namespace CLI { // NOLINT(readability-identifier-naming): CLI11's namespace
+class App;
+}
+
+namespace tekil::daemon {
+
+// An empty value is not changed, and "none" removes the setting.
+struct ProviderAccess {
+    std::string secretFile, clientCertificate, clientKey, ca, proxy, proxyLoginFile;
+    std::string rate, ratePerMinute;
+
+    void addOptions(CLI::App& command);
+    bool isEmpty() const;
+    // Reads, checks and encrypts the files, and adds them and the other options to a change of this provider.
+    Result<void> addTo(setup::Change& change, db::Connection& owner, const TargetOptions& target) const;
+};
+
+// Encrypts the event secret of a change. A server without a secrets key stores it as it is, with a warning.
+Result<void> sealEventSecret(setup::Change& change, db::Connection& owner, const TargetOptions& target);
+
+// Runs a connection test from this host, prints its result and returns the exit code.
+int testProvider(const TargetOptions& target, const std::string& name, bool json);
+
+} // namespace tekil::daemon

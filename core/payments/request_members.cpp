@@ -1,0 +1,129 @@
+#include "core/payments/request_members.h"
+
+#include <algorithm>
+#include <array>
+
+namespace tekil::payments {
+
+namespace {
+
+constexpr std::size_t kMaxFieldLength = 255;
+
+std::size_t codePoints(std::string_view utf8)
+{
+    std::size_t count = 0;
+    for (const char c : utf8)
+        count += (static_cast<unsigned char>(c) & 0xC0) != 0x80;
+    return count;
+}
+
+bool hasControl(std::string_view text)
+{
+    for (const char c : text)
+        if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F)
+            return true;
+    return false;
+}
+
+// 12 to 19 digits with a valid Luhn check digit, which spaces, dots or hyphens may group.
+bool isCardNumber(std::string_view text)
+{
+    int digits = 0, sum = 0;
+    for (auto c = text.rbegin(); c != text.rend(); ++c) {
+        if (*c == ' ' || *c == '-' || *c == '.')
+            continue;
+        if (*c < '0' || *c > '9')
+            return false;
+        const int digit = (*c - '0') * (digits++ % 2 == 0 ? 1 : 2);
+        sum += digit > 9 ? digit - 9 : digit;
+    }
+    return digits >= 12 && digits <= 19 && sum % 10 == 0;
+}
+
+// The fields in the order of `names`, so that the order in the request does not change its hash.
+Result<providers::TextFields> readFields(const std::string& member, const JsonValue& value,
+                                         std::span<const std::string_view> names)
+{
+    if (!value.isObject() || std::ranges::any_of(value.members, [names](const JsonMember& each) {
+            return std::ranges::count(names, each.name) == 0;
+        })) {
+        std::string list;
+        for (const std::string_view name : names)
+            list.append(list.empty() ? "" : ", ").append(name);
+        return wrong(member, "must be an object with only these members: " + list + "; card data is not accepted");
+    }
+    providers::TextFields fields;
+    for (const std::string_view name : names) {
+        if (value.at(name).isNull())
+            continue;
+        auto text = readText(member + "." + std::string(name), value.at(name), kMaxFieldLength);
+        if (!text)
+            return text.error();
+        fields.add(std::string(name), *std::move(text));
+    }
+    return fields;
+}
+
+} // namespace
+
+Error wrong(std::string_view member, std::string_view what, ErrorCode code)
+{
+    return Error{code, std::string(member) + ": " + std::string(what)};
+}
+
+Result<JsonValue> readObject(std::string_view body, std::string_view noun, std::span<const std::string_view> required,
+                             std::span<const std::string_view> optional)
+{
+    auto json = parseJson(body);
+    if (!json)
+        return json;
+    if (!json->isObject())
+        return Error{ErrorCode::RequestInvalid, "the body must be a JSON object"};
+    for (const JsonMember& member : json->members)
+        if (std::ranges::count(required, member.name) + std::ranges::count(optional, member.name) == 0)
+            return wrong(member.name, "is not a member of " + std::string(noun));
+    for (const std::string_view name : required)
+        if (!json->find(name))
+            return wrong(name, "is missing");
+    std::erase_if(json->members, [optional](const JsonMember& member) {
+        return member.value.isNull() && std::ranges::count(optional, member.name) > 0;
+    });
+    return json;
+}
+
+Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength)
+{
+    if (!value.isString())
+        return wrong(member, "must be a string");
+    const std::size_t length = codePoints(value.text);
+    if (length == 0 || length > maxLength)
+        return wrong(member, "must have 1 to " + std::to_string(maxLength) + " characters");
+    if (hasControl(value.text))
+        return wrong(member, "must not contain control characters");
+    return value.text;
+}
+
+Result<providers::TextFields> readPaymentMethod(const JsonValue& value)
+{
+    constexpr std::array<std::string_view, 2> kNames{"token", "customer"};
+    auto method = readFields("paymentMethod", value, kNames);
+    if (!method)
+        return method;
+    if ((*method)["token"].empty())
+        return wrong("paymentMethod.token", "is missing");
+    for (const std::string_view name : kNames)
+        if (isCardNumber((*method)[name]))
+            return wrong("paymentMethod." + std::string(name), "is a card number; send the provider's token instead");
+    return method;
+}
+
+Result<providers::TextFields> readBuyer(const JsonValue& value)
+{
+    // The order is part of the request hash: add new names at the end.
+    constexpr std::array<std::string_view, 11> kNames{
+        "id",      "name",    "surname", "identityNumber", "email", "gsmNumber", "registrationAddress", "city",
+        "country", "zipCode", "ip"};
+    return readFields("buyer", value, kNames);
+}
+
+} // namespace tekil::payments

@@ -1,0 +1,21 @@
+// Reads the members that request bodies share. Each error names its member and never quotes a value.
+#pragma once
+
+#include "core/base/json.h"
+#include "core/providers/text_fields.h"
+
+#include <span>
+
+namespace tekil::payments {
+
+Error wrong(std::string_view member, std::string_view what, ErrorCode code = ErrorCode::RequestInvalid);
+
+// A JSON object with only these members. An optional member that is null is removed. `noun` is "a payment".
+Result<JsonValue> readObject(std::string_view body, std::string_view noun, std::span<const std::string_view> required,
+                             std::span<const std::string_view> optional);
+Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength);
+// Refuses a card number.
+Result<providers::TextFields> readPaymentMethod(const JsonValue& value);
+Result<providers::TextFields> readBuyer(const JsonValue& value);
+
+} // namespace tekil::payments

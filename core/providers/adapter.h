@@ -1,0 +1,107 @@
+// What differs between payment providers: pure functions that build a request and read a response or an event.
+// An adapter does no I/O and keeps no state. It reports what the provider said; answer_rules.h decides what that
+// proves.
+#pragma once
+
+#include "core/base/money.h"
+#include "core/base/uuid.h"
+#include "core/http/client.h"
+#include "core/providers/event_signature.h"
+#include "core/providers/text_fields.h"
+
+#include <cstdint>
+
+namespace tekil::providers {
+
+// A row of tekil.provider_kind.
+struct Kind {
+    enum class Funds : std::uint8_t { Any, Token, Account };
+
+    std::string_view name, title;
+    Funds funds = Funds::Any;
+    std::string_view capability = {}; // empty: each provider states its own
+    std::string_view defaultUrl = {};
+    std::chrono::milliseconds timeout{5'000};
+    bool needsSecret = false;
+};
+
+enum class Call : std::uint8_t { Charge, Refund };
+
+// The charge or refund that a request is about.
+struct Subject {
+    Call call = Call::Charge;
+    Uuid operationId;
+    Money amount;
+    std::string reference = {}; // the provider's id for it, once known
+    std::string invoiceId = {}; // this and the next two are a charge's
+    TextFields method = {};
+    TextFields buyer = {};
+    Uuid paymentId = {}; // this and the next one name a refund's charge
+    std::string paymentReference = {};
+};
+
+// A response or event in Tekil's terms.
+struct Report {
+    enum class Status : std::uint8_t {
+        Unrecognized, // any status or code that the adapter does not list
+        Done, // captured or refunded
+        Declined,
+        Pending,
+        Prepared, // it exists and moves no money until it is confirmed
+        Rejected, // this request was not executed, and would not be if it were repeated
+        NotFound,
+        Unauthorized,
+        RateLimited,
+        Changed // an event that only calls for a status inquiry
+    };
+
+    Status status = Status::Unrecognized;
+    Call call = Call::Charge;
+    std::string operationId = {};
+    std::string reference = {};
+    std::string amount = {}; // a decimal in major units
+    std::string currency = {};
+    std::string code = {}; // the provider's decline or error code
+    std::string providerStatus = {};
+    std::string paymentReference = {}; // of a refund's charge
+};
+
+class Adapter {
+public:
+    virtual ~Adapter() = default;
+    virtual const Kind& kind() const = 0;
+
+    // Before the claim: whether the provider can represent the amount, and has the data that it needs. The error
+    // names the request's member.
+    virtual Result<void> check(const Subject& /*subject*/) const { return {}; }
+    // InvalidArgument, without quoting the secret.
+    virtual Result<void> checkSecret(std::string_view secret) const;
+
+    // For a charge in two steps, the first one. It must move no money, because it is repeated freely.
+    virtual std::optional<http::OutRequest> prepare(const Subject& /*subject*/) const { return std::nullopt; }
+    // The request that moves money. Nothing if the subject lacks a reference that the provider needs.
+    virtual std::optional<http::OutRequest> request(const Subject& subject, std::string_view sendBefore) const = 0;
+    virtual http::OutRequest inquiry(const Subject& subject) const = 0;
+    // Ends a Prepared charge for good. An adapter that reports Prepared must implement it.
+    virtual std::optional<http::OutRequest> cancellation(const Subject& /*subject*/) const { return std::nullopt; }
+    // Adds the credentials, just before sending. `nonce` is random.
+    virtual void authorize(http::OutRequest& request, std::string_view secret, std::string_view nonce) const = 0;
+    // A request's body as it is stored with the attempt, without personal data. A masked body cannot be re-sent.
+    virtual std::string mask(const Subject& /*subject*/, std::string body) const { return body; }
+
+    // Reads the response to prepare(), request() or cancellation(). The body is null if it was not JSON.
+    virtual Report readResponse(int status, const JsonValue& body, const Subject& subject) const = 0;
+    virtual Report readInquiry(int status, const JsonValue& body, const Subject& subject) const = 0;
+    // Whether responses and events are stored as they came. Otherwise only their Report is.
+    virtual bool speaksTekilProtocol() const { return false; }
+
+    // Whether events are signed with the API secret instead of a secret of their own.
+    virtual bool signsEventsWithApiSecret() const { return false; }
+    virtual SignatureCheck checkEvent(const http::Request& event, std::string_view secret,
+                                      std::chrono::seconds now) const
+        = 0;
+    // Unrecognized for an event that is not about a charge or a refund.
+    virtual Report readEvent(const JsonValue& event) const = 0;
+};
+
+} // namespace tekil::providers

@@ -1,0 +1,74 @@
+#include "core/providers/adapters.h"
+
+#include "core/providers/generic/generic_adapter.h"
+#include "core/providers/iyzico/iyzico_adapter.h"
+#include "core/providers/stripe/stripe_adapter.h"
+
+#include <algorithm>
+#include <array>
+
+namespace tekil::providers {
+
+namespace {
+
+bool takesFunds(const Kind& kind, const Subject& subject)
+{
+    return subject.call == Call::Refund
+           || kind.funds != (subject.method.empty() ? Kind::Funds::Token : Kind::Funds::Account);
+}
+
+} // namespace
+
+// To add a provider, add its adapter here.
+std::span<const Adapter* const> adapters()
+{
+    static const std::array all{&genericAdapter(), &stripeAdapter(), &iyzicoAdapter()};
+    return all;
+}
+
+Result<void> Adapter::checkSecret(std::string_view secret) const
+{
+    constexpr std::size_t kLongestSecret = 4'096;
+    if (secret.empty() || secret.size() > kLongestSecret
+        || std::ranges::any_of(secret, [](char c) { return c <= ' ' || c > '~'; }))
+        return Error{ErrorCode::InvalidArgument, "a secret is 1 to 4096 ASCII characters, without spaces"};
+    return {};
+}
+
+const Adapter* findAdapter(std::string_view kind)
+{
+    for (const Adapter* adapter : adapters())
+        if (adapter->kind().name == kind)
+            return adapter;
+    return nullptr;
+}
+
+std::vector<Kind> kinds()
+{
+    std::vector<Kind> all;
+    for (const Adapter* adapter : adapters())
+        all.push_back(adapter->kind());
+    all.push_back(kInternal);
+    return all;
+}
+
+Result<void> checkSubject(std::string_view kind, const Subject& subject)
+{
+    const Adapter* adapter = findAdapter(kind);
+    if (!takesFunds(adapter ? adapter->kind() : kInternal, subject))
+        return Error{ErrorCode::RequestInvalid,
+                     subject.method.empty() ? "paymentMethod: is missing; this provider takes only token payments"
+                                            : "paymentMethod: an internal provider only spends accounts"};
+    return adapter ? adapter->check(subject) : Result<void>();
+}
+
+std::string refusingKinds(const Subject& subject)
+{
+    std::string names(takesFunds(kInternal, subject) ? "" : kInternal.name);
+    for (const Adapter* adapter : adapters())
+        if (!takesFunds(adapter->kind(), subject) || !adapter->check(subject))
+            names.append(names.empty() ? "" : ",").append(adapter->kind().name);
+    return names;
+}
+
+} // namespace tekil::providers

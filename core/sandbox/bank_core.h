@@ -1,0 +1,42 @@
+// The simulated bank's state, and the scripted faults that every dialect's money-moving calls go through.
+#pragma once
+
+#include "core/http/server.h"
+#include "core/sandbox/bank_books.h"
+#include "core/sandbox/bank_journal.h"
+
+#include <functional>
+#include <mutex>
+
+namespace tekil::sandbox {
+
+// A charge or refund, with its dialect's responses. The functions run under the bank's lock.
+struct BankCall {
+    BankOperation operation;
+    // A response in place of a booking, such as a replay. Called at the instant of booking.
+    std::function<std::optional<http::Response>()> intercept;
+    std::function<http::Response(const BankEntry&)> respond;
+    std::function<http::Response(int status)> fail; // a scripted error
+};
+
+class BankCore : public std::enable_shared_from_this<BankCore> {
+public:
+    explicit BankCore(http::Loop& loop) : m_loop(loop) {}
+
+    void operate(BankCall call, const http::Responder& responder); // takes the lock itself
+
+    std::mutex mutex; // of all that follows, and of the dialects' own state
+    BankScript rules;
+    BankBooks books;
+    std::optional<BankJournal> journal;
+
+private:
+    http::Response book(const BankCall& call, const BankRule& rule);
+    void conclude(const BankRule& rule, const http::Response& response, const http::Responder& responder);
+    void later(std::int64_t ms, std::function<void()> work);
+
+    http::Loop& m_loop;
+    std::array<std::unordered_map<std::string, std::int64_t>, kBankKinds> m_attempts; // by kind and operation
+};
+
+} // namespace tekil::sandbox

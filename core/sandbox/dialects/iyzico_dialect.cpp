@@ -1,0 +1,192 @@
+#include "core/sandbox/dialects/iyzico_dialect.h"
+
+#include "core/base/clock.h"
+#include "core/base/digest.h"
+#include "core/base/json.h"
+#include "core/base/money.h"
+
+namespace tekil::sandbox {
+
+using http::Request;
+using http::Response;
+
+namespace {
+
+using Routed = std::variant<Response, BankCall>;
+
+JsonWriter start(std::string_view status, std::string_view conversationId)
+{
+    JsonWriter json;
+    json.member("status", status).member("locale", "en").number("systemTime", wallClockMs());
+    if (!conversationId.empty())
+        json.member("conversationId", conversationId);
+    return json;
+}
+
+// Failures come with HTTP 200 too.
+Response failure(std::string_view code, std::string_view conversationId, int status = 200)
+{
+    JsonWriter json = start("failure", conversationId);
+    json.member("errorCode", code).member("errorMessage", "Simulated error").boolean("retryable", false);
+    return http::jsonResponse(status, json.take());
+}
+
+// A number with eight decimals.
+std::string priceOf(const BankEntry& entry)
+{
+    return decimalFromMinor(entry.operation.amountMinor, 2) + "000000";
+}
+
+// A script's own numeric code, or the nearest of iyzico's.
+std::string codeOf(const BankEntry& entry)
+{
+    if (entry.declineCode.find_first_not_of("0123456789") == std::string::npos)
+        return entry.declineCode;
+    return entry.declineCode == "insufficient_funds" ? "10051" : "10005";
+}
+
+JsonWriter paymentJson(const BankEntry& entry, std::string_view conversationId)
+{
+    JsonWriter json = start("success", conversationId);
+    json.member("paymentId", std::to_string(entry.number())).member("basketId", entry.operation.operationId);
+    json.raw("price", priceOf(entry))
+        .raw("paidPrice", priceOf(entry))
+        .member("currency", entry.operation.currency.code());
+    json.member("binNumber", "552879").member("lastFourDigits", "0008");
+    json.number("fraudStatus", entry.status == BankStatus::Pending ? 0 : 1);
+    return json;
+}
+
+// The script's secret is "apiKey:secretKey". Without one, any signed request passes.
+bool isSigned(const Request& request, const std::string& secret)
+{
+    const std::string* nonce = request.headers.find("x-iyzi-rnd");
+    const std::string* given = request.headers.find("Authorization");
+    if (!nonce || !given || !given->starts_with("IYZWSv2 "))
+        return false;
+    const std::size_t colon = secret.find(':');
+    const std::string signature = hex(hmacSha256(secret.substr(colon + 1), *nonce + request.path + request.body));
+    return secret.empty()
+           || given->substr(given->find(' ') + 1)
+                  == base64("apiKey:" + secret.substr(0, colon) + "&randomKey:" + *nonce + "&signature:" + signature);
+}
+
+bool isCharge(const BankEntry* entry)
+{
+    return entry && entry->operation.kind == BankKind::Charge && entry->merchantReference == kIyzicoMark;
+}
+
+Routed callOf(BankKind kind, const JsonValue& body, const BankEntry* charge)
+{
+    const std::string id(body.textOf("conversationId"));
+    const auto currency = Currency::fromCode(body.textOf("currency"));
+    const auto minor = minorFromDecimal(body.textOf(charge ? "price" : "paidPrice"), 2);
+    if (id.empty() || !currency || currency->exponent() != 2 || !minor || *minor <= 0)
+        return failure("11", id);
+    const auto respond = [id, paymentId = std::string(body.textOf("paymentId"))](const BankEntry& entry) {
+        if (entry.status == BankStatus::Declined)
+            return failure(codeOf(entry), id);
+        if (entry.operation.kind == BankKind::Charge)
+            return http::jsonResponse(200, paymentJson(entry, id).take());
+        if (entry.status == BankStatus::Pending)
+            return failure("10219", id); // the bank timed out
+        JsonWriter json = start("success", id);
+        json.member("paymentId", paymentId).raw("price", priceOf(entry));
+        return http::jsonResponse(200, json.member("currency", entry.operation.currency.code()).take());
+    };
+    return BankCall{
+        .operation = {.kind = kind,
+                      .idempotencyKey = std::string(kIyzicoMark),
+                      .operationId = id,
+                      .originalOperationId = charge ? charge->operation.operationId : "",
+                      .merchantReference = charge ? "" : std::string(kIyzicoMark),
+                      .amountMinor = *minor,
+                      .currency = *currency},
+        .intercept = [] { return std::nullopt; },
+        .respond = respond,
+        .fail = [id](int status) { return status == 429 ? failure("50000", id) : failure("1", id, status); }};
+}
+
+Routed charge(const JsonValue& body)
+{
+    const std::string_view id = body.textOf("conversationId");
+    if (body.at("buyer").textOf("email").find('@') == std::string_view::npos)
+        return failure("5", id);
+    if (body.at("buyer").textOf("identityNumber").empty())
+        return failure("8", id);
+    if (body.at("paymentCard").textOf("cardToken").empty() || body.at("paymentCard").textOf("cardUserKey").empty())
+        return failure("3006", id);
+    const auto& items = body.at("basketItems").items;
+    if (items.size() != 1 || items.front().textOf("price") != body.textOf("price"))
+        return failure("5062", id);
+    return callOf(BankKind::Charge, body, nullptr);
+}
+
+Response detail(const BankBooks& books, const JsonValue& body)
+{
+    const std::string_view id = body.textOf("conversationId");
+    const BankEntry* entry = body.find("paymentId")
+                                 ? books.ofNumber(body.textOf("paymentId"))
+                                 : books.ofOperation(BankKind::Charge,
+                                                     std::string(body.textOf("paymentConversationId")));
+    if (!isCharge(entry) || bootTime() < entry->hiddenUntil)
+        return failure("5087", id);
+    JsonWriter json = paymentJson(*entry, id);
+    json.member("paymentStatus", entry->status == BankStatus::Declined ? "FAILURE" : "SUCCESS");
+    return http::jsonResponse(200, json.take());
+}
+
+Response report(const BankBooks& books, const Request& request)
+{
+    const auto wanted = request.queryValues("paymentConversationId");
+    std::string refunds;
+    for (const BankEntry& entry : books.entries())
+        if (wanted.size() == 1 && entry.operation.originalOperationId == wanted.front()
+            && bootTime() >= entry.hiddenUntil)
+            refunds += (refunds.empty() ? "" : ",")
+                       + JsonWriter()
+                             .number("refundTxId", entry.number())
+                             .member("refundConversationId", entry.operation.operationId)
+                             .raw("refundPrice", priceOf(entry))
+                             .member("currencyCode", entry.operation.currency.code())
+                             .number("refundStatus", entry.status == BankStatus::Booked ? 1 : 0)
+                             .take();
+    return http::jsonResponse(
+        200, start("success", {}).raw("payments", R"([{"itemTransactions":[{"refunds":[)" + refunds + "]}]}]").take());
+}
+
+Routed dispatch(const BankCore& bank, const Request& request)
+{
+    const auto body = parseJson(request.body);
+    if (!isSigned(request, bank.rules.secret))
+        return failure("1000", {});
+    if (!body)
+        return failure("11", {});
+    const std::string call = request.method + " " + request.path;
+    if (call == "POST /payment/auth")
+        return charge(*body);
+    if (call == "POST /v2/payment/refund") {
+        const BankEntry* paid = bank.books.ofNumber(body->textOf("paymentId"));
+        return isCharge(paid) ? callOf(BankKind::Refund, *body, paid) : failure("5086", body->textOf("conversationId"));
+    }
+    if (!bank.rules.inquiry)
+        return failure("1", {}, 501);
+    if (call == "POST /payment/detail")
+        return detail(bank.books, *body);
+    return call == "GET /v2/reporting/payment/details" ? report(bank.books, request) : failure("11", {}, 404);
+}
+
+} // namespace
+
+void routeIyzico(BankCore& bank, const Request& request, const http::Responder& responder)
+{
+    std::unique_lock lock(bank.mutex);
+    Routed routed = dispatch(bank, request);
+    lock.unlock();
+    if (auto* call = std::get_if<BankCall>(&routed))
+        bank.operate(std::move(*call), responder);
+    else
+        responder.answer(std::get<Response>(std::move(routed)));
+}
+
+} // namespace tekil::sandbox

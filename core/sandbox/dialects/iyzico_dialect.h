@@ -1,0 +1,12 @@
+// The simulated bank as iyzico. Like iyzico, it books every request, however often it comes, and ignores Send-Before.
+#pragma once
+
+#include "core/sandbox/bank_core.h"
+
+namespace tekil::sandbox {
+
+inline constexpr std::string_view kIyzicoMark = "iyzico"; // the merchant reference of its entries
+
+void routeIyzico(BankCore& bank, const http::Request& request, const http::Responder& responder);
+
+} // namespace tekil::sandbox

@@ -1,0 +1,63 @@
+#include "core/workspace/secrets_key.h"
+
+#include "core/base/digest.h"
+#include "core/workspace/workspace_files.h"
+
+#include <fstream>
+
+namespace tekil::workspace {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::size_t kKeyBytes = 32, kLargestKeyFile = 4'096;
+
+Result<SecretsKey> keyOf(const fs::path& file, std::string_view text)
+{
+    auto key = SecretsKey::fromText(text);
+    return key ? key : Result<SecretsKey>(Error{ErrorCode::IoFailed, file.string() + ": " + key.error().detail});
+}
+
+// If two programs create it at once, the first one's file stays.
+Result<void> createIfMissing(const fs::path& file, const process::Account& owner)
+{
+    const process::FilesAs as(owner);
+    std::error_code ignored;
+    if (fs::exists(fs::symlink_status(file, ignored)))
+        return {};
+    const fs::path draft = file.string() + "." + randomToken(6);
+    if (auto written = replaceFile(draft, randomToken(kKeyBytes) + "\n"); !written)
+        return written;
+    auto named = renameToNew(draft, file);
+    fs::remove(draft, ignored);
+    return fs::exists(file, ignored) ? Result<void>() : named;
+}
+
+} // namespace
+
+Result<SecretsKey> readSecretsKey(const fs::path& file)
+{
+    std::ifstream in(file, std::ios::binary);
+    if (!in)
+        return Error{ErrorCode::IoFailed, "cannot read the secrets key " + file.string()
+                                              + "; to create one: (umask 077; openssl rand -base64 32 > FILE)"};
+    std::string text(kLargestKeyFile, '\0');
+    in.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    return keyOf(file, text);
+}
+
+Result<SecretsKey> openSecretsKey(const fs::path& directory)
+{
+    const auto owner = ownerOf(directory, DirectoryKind::Ours);
+    if (!owner)
+        return owner.error();
+    const fs::path file = directory / "secrets-key";
+    if (const auto created = createIfMissing(file, *owner); !created)
+        return created.error();
+    const auto text = readFile(file, *owner);
+    return text ? keyOf(file, *text) : text.error();
+}
+
+} // namespace tekil::workspace

@@ -1,0 +1,47 @@
+-- needs: clearing/clearing_id clearing/payout_share
+-- Each payment has the source of funds that its provider allows, and each fee, chargeback and payout of token payments is
+-- posted once, with its amount. A row names a problem.
+create or replace function tekil.verify_clearing() returns table (subject text, problem text)
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select 'payment ' || p.operation_id, w.problem
+      from tekil.payment p
+      join tekil.provider v on v.provider_id = p.provider_id
+      join tekil.provider_kind k on k.kind = v.kind
+      join tekil.account a on a.account_id = p.account_id
+     cross join lateral (select case
+         when (p.source <> 'account') <> (a.provider_id is not distinct from p.provider_id)
+             then 'debits the wrong account for its source of funds'
+         when k.funds = case p.source when 'account' then 'token' else 'account' end
+             then 'has a source of funds that its provider does not take'
+         when a.is_wallet and v.kind <> 'internal' then 'spends a wallet through an external provider' end as problem) w
+     where w.problem is not null
+    union all
+    select coalesce(w.subject, 'transaction ' || t.transaction_id),
+           'should have ' || coalesce(w.amount_minor, 0) || ' posted to clearing, and has ' || coalesce(t.amount_minor, 0)
+      from (select 'fee of line ' || c.line_id as subject, tekil.clearing_id('fee', c.line_id::text) as id, c.fee_minor as amount_minor
+              from tekil.clearing_line c where c.fee_minor <> 0
+            union all
+            select 'chargeback of line ' || c.line_id, tekil.clearing_id('chargeback', c.line_id::text), -l.amount_minor
+              from tekil.clearing_chargeback c join tekil.settlement_line l on l.line_id = c.line_id) w
+      full join (select x.transaction_id, sum(e.amount_minor) filter (where a.purpose = 'clearing') as amount_minor
+                   from tekil.ledger_transaction x join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
+                  where x.kind = 'fee' or x.kind = 'chargeback'
+                        and not exists (select from tekil.case_booking b where b.transaction_id = x.transaction_id)
+                  group by x.transaction_id) t on t.transaction_id = w.id
+     where w.amount_minor is distinct from t.amount_minor
+    union all
+    select 'payout ' || c.payout_id, 'should have ' || tekil.payout_share(p) || ' posted to the bank account, and has ' || e.posted_minor
+      from tekil.clearing_payout c join tekil.payout p using (payout_id)
+     cross join lateral (select coalesce(sum(x.amount_minor), 0) as posted_minor
+                           from generate_series(1, c.postings) n
+                           join tekil.ledger_entry x on x.transaction_id = tekil.clearing_id('payout', c.payout_id || ' ' || n) and x.line = 2) e
+     where e.posted_minor <> c.posted_minor or not c.is_due and tekil.payout_share(p) <> c.posted_minor
+    union all
+    select 'payouts', 'have postings that belong to no payout'
+     where (select count(*) from tekil.ledger_transaction t where t.kind = 'payout')
+           <> (select coalesce(sum(c.postings), 0) from tekil.clearing_payout c)
+$$;
+revoke all on function tekil.verify_clearing() from public;
+grant execute on function tekil.verify_clearing() to tekil_engine;

@@ -1,0 +1,239 @@
+// The rules that every adapter must follow. Its sample responses are in tests/data/providers/<kind>.json, where $ID
+// stands for the operation id, $AMOUNT for the amount as a string and #AMOUNT as a number. PRIVATE marks what must not
+// be stored.
+#include "core/providers/adapters.h"
+#include "core/providers/answer_rules.h"
+#include "core/providers/backoff_rules.h"
+#include "tests/support/paths.h"
+#include "tests/support/test_main.h"
+
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+namespace {
+
+using namespace tekil;
+using namespace tekil::providers;
+using namespace Qt::Literals::StringLiterals;
+
+const char* const kId = "019cbdae-17be-7d51-84cb-d30304861d02";
+
+Subject subjectOf(Call call)
+{
+    Subject subject{.call = call,
+                    .operationId = *Uuid::fromText(kId),
+                    .amount = Money(1'050, *Currency::fromCode("TRY")),
+                    .reference = "ref1",
+                    .invoiceId = "A \"1\" & 2",
+                    .paymentId = *Uuid::fromText("019cbdae-17be-7d51-84cb-d30304861d03"),
+                    .paymentReference = "pi_1"};
+    subject.method.add("token", "tok&amount=1\r\n");
+    subject.method.add("customer", "cus_1");
+    for (const char* name :
+         {"name", "surname", "identityNumber", "email", "registrationAddress", "city", "country", "ip"})
+        subject.buyer.add(name, "PRIVATE");
+    return subject;
+}
+
+class AdapterConformanceTest : public QObject {
+    Q_OBJECT
+
+    const Adapter* m_adapter = nullptr;
+    QJsonObject m_samples;
+
+    http::Answered sample(const QString& name, const QString& from = {}, const QString& to = {}) const
+    {
+        const QJsonArray pair = m_samples[name].toArray();
+        const QString amount = m_samples[from == u"amount"_s ? u"otherAmount"_s : u"amount"_s].toString();
+        QString body = QString::fromUtf8(QJsonDocument(pair[1].toObject()).toJson(QJsonDocument::Compact));
+        if (!to.isEmpty())
+            body.replace(from, to);
+        body.replace(u"$ID"_s, QString::fromLatin1(kId))
+            .replace(u"\"#AMOUNT\""_s, amount)
+            .replace(u"$AMOUNT"_s, amount);
+        return {pair[0].toInt(), {}, body.toStdString()};
+    }
+    ChargeOutcome sent(const http::Outcome& response, Call call = Call::Charge, bool isFirst = true) const
+    {
+        return classify(*m_adapter, response,
+                        {.subject = subjectOf(call), .body = {}, .sendBefore = {}, .firstAttempt = isFirst}, {});
+    }
+    InquiryOutcome asked(const http::Outcome& response, Call call = Call::Charge) const
+    {
+        return classifyInquiry(*m_adapter, response, subjectOf(call));
+    }
+    // The four ways to hear of a success, each changed in the same way.
+    std::vector<ChargeOutcome> successes(const QString& from = {}, const QString& to = {}) const
+    {
+        return {sent(sample(u"captured"_s, from, to)), asked(sample(u"found"_s, from, to)).charge,
+                sent(sample(u"refunded"_s, from, to), Call::Refund),
+                asked(sample(u"refundFound"_s, from, to), Call::Refund).charge};
+    }
+
+private Q_SLOTS:
+    void initTestCase_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<QString>("kind");
+        for (const Adapter* adapter : adapters()) {
+            const std::string name(adapter->kind().name);
+            QTest::newRow(name.c_str()) << QString::fromStdString(name);
+        }
+    }
+
+    void init()
+    {
+        QFETCH_GLOBAL(QString, kind);
+        m_adapter = findAdapter(kind.toStdString());
+        QFile file(QString::fromStdString(test::sourceDirectory()) + u"/tests/data/providers/"_s + kind + u".json"_s);
+        QVERIFY2(file.open(QIODevice::ReadOnly), "the adapter has no samples");
+        m_samples = QJsonDocument::fromJson(file.readAll()).object();
+    }
+
+    void aSuccessOfOurOperationAndAmountIsProof()
+    {
+        for (const ChargeOutcome& outcome : successes())
+            QVERIFY(outcome.proof == Proof::Captured && !outcome.code);
+        QVERIFY(successes().front().reference == "ref1");
+        const ChargeOutcome declined = sent(sample(u"declined"_s));
+        QVERIFY(declined.proof == Proof::Declined && declined.code != "declined");
+    }
+
+    void anotherAmountIsAMismatch()
+    {
+        for (const ChargeOutcome& outcome : successes(u"amount"_s)) {
+            QVERIFY(outcome.proof == Proof::Unknown && outcome.code == "amount_mismatch");
+            QVERIFY(parseJson(*outcome.answer)->textOf("amount").starts_with("10.51")); // the case shows it
+        }
+    }
+
+    void anotherOperationCurrencyOrStatusProvesNothing()
+    {
+        const QString other = u"019cbdae-17be-7d51-84cb-d30304861d09"_s;
+        const QString currency = sample(u"captured"_s).body.find("TRY") == std::string::npos ? u"\"try\""_s
+                                                                                             : u"\"TRY\""_s;
+        for (const auto& [from, to] : {std::pair(u"$ID"_s, other), {currency, u"\"EUR\""_s}})
+            for (const ChargeOutcome& outcome : successes(from, to))
+                QVERIFY(outcome.proof == Proof::Unknown);
+        for (const QJsonValue word : m_samples[u"successWords"_s].toArray()) {
+            const QString quoted = u'"' + word.toString() + u'"';
+            int unknown = 0, changed = 0;
+            for (const ChargeOutcome& outcome : successes(quoted, u"\"settled\""_s))
+                unknown += outcome.proof == Proof::Unknown ? 1 : 0;
+            for (const QString& name : {u"captured"_s, u"found"_s, u"refunded"_s, u"refundFound"_s})
+                changed += QString::fromStdString(sample(name).body).contains(quoted) ? 1 : 0;
+            QVERIFY(changed > 0);
+            QCOMPARE(unknown, changed);
+        }
+    }
+
+    void pendingIsUnknownWithItsReference()
+    {
+        const ChargeOutcome outcome = sent(sample(u"pending"_s));
+        QVERIFY(outcome.proof == Proof::Unknown && outcome.code == "pending" && outcome.reference == "ref1");
+    }
+
+    void errorsSilenceAndBrokenBodiesAreUnknown()
+    {
+        for (const QString& name : {u"captured"_s, u"declined"_s}) {
+            for (const int status : {302, 500, 502, 503, 504}) {
+                http::Answered response = sample(name);
+                response.status = status;
+                QVERIFY(sent(response).proof == Proof::Unknown);
+                QVERIFY(asked(response).failed());
+            }
+            http::Answered cut = sample(name);
+            while (!cut.body.empty()) {
+                cut.body.pop_back();
+                QVERIFY(sent(cut).proof == Proof::Unknown && asked(cut).failed());
+            }
+        }
+        for (const int status : {200, 400, 402, 404, 409, 422})
+            for (const char* body : {"{}", "[]", "null", "<html>", R"({"status":"failure","errorCode":"98765"})",
+                                     R"({"error":{"type":"new_type","code":"new_code"}})"})
+                for (const Call call : {Call::Charge, Call::Refund}) {
+                    const http::Answered response{status, {}, body};
+                    QVERIFY(sent(response, call).proof == Proof::Unknown);
+                    QVERIFY(asked(response, call).charge.proof == Proof::Unknown && !asked(response, call).notFound);
+                }
+        QVERIFY(sent(http::NoAnswer{"reset"}).proof == Proof::Unknown);
+        QVERIFY(sent(http::NotSent{"refused"}).proof == Proof::NotSent);
+    }
+
+    void notFoundIsNoDecline()
+    {
+        const InquiryOutcome outcome = asked(sample(u"notFound"_s));
+        QVERIFY(outcome.notFound && outcome.charge.proof == Proof::Unknown);
+    }
+
+    void aRejectedCallerOpensTheBreakerAndDecidesNothing()
+    {
+        for (const auto& [name, cause] :
+             {std::pair(u"unauthorized"_s, BreakerCause::Unauthorized), {u"rateLimited"_s, BreakerCause::RateLimited}})
+            for (const ChargeOutcome& outcome : {sent(sample(name)), asked(sample(name)).charge})
+                QVERIFY(outcome.proof == Proof::Unknown && backoffCause(outcome) == cause);
+    }
+
+    void nothingPrivateIsStored()
+    {
+        const std::string secret = m_samples[u"secret"_s].toString().toStdString();
+        QVERIFY(m_adapter->checkSecret(secret).ok() && !m_adapter->checkSecret(secret + "\r\nX: 1").ok());
+        for (const Call call : {Call::Charge, Call::Refund}) {
+            http::OutRequest request = *m_adapter->request(subjectOf(call), "2026-01-01T00:00:00Z");
+            const std::string stored = m_adapter->mask(subjectOf(call), request.body);
+            QVERIFY(stored.find("PRIVATE") == std::string::npos);
+            // A masked body cannot be sent again.
+            QVERIFY(stored == request.body || m_adapter->kind().capability.find("idempotent") == std::string::npos);
+            const http::OutRequest before = request;
+            m_adapter->authorize(request, secret, "123");
+            QVERIFY(request.body == before.body && request.path == before.path);
+            QVERIFY(request.headers.size() > before.headers.size());
+        }
+        auto outcomes = successes();
+        outcomes.push_back(sent(sample(u"declined"_s)));
+        for (const ChargeOutcome& outcome : outcomes)
+            QVERIFY(outcome.answer->find("PRIVATE") == std::string::npos);
+    }
+
+    void requestsAreRepeatableAndUserTextStaysText()
+    {
+        const auto build = [this](Subject subject) {
+            std::vector requests{*m_adapter->request(subject, {}), m_adapter->inquiry(subject)};
+            if (const auto first = m_adapter->prepare(subject))
+                requests.push_back(*first);
+            std::string text;
+            for (const http::OutRequest& request : requests) {
+                text += request.path + " " + request.body;
+                for (const auto& [name, value] : request.headers)
+                    text += value;
+            }
+            return text;
+        };
+        for (const Call call : {Call::Charge, Call::Refund}) {
+            const std::string text = build(subjectOf(call));
+            QCOMPARE(build(subjectOf(call)), text);
+            QVERIFY(text.find(kId) != std::string::npos && text.find('\r') == std::string::npos);
+        }
+        const auto key = m_adapter->request(subjectOf(Call::Charge), {})->headers.find("Idempotency-Key") != nullptr;
+        QVERIFY(key || m_adapter->kind().capability == "inquiry" || m_adapter->kind().capability == "none");
+    }
+
+    void anUnsignedEventIsRefused()
+    {
+        http::Request event;
+        event.body = sample(u"captured"_s).body;
+        const std::string secret = m_samples[u"secret"_s].toString().toStdString();
+        QVERIFY(m_adapter->checkEvent(event, secret, {}) != SignatureCheck::Good);
+        for (const char* header : {"Tekil-Signature", "Stripe-Signature", "X-IYZ-SIGNATURE-V3"})
+            event.headers.add(header, "t=0,v1=" + std::string(64, '0'));
+        QVERIFY(m_adapter->checkEvent(event, secret, {}) == SignatureCheck::Wrong);
+    }
+};
+
+TEKIL_TEST(AdapterConformanceTest)
+
+} // namespace
+
+#include "conformance_test.moc"
