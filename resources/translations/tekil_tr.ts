@@ -237,6 +237,22 @@
         <source>This date is in the future.</source>
         <translation>İleri bir tarih girilemez.</translation>
     </message>
+    <message>
+        <source>provider fees</source>
+        <translation>sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>banka</translation>
+    </message>
+    <message>
+        <source>provider fee</source>
+        <translation>sağlayıcı komisyonu</translation>
+    </message>
+    <message>
+        <source>payout</source>
+        <translation>hakediş</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -892,10 +908,6 @@
         <translation>Tahsil edildi olarak işaretle</translation>
     </message>
     <message>
-        <source>Mark invoice %1 as charged by %2. %3 moves from account %4 to the collection account of %5 (%6).</source>
-        <translation>%1 faturası %2 tarafından tahsil edilmiş sayılacak. %3, %4 numaralı hesaptan %5 tahsilat hesabına (%6) aktarılacak.</translation>
-    </message>
-    <message>
         <source>marking %1 as charged, %2</source>
         <comment>an amount, an invoice</comment>
         <translation>%1 tahsil edildi, %2</translation>
@@ -913,10 +925,6 @@
         <translation>Tahsil edilmedi olarak işaretle</translation>
     </message>
     <message>
-        <source>Mark invoice %1 as not charged by %2. The payment fails, and the %3 reserved on account %4 is released.</source>
-        <translation>%1 faturası %2 tarafından tahsil edilmemiş sayılacak. Ödeme başarısız olacak, %4 numaralı hesaptaki %3 bloke kaldırılacak.</translation>
-    </message>
-    <message>
         <source>marking %1 as not charged, %2</source>
         <comment>an amount, an invoice</comment>
         <translation>%1 tahsil edilmedi, %2</translation>
@@ -932,10 +940,6 @@
     <message>
         <source>Refund</source>
         <translation>İade</translation>
-    </message>
-    <message>
-        <source>Refund %1 of invoice %2 through %3, from the collection account of %4 (%5) to account %6.</source>
-        <translation>%2 faturası için %3 üzerinden %1 iade edilecek. Tutar, %4 tahsilat hesabından (%5) %6 numaralı hesaba aktarılacak.</translation>
     </message>
     <message>
         <source>refund of %1, %2</source>
@@ -1082,6 +1086,18 @@
     <message>
         <source>adding %1 to account %2</source>
         <translation>%2 numaralı hesaba %1 yükleme</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.</source>
+        <translation>%1 faturası %2 tarafından tahsil edilmiş sayılacak. %3, %5 için %4 numaralı hesaptan %6 numaralı hesaba aktarılacak.</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on account %4 is released.</source>
+        <translation>%1 faturası %2 tarafından tahsil edilmemiş sayılacak. %3 tutarındaki ödeme başarısız olacak, %4 numaralı hesapta bloke varsa kaldırılacak.</translation>
+    </message>
+    <message>
+        <source>Refund %1 of invoice %2 through %3, for %4, from account %5 to account %6.</source>
+        <translation>%2 faturası için %3 üzerinden %1 iade edilecek. Tutar, %4 adına %5 numaralı hesaptan %6 numaralı hesaba aktarılacak.</translation>
     </message>
 </context>
 <context>
@@ -2153,6 +2169,18 @@
     <message>
         <source>Merchant ref.</source>
         <translation>İşyeri ref.</translation>
+    </message>
+    <message>
+        <source>Chargeback not covered</source>
+        <translation>Ters ibraz karşılanamadı</translation>
+    </message>
+    <message>
+        <source>The credited account had too little for a chargeback. The rest was debited to suspense.</source>
+        <translation>Alacaklandırılan hesabın bakiyesi ters ibraza yetmedi. Kalan tutar askı hesabına borç yazıldı.</translation>
+    </message>
+    <message>
+        <source>Recover the amount from the account holder, or dispute the chargeback. Then close the case.</source>
+        <translation>Tutarı hesap sahibinden tahsil edin veya ters ibraza itiraz edin. Ardından vakayı kapatın.</translation>
     </message>
 </context>
 <context>
@@ -4073,14 +4101,6 @@
         <translation>en eskisi %1</translation>
     </message>
     <message>
-        <source>reservation finalized</source>
-        <translation>bloke kesinleşti</translation>
-    </message>
-    <message>
-        <source>reservation released</source>
-        <translation>bloke kaldırıldı</translation>
-    </message>
-    <message>
         <source>checked %1, %2 ago</source>
         <translation>son kontrol %1, %2 önce</translation>
     </message>
@@ -4111,14 +4131,6 @@
     <message>
         <source>for %1</source>
         <translation>%1</translation>
-    </message>
-    <message>
-        <source>nothing reserved</source>
-        <translation>bloke yok</translation>
-    </message>
-    <message>
-        <source>%1 reserved</source>
-        <translation>%1 bloke</translation>
     </message>
     <message>
         <source>awaiting outcome</source>
@@ -4171,6 +4183,22 @@
     <message>
         <source>no heartbeat</source>
         <translation>sinyal yok</translation>
+    </message>
+    <message>
+        <source>nothing open</source>
+        <translation>açık tutar yok</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>%1 açık</translation>
+    </message>
+    <message>
+        <source>posted to the ledger</source>
+        <translation>deftere işlendi</translation>
+    </message>
+    <message>
+        <source>nothing posted</source>
+        <translation>kayıt yapılmadı</translation>
     </message>
 </context>
 <context>
@@ -4981,6 +5009,74 @@
         <source>Status: %1, %2</source>
         <translation>Durum: %1, %2</translation>
     </message>
+    <message>
+        <source>The provider returned an unrecognized status or code</source>
+        <translation>Sağlayıcı tanınmayan bir durum veya kod döndürdü</translation>
+    </message>
+    <message>
+        <source>Created at the provider, but not confirmed</source>
+        <translation>Sağlayıcıda oluşturuldu, ancak onaylanmadı</translation>
+    </message>
+    <message>
+        <source>Cancelled at the provider before any charge</source>
+        <translation>Tahsilattan önce sağlayıcıda iptal edildi</translation>
+    </message>
+    <message>
+        <source>The provider rejected the credentials</source>
+        <translation>Sağlayıcı kimlik bilgilerini reddetti</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s rate limit was exceeded</source>
+        <translation>Sağlayıcının istek sınırı aşıldı</translation>
+    </message>
+    <message>
+        <source>The payment has no provider reference to refund</source>
+        <translation>Ödemenin iade edilecek bir sağlayıcı referansı yok</translation>
+    </message>
+    <message>
+        <source>The provider cannot represent this amount</source>
+        <translation>Sağlayıcı bu tutarı desteklemiyor</translation>
+    </message>
+    <message>
+        <source>The provider rejected the request: %1</source>
+        <translation>Sağlayıcı isteği reddetti: %1</translation>
+    </message>
+    <message>
+        <source>Accepted, %1 to be charged to the token</source>
+        <translation>Kabul edildi, %1 kayıtlı karttan tahsil edilecek</translation>
+    </message>
+    <message>
+        <source>Unrecognized status</source>
+        <translation>Tanınmayan durum</translation>
+    </message>
+    <message>
+        <source>the account could not cover a chargeback</source>
+        <translation>hesap bakiyesi ters ibrazı karşılamadı</translation>
+    </message>
+    <message>
+        <source>token</source>
+        <translation>kayıtlı kart</translation>
+    </message>
+    <message>
+        <source>token, to top up account %1</source>
+        <translation>kayıtlı kart, %1 numaralı hesaba yükleme</translation>
+    </message>
+    <message>
+        <source>wallet %1</source>
+        <translation>cüzdan %1</translation>
+    </message>
+    <message>
+        <source>account %1</source>
+        <translation>hesap %1</translation>
+    </message>
+    <message>
+        <source>not credited until the outcome is known</source>
+        <translation>sonuç belli olana kadar alacak yazılmaz</translation>
+    </message>
+    <message>
+        <source>Paid with</source>
+        <translation>Ödeme aracı</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -5317,6 +5413,53 @@
     <message>
         <source>%1, line %2, lists %3 (reference %4).</source>
         <translation>%1 dosyasının %2. satırında %3 görünüyor (referans %4).</translation>
+    </message>
+</context>
+<context>
+    <name>ProviderFields</name>
+    <message>
+        <source>The API key, a colon, then the secret key.</source>
+        <translation>API anahtarı, iki nokta üst üste ve gizli anahtar.</translation>
+    </message>
+    <message>
+        <source>A secret or restricted key, such as sk_live_…</source>
+        <translation>Gizli veya kısıtlı anahtar, örneğin sk_live_…</translation>
+    </message>
+    <message>
+        <source>Sent as a Bearer token.</source>
+        <translation>Bearer belirteci olarak gönderilir.</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep the current one.</source>
+        <translation>Geçerli değeri korumak için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Leave empty for none.</source>
+        <translation>Yoksa boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Leave empty for %1.</source>
+        <translation>%1 için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>This file cannot be read.</source>
+        <translation>Bu dosya okunamıyor.</translation>
+    </message>
+    <message>
+        <source>Select a PEM file of at most 64 KiB, with certificates only.</source>
+        <translation>Yalnızca sertifika içeren, en fazla 64 KiB boyutunda bir PEM dosyası seçin.</translation>
+    </message>
+    <message>
+        <source>Select a PEM file of at most 64 KiB, with the certificate and its private key.</source>
+        <translation>Sertifikayı ve özel anahtarını içeren, en fazla 64 KiB boyutunda bir PEM dosyası seçin.</translation>
+    </message>
+    <message>
+        <source>A secret has only ASCII characters, and no spaces.</source>
+        <translation>Gizli anahtar yalnızca ASCII karakterlerden oluşur ve boşluk içermez.</translation>
+    </message>
+    <message>
+        <source>Secrets cannot be stored until an engine is started with --secrets-key-file.</source>
+        <translation>Bir motor --secrets-key-file ile başlatılana kadar gizli anahtarlar saklanamaz.</translation>
     </message>
 </context>
 <context>
@@ -6775,6 +6918,22 @@
         <source>Time zone</source>
         <translation>Saat dilimi</translation>
     </message>
+    <message>
+        <source>Provider fee</source>
+        <translation>Sağlayıcı komisyonu</translation>
+    </message>
+    <message>
+        <source>Payout</source>
+        <translation>Hakediş</translation>
+    </message>
+    <message>
+        <source>Provider fees</source>
+        <translation>Sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>Bank</source>
+        <translation>Banka</translation>
+    </message>
 </context>
 <context>
     <name>RequestColumns</name>
@@ -7066,6 +7225,10 @@
         <source>Revoke account access</source>
         <translation>Hesap yetkisini kaldır</translation>
     </message>
+    <message>
+        <source>Test connection</source>
+        <translation>Bağlantıyı sına</translation>
+    </message>
 </context>
 <context>
     <name>SetupColumns</name>
@@ -7199,10 +7362,6 @@
     <message>
         <source>Same provider account</source>
         <translation>Sağlayıcı hesabı aynı</translation>
-    </message>
-    <message>
-        <source>Select only if the provider still knows every earlier request. Otherwise, open payments are never sent again after the URL or the capabilities change.</source>
-        <translation>Yalnızca sağlayıcı önceki tüm istekleri tanıyorsa işaretleyin. Aksi halde adres veya özellikler değişince açık ödemeler yeniden gönderilmez.</translation>
     </message>
     <message>
         <source>Capabilities</source>
@@ -7625,6 +7784,126 @@
         <source>This is an active merchant&apos;s default or collection account. Change or disable the merchant first.</source>
         <translation>Bu hesap, etkin bir işyerinin varsayılan hesabı veya tahsilat hesabıdır. Önce işyerini düzenleyin ya da devre dışı bırakın.</translation>
     </message>
+    <message>
+        <source>Select only if the provider still knows every earlier request. Otherwise, open payments are never sent again after this change.</source>
+        <translation>Yalnızca sağlayıcı önceki tüm istekleri tanıyorsa işaretleyin. Aksi halde bu değişiklikten sonra açık ödemeler yeniden gönderilmez.</translation>
+    </message>
+    <message>
+        <source>API secret</source>
+        <translation>API gizli anahtarı</translation>
+    </message>
+    <message>
+        <source>Remove the API secret</source>
+        <translation>API gizli anahtarını kaldır</translation>
+    </message>
+    <message>
+        <source>Client certificate</source>
+        <translation>İstemci sertifikası</translation>
+    </message>
+    <message>
+        <source>A PEM file with the certificate and its private key.</source>
+        <translation>Sertifikayı ve özel anahtarını içeren bir PEM dosyası.</translation>
+    </message>
+    <message>
+        <source>Remove the client certificate</source>
+        <translation>İstemci sertifikasını kaldır</translation>
+    </message>
+    <message>
+        <source>Private CA</source>
+        <translation>Özel CA</translation>
+    </message>
+    <message>
+        <source>A PEM file. It is trusted instead of the system&apos;s certificates.</source>
+        <translation>Bir PEM dosyası. Sistem sertifikaları yerine buna güvenilir.</translation>
+    </message>
+    <message>
+        <source>Remove the private CA</source>
+        <translation>Özel CA&apos;yı kaldır</translation>
+    </message>
+    <message>
+        <source>Proxy</source>
+        <translation>Vekil sunucu</translation>
+    </message>
+    <message>
+        <source>For example http://proxy.example.com:3128</source>
+        <translation>Örneğin http://proxy.example.com:3128</translation>
+    </message>
+    <message>
+        <source>Proxy login</source>
+        <translation>Vekil sunucu girişi</translation>
+    </message>
+    <message>
+        <source>The user name, a colon, then the password.</source>
+        <translation>Kullanıcı adı, iki nokta üst üste ve parola.</translation>
+    </message>
+    <message>
+        <source>Remove the proxy login</source>
+        <translation>Vekil sunucu girişini kaldır</translation>
+    </message>
+    <message>
+        <source>Requests per minute</source>
+        <translation>Dakikadaki istek sayısı</translation>
+    </message>
+    <message>
+        <source>Connection test</source>
+        <translation>Bağlantı sınaması</translation>
+    </message>
+    <message>
+        <source>Test details</source>
+        <translation>Sınama ayrıntıları</translation>
+    </message>
+    <message>
+        <source>Tested</source>
+        <translation>Sınandı</translation>
+    </message>
+    <message>
+        <source>Cannot be decrypted: set it again</source>
+        <translation>Şifresi çözülemiyor: yeniden girin</translation>
+    </message>
+    <message>
+        <source>Tekil protocol</source>
+        <translation>Tekil protokolü</translation>
+    </message>
+    <message>
+        <source>Internal (spends wallets)</source>
+        <translation>Dahili (cüzdandan harcar)</translation>
+    </message>
+    <message>
+        <source>Waiting for an engine</source>
+        <translation>Motor bekleniyor</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>Başarılı</translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Erişilebilir</translation>
+    </message>
+    <message>
+        <source>Credentials rejected</source>
+        <translation>Kimlik bilgileri reddedildi</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Erişilemiyor</translation>
+    </message>
+    <message>
+        <source>Unexpected response</source>
+        <translation>Beklenmeyen yanıt</translation>
+    </message>
+    <message>
+        <source>Credentials unusable</source>
+        <translation>Kimlik bilgileri kullanılamıyor</translation>
+    </message>
+    <message>
+        <source>Enter http://host:port, without credentials or a path.</source>
+        <translation>Kimlik bilgisi ve yol olmadan http://sunucu:port girin.</translation>
+    </message>
+    <message>
+        <source>This type of provider does not have this setting.</source>
+        <translation>Bu sağlayıcı türünde bu ayar yok.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -7719,10 +7998,6 @@
     <message>
         <source>How this provider&apos;s settlement files are read and checked.</source>
         <translation>Sağlayıcının mutabakat dosyaları için okuma ve kontrol ayarları.</translation>
-    </message>
-    <message>
-        <source>Rotate event secret…</source>
-        <translation>Bildirim anahtarını yenile…</translation>
     </message>
     <message>
         <source>The provider signs its events with this secret.</source>
@@ -7879,6 +8154,26 @@
     <message>
         <source>Revoke account access…</source>
         <translation>Hesap yetkisini kaldır…</translation>
+    </message>
+    <message>
+        <source>Credentials…</source>
+        <translation>Kimlik bilgileri…</translation>
+    </message>
+    <message>
+        <source>Secrets are encrypted on this computer, and cannot be shown again.</source>
+        <translation>Gizli anahtarlar bu bilgisayarda şifrelenir ve bir daha gösterilemez.</translation>
+    </message>
+    <message>
+        <source>Test…</source>
+        <translation>Sına…</translation>
+    </message>
+    <message>
+        <source>An engine sends one status inquiry, which moves no money. The result appears in the list.</source>
+        <translation>Bir motor, para hareketi yapmayan tek bir durum sorgusu gönderir. Sonuç listede görünür.</translation>
+    </message>
+    <message>
+        <source>Event secret…</source>
+        <translation>Bildirim anahtarı…</translation>
     </message>
 </context>
 <context>
@@ -8939,6 +9234,10 @@
     <message>
         <source>For three decimals, add a zero at the end.</source>
         <translation>Üç ondalık basamak için sona bir sıfır ekleyin.</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>Gözat…</translation>
     </message>
 </context>
 <context>
@@ -11279,10 +11578,6 @@
     <message>
         <source>Invoice %1</source>
         <translation>Fatura %1</translation>
-    </message>
-    <message>
-        <source>account %1</source>
-        <translation>hesap %1</translation>
     </message>
     <message>
         <source>Attempt %1 · %2</source>

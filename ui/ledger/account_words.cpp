@@ -32,6 +32,10 @@ QString purposeWord(const QString& purpose)
         return Words::tr("suspense");
     if (purpose == u"loss"_s)
         return Words::tr("losses");
+    if (purpose == u"fees"_s)
+        return Words::tr("provider fees");
+    if (purpose == u"bank"_s)
+        return Words::tr("bank");
     return purpose;
 }
 
@@ -95,6 +99,10 @@ QString entryWord(const QString& kind)
         return Words::tr("chargeback");
     if (kind == u"refund_failure"_s)
         return Words::tr("failed refund");
+    if (kind == u"fee"_s)
+        return Words::tr("provider fee");
+    if (kind == u"payout"_s)
+        return Words::tr("payout");
     if (kind == u"write_off"_s)
         return Words::tr("write-off");
     return kind;

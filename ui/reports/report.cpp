@@ -30,6 +30,8 @@ QString entryType(const QString& kind)
                                                    {u"refund_failure"_s, QT_TRANSLATE_NOOP("Report", "Failed refund")},
                                                    {u"adjustment"_s, QT_TRANSLATE_NOOP("Report", "Adjustment")},
                                                    {u"chargeback"_s, QT_TRANSLATE_NOOP("Report", "Chargeback")},
+                                                   {u"fee"_s, QT_TRANSLATE_NOOP("Report", "Provider fee")},
+                                                   {u"payout"_s, QT_TRANSLATE_NOOP("Report", "Payout")},
                                                    {u"write_off"_s, QT_TRANSLATE_NOOP("Report", "Write-off")}};
     return names.contains(kind) ? Text::tr(names.value(kind)) : kind;
 }
@@ -41,6 +43,8 @@ QString accountType(const QString& code)
                                                    {u"funding"_s, QT_TRANSLATE_NOOP("Report", "Funding")},
                                                    {u"clearing"_s, QT_TRANSLATE_NOOP("Report", "Clearing")},
                                                    {u"suspense"_s, QT_TRANSLATE_NOOP("Report", "Suspense")},
+                                                   {u"fees"_s, QT_TRANSLATE_NOOP("Report", "Provider fees")},
+                                                   {u"bank"_s, QT_TRANSLATE_NOOP("Report", "Bank")},
                                                    {u"loss"_s, QT_TRANSLATE_NOOP("Report", "Losses")}};
     return names.contains(code) ? Text::tr(names.value(code)) : code;
 }

@@ -51,12 +51,14 @@ QVector<QVariant> merchantCells(const SetupEntry& entry)
 
 QVector<Column> providerColumns()
 {
-    return {column(u"name"_s, 130), statusColumn(), column(u"url"_s, 220), column(u"capability"_s, 250)};
+    return {column(u"name"_s, 130), statusColumn(), column(u"providerKind"_s, 160), column(u"connection"_s, 150),
+            column(u"url"_s, 220)};
 }
 
 QVector<QVariant> providerCells(const SetupEntry& entry)
 {
-    return {entry.id, statusCell(entry), cell(entry, u"url"_s), cell(entry, u"capability"_s)};
+    return {entry.id, statusCell(entry), cell(entry, u"providerKind"_s), cell(entry, u"connection"_s),
+            cell(entry, u"url"_s)};
 }
 
 QVector<Column> accountColumns()

@@ -24,8 +24,10 @@ QStringList nameFields()
 
 QJsonObject initialValues(const SetupEntry& entry)
 {
-    QJsonObject values{{u"overlapMs"_s, 86'400'000},  {u"timeoutMs"_s, 5'000},           {u"keyWindowMs"_s, 86'400'000},
-                       {u"inquiryGraceMs"_s, 30'000}, {u"accountKind"_s, u"customer"_s}, {u"sameAccount"_s, false}};
+    QJsonObject values{{u"overlapMs"_s, 86'400'000},      {u"timeoutMs"_s, 5'000},
+                       {u"keyWindowMs"_s, 86'400'000},    {u"inquiryGraceMs"_s, 30'000},
+                       {u"accountKind"_s, u"customer"_s}, {u"sameAccount"_s, false},
+                       {u"providerKind"_s, u"generic"_s}};
     for (auto setting = entry.settings.begin(); setting != entry.settings.end(); ++setting)
         values[setting.key()] = *setting;
     if (values[u"owner"_s].toString().startsWith(u"•••"_s))
@@ -57,6 +59,15 @@ SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry,
         m_form->setHint(u"amount"_s, m_entry.settings[u"currency"_s].toString());
     if (m_action.change == u"set"_s && m_action.fields.contains(u"owner"_s))
         m_form->setHint(u"owner"_s, tr("Current: %1").arg(setupValueText(u"owner"_s, m_entry.settings[u"owner"_s])));
+    if (m_action.kind == u"change_provider"_s) {
+        m_provider.emplace(m_form, m_entry.settings);
+        connect(m_form, &SetupForm::edited, this, [this](const QString& id) {
+            if (id != u"providerKind"_s)
+                return;
+            m_provider->showFieldsOfKind();
+            grow();
+        });
+    }
     connect(actButton(), &Button::clicked, this, &SetupDialog::submit);
     // After an edit, the next attempt is a new action.
     connect(m_form, &SetupForm::edited, this, [this] {
@@ -84,17 +95,21 @@ void SetupDialog::explainLimit()
 
 void SetupDialog::readChoices()
 {
-    m_session->ask(Lane::Inspector, {statement(sql::console::setup::choices)}, this, [this](const Answer& answer) {
-        if (answer.failed()) {
-            band()->setText(tr("Could not load the choices."), tr("Close this form and open it again."));
-            return band()->show();
-        }
-        QMap<QString, QStringList> names;
-        for (const Row& row : answer.rows.front())
-            names[row.text(0)] << row.text(1);
-        for (auto field = names.cbegin(); field != names.cend(); ++field)
-            m_form->setChoices(field.key(), *field);
-    });
+    m_session->ask(Lane::Inspector,
+                   {statement(sql::console::setup::choices), statement(sql::console::setup::providerKinds)}, this,
+                   [this](const Answer& answer) {
+                       if (answer.failed()) {
+                           band()->setText(tr("Could not load the choices."), tr("Close this form and open it again."));
+                           return band()->show();
+                       }
+                       QMap<QString, QStringList> names;
+                       for (const Row& row : answer.rows.front())
+                           names[row.text(0)] << row.text(1);
+                       for (auto field = names.cbegin(); field != names.cend(); ++field)
+                           m_form->setChoices(field.key(), *field);
+                       if (m_provider)
+                           m_provider->setKinds(answer.rows.back());
+                   });
 }
 
 std::optional<Act> SetupDialog::actOf(QJsonObject values)
@@ -115,10 +130,18 @@ std::optional<Act> SetupDialog::actOf(QJsonObject values)
         amount = qlonglong(*minor);
     }
     const QString given = m_action.secret == SecretKind::Password ? u"givenPassword"_s : u"givenSecret"_s;
-    const NewSecret secret = makeSecret(m_action.secret, values.take(given).toString());
+    NewSecret secret = makeSecret(m_action.secret, values.take(given).toString());
     if (!secret.problem.isEmpty()) {
         m_form->markWrong(given, secret.problem);
         return std::nullopt;
+    }
+    if (m_action.secret == SecretKind::EventSecret) {
+        secret.stored = m_provider->sealEventSecret(secret.stored);
+    } else if (m_provider) {
+        const std::optional<QByteArray> credentials = m_provider->takeCredentials(values);
+        if (!credentials)
+            return std::nullopt;
+        secret.stored = *credentials;
     }
     m_shownSecret = secret.shown;
     const QString reason = values.take(u"reason"_s).toString();
@@ -188,6 +211,7 @@ bool SetupDialog::markRefusal(const QJsonObject& answer)
     const QString field = facts[u"field"_s].toString();
     const QStringList candidates = code.startsWith(u"text_"_s) ? QStringList{u"reason"_s}
                                    : field == u"name"_s        ? nameFields()
+                                   : field == u"apiSecret"_s   ? QStringList{u"givenApiSecret"_s}
                                    : field == u"secret"_s      ? QStringList{u"givenSecret"_s}
                                                                : QStringList{field};
     return std::ranges::any_of(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
+#include "ui/setup/provider_fields.h"
 #include "ui/setup/setup_nouns.h"
 #include "ui/shell/setup/setup_form.h"
 
@@ -31,6 +32,7 @@ private:
     const SetupAction m_action;
     const SetupEntry m_entry;
     SetupForm* m_form;
+    std::optional<ProviderFields> m_provider;
     QString m_actId;
     QString m_shownSecret;
 };

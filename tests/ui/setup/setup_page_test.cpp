@@ -1,4 +1,6 @@
 // The Setup page: every form reaches the database, problems are marked at their field, and approvers see the change.
+#include "core/base/digest.h"
+#include "core/base/sealed_box.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_setup.h"
@@ -133,6 +135,39 @@ private Q_SLOTS:
         QCOMPARE(setting("two_deciders_above.fund_account.USD", "value"), "2500");
         change(u"account"_s, u"101"_s, u"fund"_s, {{u"amount"_s, u"1.250,05"_s}});
         QCOMPARE(m_console->sql("select amount_minor from tekil.action_request where kind = 'fund_account'"), "125005");
+    }
+
+    void aProviderSecretIsEncryptedBeforeItLeavesTheConsole()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        const Values card{
+            {u"name"_s, u"cards"_s}, {u"providerKind"_s, u"stripe"_s}, {u"givenApiSecret"_s, u"sk_first"_s}};
+        setup::SetupDialog* dialog = openForm(u"provider"_s, {}, u"add"_s);
+        fill(dialog, card + Values{{u"reason"_s, u"needed"_s}});
+        QVERIFY(!dialog->findChild<QWidget*>(u"capability"_s)->isVisible());
+        click(dialog->actButton());
+        QVERIFY(dialog->form()->problemAt(u"givenApiSecret"_s).contains(u"--secrets-key-file"_s));
+        click(dialog->cancelButton());
+
+        const SecretsKey key = *SecretsKey::fromText(std::string(32, 'k'));
+        m_console->sql("insert into tekil.secrets_key (public_key) values ('\\x" + hex(key.publicKey()) + "')");
+        const auto stored = [&](const std::string& name) {
+            const std::string value = m_console->sql(
+                "select max(encode(value, 'hex')) from tekil.provider_credential where name = '" + name + "'");
+            return key.decrypt(QByteArray::fromHex(value.c_str()).toStdString()).value_or("none");
+        };
+        change(u"provider"_s, {}, u"add"_s, card);
+        QCOMPARE(setting("cards", "url") + " " + stored("apiSecret"), "https://api.stripe.com sk_first");
+        change(u"provider"_s, u"cards"_s, u"credentials"_s,
+               {{u"proxy"_s, u"http://proxy.example:3128"_s}, {u"givenProxyLogin"_s, u"user:word"_s}});
+        QCOMPARE(stored("apiSecret") + " " + stored("proxyLogin"), "sk_first user:word");
+        change(u"provider"_s, u"cards"_s, u"credentials"_s,
+               {{u"givenApiSecret"_s, u"sk_second"_s}, {u"removeProxyLogin"_s, u"yes"_s}});
+        QCOMPARE(stored("apiSecret") + " " + stored("proxyLogin"), "sk_second none");
+        change(u"provider"_s, u"cards"_s, u"test"_s);
+        QCOMPARE(m_console->sql("select count(*) from tekil.provider_test where result is null"), "1");
+        change(u"provider"_s, {}, u"add"_s, {{u"name"_s, u"wallets"_s}, {u"providerKind"_s, u"internal"_s}});
+        QCOMPARE(setting("wallets", "providerKind"), "internal");
     }
 
     void aProblemIsMarkedAtItsFieldAndNothingIsLost()

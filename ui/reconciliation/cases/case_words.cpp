@@ -31,7 +31,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 23> kKinds{{
+constexpr std::array<Kind, 24> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
@@ -113,6 +113,11 @@ constexpr std::array<Kind, 23> kKinds{{
     {"chargeback_reversed", QT_TRANSLATE_NOOP("CaseWords", "Chargeback reversed"),
      QT_TRANSLATE_NOOP("CaseWords", "A chargeback that was posted has been reversed."),
      QT_TRANSLATE_NOOP("CaseWords", "Post the difference to return the money.")},
+    {"chargeback_shortfall", QT_TRANSLATE_NOOP("CaseWords", "Chargeback not covered"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "The credited account had too little for a chargeback. The rest was debited to suspense."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Recover the amount from the account holder, or dispute the chargeback. Then close the case.")},
 }};
 
 QString translated(const char* text)

@@ -44,41 +44,36 @@ ActionText returnCharge(const ActionFacts& f)
 
 ActionText resolveCharged(const ActionFacts& f)
 {
-    return {
-        .name = Text::tr("Mark as charged"),
-        .effect
-        = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to the collection account of %5 (%6).")
-              .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection),
-        .summary = Text::tr("marking %1 as charged, %2", "an amount, an invoice").arg(f.money, f.object),
-        .caseButton = Text::tr("Mark as charged…"),
-        .formTitle = Text::tr("Mark as charged"),
-        .formButton = Text::tr("Request to mark %1 as charged").arg(f.money)};
+    return {.name = Text::tr("Mark as charged"),
+            .effect = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.")
+                          .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection),
+            .summary = Text::tr("marking %1 as charged, %2", "an amount, an invoice").arg(f.money, f.object),
+            .caseButton = Text::tr("Mark as charged…"),
+            .formTitle = Text::tr("Mark as charged"),
+            .formButton = Text::tr("Request to mark %1 as charged").arg(f.money)};
 }
 
 ActionText resolveNotCharged(const ActionFacts& f)
 {
-    return {
-        .name = Text::tr("Mark as not charged"),
-        .effect
-        = Text::tr(
-              "Mark invoice %1 as not charged by %2. The payment fails, and the %3 reserved on account %4 is released.")
-              .arg(f.invoice, f.provider, f.money, f.payer),
-        .summary = Text::tr("marking %1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
-        .caseButton = Text::tr("Mark as not charged…"),
-        .formTitle = Text::tr("Mark as not charged"),
-        .formButton = Text::tr("Request to mark %1 as not charged").arg(f.money)};
+    return {.name = Text::tr("Mark as not charged"),
+            .effect = Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
+                               "account %4 is released.")
+                          .arg(f.invoice, f.provider, f.money, f.payer),
+            .summary = Text::tr("marking %1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
+            .caseButton = Text::tr("Mark as not charged…"),
+            .formTitle = Text::tr("Mark as not charged"),
+            .formButton = Text::tr("Request to mark %1 as not charged").arg(f.money)};
 }
 
 ActionText reversePayment(const ActionFacts& f)
 {
-    return {
-        .name = Text::tr("Refund"),
-        .effect = Text::tr("Refund %1 of invoice %2 through %3, from the collection account of %4 (%5) to account %6.")
-                      .arg(f.money, f.invoice, f.provider, f.merchant, f.collection, f.payer),
-        .summary = Text::tr("refund of %1, %2", "an amount, an invoice").arg(f.money, f.object),
-        .caseButton = Text::tr("Request refund…"),
-        .formTitle = Text::tr("Request refund"),
-        .formButton = Text::tr("Request refund of %1").arg(f.money)};
+    return {.name = Text::tr("Refund"),
+            .effect = Text::tr("Refund %1 of invoice %2 through %3, for %4, from account %5 to account %6.")
+                          .arg(f.money, f.invoice, f.provider, f.merchant, f.collection, f.payer),
+            .summary = Text::tr("refund of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .caseButton = Text::tr("Request refund…"),
+            .formTitle = Text::tr("Request refund"),
+            .formButton = Text::tr("Request refund of %1").arg(f.money)};
 }
 
 ActionText refundResolution(const ActionFacts& f, const QString& name, const QString& effect)

@@ -166,10 +166,12 @@ private:
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
-        m_view.changes << ChangeRow{m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
-                                    {stateWordOf(before.value(u"status"_s).toString()),
-                                     stateWordOf(after.value(u"status"_s).toString())}}
-                       << ChangeRow{Words::tr("Reservation"),
+        m_view.changes << ChangeRow{
+            m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
+            {stateWordOf(before.value(u"status"_s).toString()), stateWordOf(after.value(u"status"_s).toString())}};
+        if (before.value(u"reservation"_s).isNull()) // a token payment has none
+            return;
+        m_view.changes << ChangeRow{Words::tr("Reservation"),
                                     {heldWordOf(before.value(u"reservation"_s).toString()),
                                      heldWordOf(after.value(u"reservation"_s).toString())}}
                        << ChangeRow{Words::tr("Reserved"),

@@ -48,6 +48,7 @@ QString setupChangeTitle(const QString& kind, const QString& change)
                                          {u"merchant revoke_grant"_s, Texts::tr("Revoke account access")},
                                          {u"provider add"_s, Texts::tr("Add provider")},
                                          {u"provider set"_s, Texts::tr("Edit provider")},
+                                         {u"provider test"_s, Texts::tr("Test connection")},
                                          {u"provider enable"_s, Texts::tr("Enable provider")},
                                          {u"provider disable"_s, Texts::tr("Disable provider")},
                                          {u"provider rotate_secret"_s, Texts::tr("Rotate event secret")},
@@ -114,7 +115,7 @@ QStringList setupNotes(const QJsonObject& effect)
 {
     const QJsonObject after = effect[u"after"_s].toObject();
     QStringList notes;
-    for (const QString& id : {u"url"_s, u"webhookUrl"_s, u"folder"_s})
+    for (const QString& id : {u"url"_s, u"proxy"_s, u"webhookUrl"_s, u"folder"_s})
         if (after[id].isString())
             notes << Texts::tr("Check this value: %1").arg(after[id].toString());
     if (after.contains(u"sameAccount"_s))

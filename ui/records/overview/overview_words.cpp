@@ -77,7 +77,7 @@ TileFace oldestTile(const QString& name, const std::optional<OpenPayment>& oldes
 QString openCount(const Reading& reading, PaymentState state)
 {
     const QString held = heldText(reading, state);
-    return held.isEmpty() ? OverviewWords::tr("nothing reserved") : OverviewWords::tr("%1 reserved").arg(held);
+    return held.isEmpty() ? OverviewWords::tr("nothing open") : OverviewWords::tr("%1 open").arg(held);
 }
 
 } // namespace
@@ -183,17 +183,17 @@ FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
     const auto count = [&](PaymentState state) { return formatter().count(reading.payments(state)); };
     const auto held = [&](PaymentState state) {
         const QString text = heldText(reading, state);
-        return text.isEmpty() ? OverviewWords::tr("nothing reserved") : text;
+        return text.isEmpty() ? OverviewWords::tr("nothing open") : text;
     };
     face.nodes.insert(PaymentState::Processing, {count(PaymentState::Processing), held(PaymentState::Processing),
                                                  oldest(reading.oldestProcessing), false});
     face.nodes.insert(PaymentState::Unknown,
                       {count(PaymentState::Unknown), held(PaymentState::Unknown), oldest(reading.oldestUnknown),
                        reading.payments(PaymentState::Unknown) > 0});
-    face.nodes.insert(PaymentState::Completed,
-                      {count(PaymentState::Completed), OverviewWords::tr("reservation finalized"),
-                       OverviewWords::tr("total"), false});
-    face.nodes.insert(PaymentState::Failed, {count(PaymentState::Failed), OverviewWords::tr("reservation released"),
+    face.nodes.insert(
+        PaymentState::Completed,
+        {count(PaymentState::Completed), OverviewWords::tr("posted to the ledger"), OverviewWords::tr("total"), false});
+    face.nodes.insert(PaymentState::Failed, {count(PaymentState::Failed), OverviewWords::tr("nothing posted"),
                                              OverviewWords::tr("total"), false});
     for (const PaymentTransition& row : kPaymentTransitions) {
         const Sum sum = minute([&row](const FlowSecond& second) { return second.of(row); });

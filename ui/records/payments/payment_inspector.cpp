@@ -321,7 +321,7 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
     head.id = record.operationId;
     head.title = tr("Invoice %1").arg(record.invoice);
     head.pending = record.request.has_value();
-    head.subtitle = record.type + u" · "_s + record.merchant + u" · "_s + tr("account %1").arg(record.accountId);
+    head.subtitle = record.type + u" · "_s + record.merchant + u" · "_s + sourceText(record);
     m_header->setHead(head);
     showPending(record);
     showActs();

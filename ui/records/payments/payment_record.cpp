@@ -58,6 +58,7 @@ PaymentRecord headOf(const Row& row)
     head.chargedMinor = row.int64(23);
     head.refundHeldMinor = row.int64(24);
     head.refundedMinor = row.int64(25);
+    head.source = row.text(26);
     return head;
 }
 

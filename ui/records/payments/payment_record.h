@@ -94,6 +94,8 @@ struct PaymentRecord {
     QVector<Case> cases;
     std::int64_t leftMinor; // what can still be given back
     std::int64_t chargedMinor, refundHeldMinor, refundedMinor; // charged: or asked for, where nothing else is proved
+    QString source; // of its funds: account, wallet, token or top_up
+    bool isByToken() const { return source == u"token" || source == u"top_up"; }
     std::optional<actions::RequestHead> request; // the one that is open
     std::optional<DeskStanding> standing;        // only while it is unknown
     QVector<DeskNote> notes;                     // the newest first

@@ -29,6 +29,22 @@ QString sentence(const QString& code)
         return Words::tr("No response after the request was sent");
     if (code == u"unreadable_answer"_s)
         return Words::tr("The provider's response was not valid");
+    if (code == u"unknown_status"_s)
+        return Words::tr("The provider returned an unrecognized status or code");
+    if (code == u"unconfirmed"_s)
+        return Words::tr("Created at the provider, but not confirmed");
+    if (code == u"canceled"_s)
+        return Words::tr("Cancelled at the provider before any charge");
+    if (code == u"unauthorized"_s)
+        return Words::tr("The provider rejected the credentials");
+    if (code == u"rate_limited"_s)
+        return Words::tr("The provider's rate limit was exceeded");
+    if (code == u"no_provider_reference"_s)
+        return Words::tr("The payment has no provider reference to refund");
+    if (code == u"amount_not_supported"_s)
+        return Words::tr("The provider cannot represent this amount");
+    if (code.startsWith(u"refused_"_s))
+        return Words::tr("The provider rejected the request: %1").arg(code.section(u'_', 1));
     if (code == u"amount_mismatch"_s)
         return Words::tr("The provider reported a different amount");
     if (code == u"other_operation"_s)
@@ -282,7 +298,9 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
         out.text = Words::tr("Claimed by %1", "an engine's name").arg(engineOr(event, Words::tr("an engine")));
         out.note = Words::tr("key %1").arg(record.key);
     } else if (kind == u"accepted"_s) {
-        out.text = Words::tr("Accepted, %1 reserved").arg(moneyOf(record));
+        out.text = (record.isByToken() ? Words::tr("Accepted, %1 to be charged to the token")
+                                       : Words::tr("Accepted, %1 reserved"))
+                       .arg(moneyOf(record));
     } else if (kind == u"declined"_s) {
         out.text = Words::tr("Declined: %1").arg(orCode(event.facts.value(u"code"_s).toString()));
     } else if (kind == u"attempt"_s) {
@@ -439,6 +457,8 @@ QString reasonInShort(const QString& code)
         return Words::tr("No response");
     if (code == u"unreadable_answer"_s)
         return Words::tr("Invalid response");
+    if (code == u"unknown_status"_s)
+        return Words::tr("Unrecognized status");
     if (code == u"amount_mismatch"_s)
         return Words::tr("Amount mismatch");
     if (code == u"other_operation"_s)
@@ -515,6 +535,8 @@ QString caseSentence(const Case& found)
         return Words::tr("reported as pending, then not found");
     if (kind == u"chargeback_reversed"_s)
         return Words::tr("a posted chargeback was reversed");
+    if (kind == u"chargeback_shortfall"_s)
+        return Words::tr("the account could not cover a chargeback");
     if (kind == u"claim_in_doubt"_s)
         return Words::tr("possibly charged before a restore");
     if (kind == u"missing_charge"_s)
@@ -542,6 +564,14 @@ QString caseSentence(const Case& found)
 
 } // namespace
 
+QString sourceText(const PaymentRecord& record)
+{
+    return record.source == u"token"_s    ? Words::tr("token")
+           : record.source == u"top_up"_s ? Words::tr("token, to top up account %1").arg(record.collectionAccountId)
+           : record.source == u"wallet"_s ? Words::tr("wallet %1").arg(record.accountId)
+                                          : Words::tr("account %1").arg(record.accountId);
+}
+
 QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
 {
     QVector<Fact> facts;
@@ -551,7 +581,8 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
     if (record.state == PaymentState::Unknown) {
         facts << Fact{Words::tr("Cause"), whyUnknown(record), true};
         facts += standingFactsOf(record, nowUs);
-        facts << Fact{Words::tr("Funds"), Words::tr("reserved until the outcome is known")};
+        facts << Fact{Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")
+                                                             : Words::tr("reserved until the outcome is known")};
         facts << Fact{Words::tr("Resolved by"), Words::tr("provider response, settlement file or dual approval")};
     }
     if (record.state == PaymentState::Failed) {
@@ -562,6 +593,8 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
     if (record.refundedMinor > 0)
         facts << Fact{Words::tr("Refunded"), formatter().money(record.refundedMinor, record.exponent, record.currency),
                       true};
+    if (record.source != u"account"_s)
+        facts << Fact{Words::tr("Paid with"), sourceText(record)};
     facts << Fact{Words::tr("Provider"), record.provider};
     if (!record.providerReference.isEmpty())
         facts << Fact{Words::tr("Reference"), record.providerReference, false, true};
@@ -581,7 +614,8 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
         {Words::tr("Merchant"), record.merchant},
         {Words::tr("Invoice"), record.invoice, true},
         {Words::tr("Amount"), moneyOf(record), true},
-        {Words::tr("Account"), QString::number(record.accountId)},
+        record.isByToken() ? Fact{Words::tr("Paid with"), sourceText(record)}
+                           : Fact{Words::tr("Account"), QString::number(record.accountId)},
         {Words::tr("Type"), record.type},
         {Words::tr("Customer"), orDash(record.customer)},
         {Words::tr("Description"), orDash(record.description)},

@@ -21,6 +21,7 @@ QString whyFailed(const PaymentRecord& record);
 QString failureSentence(const QString& code); // of a decline's or a failure's code
 QString attemptOutcome(const Attempt& attempt);
 
+QString sourceText(const PaymentRecord& record); // "token", "wallet 102"
 QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs);
 QVector<Fact> requestFactsOf(const PaymentRecord& record);
 

@@ -60,7 +60,7 @@ Fields providerFields()
         {u"sameAccount"_s,
          {Flag, Texts::tr("Same provider account"),
           Texts::tr("Select only if the provider still knows every earlier request. Otherwise, open payments are never "
-                    "sent again after the URL or the capabilities change.")}},
+                    "sent again after this change.")}},
         {u"capability"_s,
          {Choice, Texts::tr("Capabilities"),
           Texts::tr("Claiming a capability that the provider lacks can charge a customer twice.")}},
@@ -89,6 +89,35 @@ Fields providerFields()
         {u"feeFixed"_s, {Decimal, Texts::tr("Agreed fee, per charge"), {}, true}},
         {u"givenSecret"_s,
          {Password, Texts::tr("Secret from the provider"), Texts::tr("Leave empty to generate one."), true}}};
+}
+
+Fields accessFields()
+{
+    return {
+        {u"providerKind"_s, {Choice, Texts::tr("Provider type")}},
+        {u"apiSecret"_s, {Choice, Texts::tr("API secret")}},
+        {u"givenApiSecret"_s, {Password, Texts::tr("API secret")}},
+        {u"removeApiSecret"_s, {Flag, Texts::tr("Remove the API secret")}},
+        {u"clientCertificate"_s, {Choice, Texts::tr("Client certificate")}},
+        {u"clientCertificateFile"_s,
+         {File, Texts::tr("Client certificate"), Texts::tr("A PEM file with the certificate and its private key."),
+          true}},
+        {u"removeClientCertificate"_s, {Flag, Texts::tr("Remove the client certificate")}},
+        {u"ca"_s, {Choice, Texts::tr("Private CA")}},
+        {u"caFile"_s,
+         {File, Texts::tr("Private CA"), Texts::tr("A PEM file. It is trusted instead of the system's certificates."),
+          true}},
+        {u"removeCa"_s, {Flag, Texts::tr("Remove the private CA")}},
+        {u"proxy"_s, {Text, Texts::tr("Proxy"), Texts::tr("For example http://proxy.example.com:3128"), true}},
+        {u"proxyLogin"_s, {Choice, Texts::tr("Proxy login")}},
+        {u"givenProxyLogin"_s,
+         {Password, Texts::tr("Proxy login"), Texts::tr("The user name, a colon, then the password.")}},
+        {u"removeProxyLogin"_s, {Flag, Texts::tr("Remove the proxy login")}},
+        {u"ratePerMinute"_s, {Whole, Texts::tr("Requests per minute"), Texts::tr("Leave empty for no limit."), true}},
+        {u"eventSecret"_s, {Choice, Texts::tr("Signing secret")}},
+        {u"connection"_s, {Choice, Texts::tr("Connection test")}},
+        {u"connectionDetail"_s, {Text, Texts::tr("Test details")}},
+        {u"connectionTestedAt"_s, {Time, Texts::tr("Tested")}}};
 }
 
 Fields otherFields()
@@ -127,6 +156,7 @@ Fields allFields()
 {
     Fields fields = merchantFields();
     fields.insert(providerFields());
+    fields.insert(accessFields());
     fields.insert(otherFields());
     return fields;
 }
@@ -193,7 +223,18 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"closed"_s, Texts::tr("Closed")},
                                         {u"active"_s, Texts::tr("Current")},
                                         {u"revoked"_s, Texts::tr("Revoked")},
-                                        {u"new"_s, Texts::tr("New")}};
+                                        {u"new"_s, Texts::tr("New")},
+                                        {u"unreadable"_s, Texts::tr("Cannot be decrypted: set it again")},
+                                        {u"generic"_s, Texts::tr("Tekil protocol")},
+                                        {u"stripe"_s, u"Stripe"_s},
+                                        {u"internal"_s, Texts::tr("Internal (spends wallets)")},
+                                        {u"waiting"_s, Texts::tr("Waiting for an engine")},
+                                        {u"passed"_s, Texts::tr("Passed")},
+                                        {u"reachable"_s, Texts::tr("Reachable")},
+                                        {u"unauthorized"_s, Texts::tr("Credentials rejected")},
+                                        {u"unreachable"_s, Texts::tr("Unreachable")},
+                                        {u"unexpected"_s, Texts::tr("Unexpected response")},
+                                        {u"unusable"_s, Texts::tr("Credentials unusable")}};
     return texts.value(code, code);
 }
 
@@ -212,6 +253,7 @@ QString setupValueText(const QString& id, const QJsonValue& value)
     case Time: return formatter().full(QDateTime::fromString(text, Qt::ISODateWithMs).toMSecsSinceEpoch() * 1'000);
     case Text:
     case Password:
+    case File:
     case Whole: break;
     }
     return text;
@@ -232,6 +274,8 @@ QString setupProblemText(const QJsonObject& facts)
          Texts::tr("Use up to 63 of a–z, 0–9, _ and dots, starting with a letter. System names are reserved.")},
         {u"taken"_s, Texts::tr("This name is already in use.")},
         {u"url"_s, Texts::tr("Enter an http:// or https:// URL without credentials or a query.")},
+        {u"proxy"_s, Texts::tr("Enter http://host:port, without credentials or a path.")},
+        {u"not_for_kind"_s, Texts::tr("This type of provider does not have this setting.")},
         {u"webhook_url"_s, Texts::tr("Enter the whole http:// or https:// URL, in ASCII and without credentials.")},
         {u"private_address"_s, Texts::tr("This is a private address. Allow private addresses if that is intended.")},
         {u"statuses"_s, Texts::tr("List HTTP statuses from 400 to 499, except 408, 409, 425 and 429.")},

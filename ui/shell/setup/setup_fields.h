@@ -12,6 +12,7 @@ struct SetupField {
     enum class Type : std::uint8_t {
         Text,
         Password, // not trimmed
+        File, // a path on this computer
         Whole,
         Decimal, // sent as text, with a decimal point
         Duration, // sent in milliseconds

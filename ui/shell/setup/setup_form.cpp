@@ -7,6 +7,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
+#include <QFileDialog>
 #include <QJsonArray>
 #include <QLineEdit>
 #include <QRegularExpression>
@@ -68,6 +69,20 @@ QString fillUnits(QComboBox* box, std::int64_t ms)
         }
     }
     return QString::number(count);
+}
+
+Button* browseButton(QLineEdit* path, const QString& title)
+{
+    auto* button = new Button(SetupForm::tr("Browse…"));
+    button->setAutoDefault(false);
+    QObject::connect(button, &Button::clicked, path, [path, title] {
+        auto* chooser = new QFileDialog(path, title);
+        chooser->setAttribute(Qt::WA_DeleteOnClose);
+        chooser->setFileMode(QFileDialog::ExistingFile);
+        QObject::connect(chooser, &QFileDialog::fileSelected, path, &QLineEdit::setText);
+        chooser->open();
+    });
+    return button;
 }
 
 // Focuses a field, and scrolls to it once its note has been laid out.
@@ -132,6 +147,8 @@ void SetupForm::add(const QString& id)
     entry.row = new FormRow({}, entry.input);
     if (entry.unit)
         entry.row->setBeside(entry.unit);
+    if (entry.field.type == File)
+        entry.row->setBeside(browseButton(static_cast<QLineEdit*>(entry.input), entry.field.label));
     if (entry.field.type == Flag)
         entry.row->findChild<Label*>()->hide(); // the box has its own label
     layout()->addWidget(entry.row);
@@ -170,9 +187,9 @@ void SetupForm::setHint(const QString& id, const QString& hint)
     showHint(*find(id));
 }
 
-void SetupForm::setOptional(const QString& id)
+void SetupForm::setOptional(const QString& id, bool isOptional)
 {
-    find(id)->isOptional = true;
+    find(id)->isOptional = isOptional;
 }
 
 void SetupForm::showHint(const Entry& entry)

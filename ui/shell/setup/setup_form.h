@@ -19,7 +19,8 @@ public:
     void setChoices(const QString& id, const QStringList& codes);
     void setShown(const QString& id, bool shown); // a hidden field is not read
     void setHint(const QString& id, const QString& hint);
-    void setOptional(const QString& id);
+    void setOptional(const QString& id, bool isOptional = true);
+    bool has(const QString& id) { return find(id) != nullptr; }
 
     // An empty optional field is null. Nothing if a field is wrong: those are marked, and the first gets the focus.
     std::optional<QJsonObject> read();

@@ -1,0 +1,38 @@
+// The part of a provider's form that depends on its kind, and the encryption of its credentials.
+#pragma once
+
+#include "ui/db/connection.h"
+#include "ui/shell/setup/setup_form.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::setup {
+
+class ProviderFields {
+    Q_DECLARE_TR_FUNCTIONS(ProviderFields)
+public:
+    // `settings` is empty for a new provider.
+    ProviderFields(SetupForm* form, QJsonObject settings);
+
+    void setKinds(const Rows& kinds); // of sql/console/setup/provider_kinds.sql
+    void showFieldsOfKind();
+    // Replaces the typed credentials in `values` by their marks, and returns them encrypted. Nothing, and the field is
+    // marked, if one cannot be used.
+    std::optional<QByteArray> takeCredentials(QJsonObject& values) const;
+    // As it is if no engine has a key, because a server may run without one.
+    QByteArray sealEventSecret(const QByteArray& secret) const;
+
+private:
+    struct Kind {
+        bool statesCapability = true, needsSecret = false;
+        QString defaultUrl = {};
+    };
+    std::optional<QByteArray> valueOf(const QString& field, const QString& typed) const;
+
+    SetupForm* m_form;
+    const QJsonObject m_settings;
+    QHash<QString, Kind> m_kinds;
+    QByteArray m_publicKey;
+};
+
+} // namespace tekil::ui::setup
