@@ -1,0 +1,26 @@
+// Runs every suite on one engine, because creating a workspace takes longer than any of them.
+import { after, before, describe } from 'node:test';
+import { iyzicoRequests } from './suites/iyzico_requests.js';
+import { stripeEmulator } from './suites/stripe_emulator.js';
+import { stripeEvents } from './suites/stripe_events.js';
+import { stripeRequests } from './suites/stripe_requests.js';
+import { stripeRestore } from './suites/stripe_restore.js';
+import { transport } from './suites/transport.js';
+import { cleanUp } from './support/cleanup.js';
+import { Engine } from './support/engine.js';
+
+describe('Tekil', () => {
+  const engine = new Engine();
+  before(() => engine.start());
+  after(cleanUp);
+
+  const suites = {
+    'Stripe after a restore': stripeRestore, // first, so that its backup holds no other test's payment
+    'Stripe requests': stripeRequests,
+    'Stripe events': stripeEvents,
+    'Stripe emulator': stripeEmulator,
+    'iyzico requests': iyzicoRequests,
+    'Provider transport': transport,
+  };
+  for (const [name, suite] of Object.entries(suites)) describe(name, { concurrency: true }, () => suite(engine));
+});

@@ -1,0 +1,79 @@
+// Tekil sends iyzico the same bytes and the same signature as the official package does.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+import { iyzicoSdk, KEYS } from '../support/iyzico_sdk.js';
+import { iyzicoStub, PAYMENT_ID } from '../support/iyzico_stub.js';
+import { Merchant } from '../support/merchant.js';
+import { startRecorder } from '../support/recorder.js';
+
+const BUYER = {
+  name: 'Çağrı İ.',
+  surname: 'Örnek Müşteri',
+  identityNumber: '11111111111',
+  email: 'buyer@example.com',
+  registrationAddress: 'Işık Sk. No: 3/B "Gül" Apt. \\ Üsküdar 🏠',
+  city: 'İstanbul',
+  country: 'Türkiye',
+  ip: '192.0.2.1',
+};
+const PAYMENT = {
+  invoiceId: 'INV-1',
+  amount: '12.50',
+  currency: 'TRY',
+  paymentMethod: { token: 'card/Token+1=', customer: 'card-user-key' },
+  buyer: BUYER,
+};
+
+function essentialsOf({ method, url, body, headers }) {
+  return { method, url, body, authorization: headers.authorization, contentType: headers['content-type'],
+    randomKey: headers['x-iyzi-rnd'], idempotencyKey: headers['idempotency-key'] };
+}
+
+export function iyzicoRequests(engine) {
+  async function payWithBoth(behaviour, request = PAYMENT) {
+    const recorder = await startRecorder(iyzicoStub(behaviour));
+    const secret = `${KEYS.apiKey}\n${KEYS.secretKey}`;
+    const provider = await engine.addProvider({ kind: 'iyzico', url: recorder.url, secret });
+    const merchant = await Merchant.add(engine, provider, request.currency);
+    const payment = await merchant.pay(request);
+    assert.equal(payment.status, 'Completed');
+    const sdk = iyzicoSdk(recorder);
+    await sdk.pay(payment.operationId, request);
+    const compare = () => assert.deepEqual(recorder.fromTekil.map(essentialsOf), recorder.fromSdk.map(essentialsOf));
+    return { merchant, payment, sdk, compare };
+  }
+
+  for (const amount of ['0.01', '12.50', '100.00', '1234567.89']) {
+    it(`charges ${amount} to a buyer with Turkish details`, async () => {
+      const { compare } = await payWithBoth({}, { ...PAYMENT, amount });
+      compare();
+    });
+  }
+
+  it("sends the buyer's optional members", async () => {
+    const buyer = { ...BUYER, id: 'müşteri-7', gsmNumber: '+905000000000', zipCode: '34000' };
+    const { compare } = await payWithBoth({}, { ...PAYMENT, currency: 'EUR', buyer });
+    compare();
+  });
+
+  it('retrieves the payment by conversation id after a lost response', async () => {
+    const { payment, sdk, compare } = await payWithBoth({ dropResponse: '/payment/auth' });
+    await sdk.retrieve(payment.operationId);
+    compare();
+  });
+
+  it('retrieves a payment under fraud review by its id', async () => {
+    const { payment, sdk, compare } = await payWithBoth({ fraudStatus: 0 });
+    await sdk.retrieve(payment.operationId, PAYMENT_ID);
+    compare();
+  });
+
+  it('refunds, and reads the report after a lost response', async () => {
+    const { merchant, payment, sdk, compare } = await payWithBoth({ dropResponse: '/v2/payment/refund' });
+    const refund = await merchant.refund(payment, '2.00');
+    await sdk.refund(refund.refundId, PAYMENT_ID, '2.00', 'TRY');
+    await sdk.report(refund.refundId, payment.operationId);
+    compare();
+    assert.equal(refund.status, 'Completed');
+  });
+}

@@ -1,0 +1,37 @@
+// The calls that Tekil makes, written for the official package. That package sends any parameter it is given,
+// so tsc checks the names here against its type declarations.
+import Stripe from 'stripe';
+
+export const SECRET = 'sk_test_oracle';
+
+/** @param {string} url */
+export function stripeSdk(url) {
+  const { hostname, port } = new URL(url);
+  const stripe = new Stripe(SECRET, { host: hostname, port, protocol: 'http', telemetry: false, maxNetworkRetries: 0 });
+  const { charges, customers, paymentIntents, refunds, webhooks } = stripe;
+  return {
+    create: (operationId, { amount, currency, customer, token }) => paymentIntents.create(
+      {
+        amount,
+        currency,
+        customer,
+        payment_method: token,
+        allowed_payment_method_types: ['card'],
+        metadata: { operation_id: operationId },
+      },
+      { idempotencyKey: `${operationId}-create` }),
+    confirm: (operationId, intent) => paymentIntents.confirm(
+      intent, { off_session: true, error_on_requires_action: true }, { idempotencyKey: operationId }),
+    retrieve: (intent) => paymentIntents.retrieve(intent),
+    search: (operationId) => paymentIntents.search({ query: `metadata['operation_id']:'${operationId}'` }),
+    cancel: (intent) => paymentIntents.cancel(intent, { cancellation_reason: 'abandoned' }),
+    refund: (refundId, intent, amount) => refunds.create(
+      { payment_intent: intent, amount, metadata: { operation_id: refundId } }, { idempotencyKey: refundId }),
+    listRefunds: (intent) => refunds.list({ payment_intent: intent, limit: 100 }),
+    retrieveRefund: (refund) => refunds.retrieve(refund),
+
+    createCustomer: () => customers.create({ description: 'Test customer' }),
+    listCharges: (intent) => charges.list({ payment_intent: intent }),
+    signEvent: (payload, secret, timestamp) => webhooks.generateTestHeaderString({ payload, secret, timestamp }),
+  };
+}

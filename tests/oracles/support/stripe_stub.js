@@ -1,0 +1,48 @@
+// Just enough of Stripe to lead Tekil through each of its calls, for one payment and one refund.
+import { DROP } from './recorder.js';
+
+export const INTENT = 'pi_oracle';
+export const REFUND = 're_oracle';
+
+const CALLS = {
+  'POST /v1/payment_intents': 'create',
+  [`POST /v1/payment_intents/${INTENT}/confirm`]: 'confirm',
+  [`POST /v1/payment_intents/${INTENT}/cancel`]: 'cancel',
+  [`GET /v1/payment_intents/${INTENT}`]: 'retrieve',
+  'GET /v1/payment_intents/search': 'search',
+  'POST /v1/refunds': 'refund',
+  'GET /v1/refunds': 'listRefunds',
+  [`GET /v1/refunds/${REFUND}`]: 'retrieveRefund',
+};
+
+const MISSING = { status: 404, body: { error: { type: 'invalid_request_error', code: 'resource_missing' } } };
+
+/** The options name the call whose request or response is lost, and the status that a call reports. */
+export function stripeStub(options = {}) {
+  const { dropRequest, dropResponse, confirmStatus = 'succeeded', refundStatus = 'succeeded' } = options;
+  const intent = { id: INTENT, object: 'payment_intent' };
+  const refund = { id: REFUND, object: 'refund', payment_intent: INTENT };
+  const membersOf = (form) => ({
+    amount: Number(form.get('amount')),
+    metadata: { operation_id: form.get('metadata[operation_id]') },
+  });
+  const handlers = {
+    create: (form) =>
+      Object.assign(intent, membersOf(form), { currency: form.get('currency'), status: 'requires_confirmation' }),
+    confirm: () => Object.assign(intent, { status: confirmStatus }),
+    cancel: () => Object.assign(intent, { status: 'canceled' }),
+    retrieve: () => intent,
+    search: () => ({ object: 'search_result', data: [intent] }),
+    refund: (form) => Object.assign(refund, membersOf(form), { currency: intent.currency, status: refundStatus }),
+    listRefunds: () => ({ object: 'list', data: [refund] }),
+    retrieveRefund: () => ({ ...refund, status: 'succeeded' }),
+  };
+  const respond = ({ method, path, body }) => {
+    const call = CALLS[`${method} ${path}`];
+    if (!call) return MISSING;
+    if (call === dropRequest) return DROP;
+    const result = handlers[call](new URLSearchParams(body));
+    return call === dropResponse ? DROP : { body: result };
+  };
+  return { intent, respond };
+}
