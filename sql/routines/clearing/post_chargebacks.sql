@@ -1,6 +1,7 @@
 -- needs: clearing/clearing_id ledger/reserve ledger/move_accounts ledger/lock_for_posting ledger/system_account ledger/account_balance settlement/files/told_elsewhere cases/open_subject_cases
 -- Posts the chargebacks of token payments among these lines, once each: debit the account that the payment credited, credit
 -- clearing. Suspense bears a shortfall, with a case, and is repaid first by a reversal. Returns the lines that are posted.
+-- A reversal is posted only once its chargeback is, whichever file comes first.
 -- A line in another currency, or of a payment with a second charge or a booked chargeback, is left to an operator.
 -- The caller holds the payments.
 create or replace function tekil.post_chargebacks(line_ids bigint[], instance uuid) returns bigint[]
@@ -21,14 +22,18 @@ begin
         select l.line_id, -l.amount_minor as taken, l.currency, p.operation_id, p.account_id as clearing, p.collection_account_id as credited
           from tekil.settlement_line l
           join tekil.payment p on p.operation_id = l.payment_id and p.source <> 'account' and p.status = 'Completed' and p.currency = l.currency
-         where l.line_id = any (line_ids) and l.kind in ('chargeback', 'chargeback_reversal') and l.is_booked and l.amount_minor <> 0
+         where l.payment_id = any (array(select x.payment_id from tekil.settlement_line x where x.line_id = any (line_ids)))
+           and (l.kind = 'chargeback' and l.line_id = any (line_ids) or l.kind = 'chargeback_reversal')
+           and l.is_booked and l.amount_minor <> 0
            and (select f.consequences <> 'held' from tekil.settlement_file f where f.file_id = l.file_id)
            and not exists (select from tekil.told_elsewhere(l))
            and not exists (select from tekil.clearing_chargeback c where c.line_id = l.line_id)
            and not exists (select from tekil.case_booking b where b.operation_id = p.operation_id and b.kind = 'chargeback')
            and not exists (select from tekil.reconciliation_case c where c.operation_id = p.operation_id and c.kind = 'duplicate_charge')
-         order by l.line_id
+         order by l.amount_minor > 0, l.line_id
     loop
+        continue when line.taken + (select coalesce(sum(c.account_minor + c.suspense_minor), 0) from tekil.clearing_chargeback c
+                                     where c.operation_id = line.operation_id) < 0;
         id := tekil.clearing_id('chargeback', line.line_id::text);
         select case when b.status <> 'open' then 0
                     when line.taken > 0 then least(line.taken, b.available_minor)
@@ -64,6 +69,12 @@ begin
                resolved_at = case when s.open_minor <= 0 then moment end
           from (select sum(x.suspense_minor) as open_minor from tekil.clearing_chargeback x where x.operation_id = line.operation_id) s
          where c.kind = 'chargeback_shortfall' and c.subject = line.operation_id and c.state = 'open';
+        -- The case of a chargeback that was reported before its payment completed.
+        update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment
+         where c.kind = 'chargeback' and c.operation_id = line.operation_id and c.state = 'open'
+           and not exists (select from tekil.settlement_line l
+                            where l.payment_id = line.operation_id and l.kind = 'chargeback' and l.is_booked
+                              and not exists (select from tekil.clearing_chargeback x where x.line_id = l.line_id));
     end loop;
     return array(select c.line_id from tekil.clearing_chargeback c where c.line_id = any (line_ids));
 end

@@ -1,4 +1,4 @@
--- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings clearing/verify_clearing
+-- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings clearing/verify_token_payments
 -- Every check of the books, one row a problem; a check that holds gives one row without a subject.
 create or replace function tekil.verify() returns table (check_name text, subject text, problem text)
     language sql stable
@@ -24,7 +24,7 @@ as $$
                   union all select 13, * from tekil.verify_operators()
                   union all select 14, * from tekil.verify_evidence()
                   union all select 15, * from tekil.verify_bookings()
-                  union all select 16, * from tekil.verify_clearing()) v on v.n = c.n
+                  union all select 16, * from tekil.verify_token_payments()) v on v.n = c.n
      order by c.n, v.subject
 $$;
 revoke all on function tekil.verify() from public;

@@ -13,19 +13,6 @@ class AdaptersTest : public QObject {
 
     std::unique_ptr<ProviderLab> m_lab;
 
-    Reply event(const std::string& provider, const std::string& signature, const std::string& body) const
-    {
-        return m_lab->send("POST", "/providers/" + provider + "/events",
-                           {"Content-Type: application/json; charset=utf-8", signature}, body);
-    }
-    Reply stripeEvent(const std::string& object, const std::string& secret = kEventSecret) const
-    {
-        const std::string body = R"({"id":"evt_1","data":{"object":{"currency":"try","client_secret":"PRIVATE",)"
-                                 + object + "}}}";
-        const std::string time = std::to_string(wallClockMs() / 1'000);
-        return event("stripe", "Stripe-Signature: t=" + time + ",v1=" + hex(hmacSha256(secret, time + "." + body)),
-                     body);
-    }
     std::string attemptsOf(const Reply& paid) const
     {
         return m_lab->sql("select count(*) from tekil.provider_attempt where operation_id = '"
@@ -39,6 +26,20 @@ private Q_SLOTS:
     {
         QCOMPARE(m_lab->judgeAll(), ""s);
         m_lab.reset();
+    }
+
+    void aGenericDeclineEventMayHaveAnyOtherMember()
+    {
+        m_lab->admin({"provider", "events", "--name", "bank", "--secret-file", m_lab->file("events", kEventSecret)},
+                     "providerId");
+        m_lab->script(R"({"inquiry":false,"rules":[{"do":"error"}]})");
+        const Reply paid = m_lab->pay("bank", "9.00");
+        const std::string body
+            = R"({"status":"declined","providerStatus":"51","providerReference":"D-1","amount":"9.00",)"
+              R"("currency":"TRY","operationId":)"
+              + quoteJson(paid.member("operationId")) + "}";
+        QCOMPARE(m_lab->event("bank", "Tekil-Signature: " + ProviderLab::signatureOf(body), body).status, 200);
+        QVERIFY(m_lab->reaches(paid, "Failed"));
     }
 
     void eachChargesDeclinesAndRefunds()
@@ -111,8 +112,8 @@ private Q_SLOTS:
         const auto signature = [&id](const std::string& key) {
             return "X-IYZ-SIGNATURE-V3: " + hex(hmacSha256(key, key + "API_AUTH42" + id + "FAILURE"));
         };
-        QCOMPARE(event("iyzico", signature("another-key"), body).status, 401);
-        QCOMPARE(event("iyzico", signature("lab-secret-key-0123456789"), body).status, 200);
+        QCOMPARE(m_lab->event("iyzico", signature("another-key"), body).status, 401);
+        QCOMPARE(m_lab->event("iyzico", signature("lab-secret-key-0123456789"), body).status, 200);
         QVERIFY(m_lab->reaches(paid, "Completed")); // the inquiry decides, not the event
     }
 
@@ -123,20 +124,24 @@ private Q_SLOTS:
         const std::string intent = "\"object\":\"payment_intent\",\"amount\":800,\"metadata\":{\"operation_id\":\""
                                    + paid.member("operationId") + "\"},\"id\":";
         const std::string reference = "\"" + paid.member("providerReference") + "\"";
-        QCOMPARE(stripeEvent(intent + reference + R"(,"status":"succeeded")", "another secret, long enough").status,
-                 401);
-        QCOMPARE(stripeEvent(R"("object":"payment_intent","id":"pi_foreign","amount":1,"status":"succeeded")").body,
-                 R"({"stored":false})"s);
-        QCOMPARE(stripeEvent(R"("object":"customer","id":"cus_1")").body, R"({"stored":false})"s);
-        QCOMPARE(stripeEvent(intent + R"("pi_abandoned","status":"canceled")").status, 200);
+        QCOMPARE(
+            m_lab->stripeEvent(intent + reference + R"(,"status":"succeeded")", "another secret, long enough").status,
+            401);
+        QCOMPARE(
+            m_lab->stripeEvent(R"("object":"payment_intent","id":"pi_foreign","amount":1,"status":"succeeded")").body,
+            R"({"stored":false})"s);
+        QCOMPARE(m_lab->stripeEvent(R"("object":"customer","id":"cus_1")").body, R"({"stored":false})"s);
+        QCOMPARE(m_lab->stripeEvent(intent + R"("pi_abandoned","status":"canceled")").status, 200);
         QVERIFY(m_lab->becomes("select count(*) from tekil.provider_event where state = 'waiting'", "0"));
         QVERIFY(m_lab->get(paid.header("Location")).member("status") != "Failed");
-        QCOMPARE(stripeEvent(intent + reference + R"(,"status":"succeeded")").status, 200);
+        QCOMPARE(m_lab->stripeEvent(intent + reference + R"(,"status":"succeeded")").status, 200);
         QVERIFY(m_lab->reaches(paid, "Completed"));
-        QCOMPARE(stripeEvent(R"("object":"refund","id":"re_x","amount":250,"status":"succeeded","payment_intent":)"
-                             + reference)
-                     .status,
-                 200);
+        QCOMPARE(
+            m_lab
+                ->stripeEvent(R"("object":"refund","id":"re_x","amount":250,"status":"succeeded","payment_intent":)"
+                              + reference)
+                .status,
+            200);
         QVERIFY(m_lab->becomes("select max(kind || at_risk_minor) from tekil.reconciliation_case where operation_id = '"
                                    + paid.member("operationId") + "'",
                                "unexpected_refund250"));

@@ -123,6 +123,48 @@ private Q_SLOTS:
         QCOMPARE(lab.judgeAll(), ""s);
     }
 
+    void aReversalWaitsForItsChargeback()
+    {
+        ProviderLab lab;
+        const std::string wallet = lab.openWallet();
+        const Reply topUp = lab.pay("stripe", "30.00", R"(,"creditAccountId":)" + wallet);
+        import(lab, "stripe", report({{topUp, "dispute_reversal,30.00,0.00,30.00"}}));
+        QCOMPARE(lab.available(wallet), "30.00"s);
+        import(lab, "stripe", report({{topUp, "dispute,-30.00,0.00,-30.00"}}));
+        QVERIFY(lab.becomes("select count(*) from tekil.clearing_chargeback", "2"));
+        QCOMPARE(lab.available(wallet) + openCases(lab) + lab.judgeAll(), "30.00"s);
+    }
+
+    void aReportCompletesADisputedPaymentAndKeepsItsIntent()
+    {
+        ProviderLab lab;
+        lab.script(R"({"inquiry":false,"rules":[{"do":"drop"}]})");
+        const Reply paid = lab.pay("stripe", "30.00");
+        import(lab, "stripe", report({{paid, "dispute,-30.00,0.00,-30.00"}}));
+        QCOMPARE(openCases(lab), "chargeback 3000"s);
+        std::string csv = report({{paid, "charge,30.00,0.00,30.00"}});
+        csv.replace(csv.find(",pi_"), 4, ",ch_");
+        import(lab, "stripe", csv);
+        QVERIFY(lab.reaches(paid, "Completed"));
+        QCOMPARE(lab.sql("select provider_reference from tekil.payment"), paid.member("providerReference"));
+        QTRY_COMPARE_WITH_TIMEOUT(balances(lab) + openCases(lab), "clearing 0 fees 0 bank 0 suspense 0 "s, 20'000);
+    }
+
+    void aDashboardRefundInAnEventAndAReportIsOneRefund()
+    {
+        ProviderLab lab;
+        const Reply paid = lab.pay("stripe", "100.00");
+        QCOMPARE(lab.stripeEvent(R"("object":"refund","id":"re_x","amount":3000,"status":"succeeded","payment_intent":)"
+                                 + quoteJson(paid.member("providerReference")))
+                     .status,
+                 200);
+        QTRY_COMPARE_WITH_TIMEOUT(openCases(lab), "unexpected_refund 3000"s, 20'000);
+        import(lab, "stripe", report({{paid, "refund,-30.00,0.00,-30.00"}}));
+        QVERIFY(lab.becomes("select count(*) from tekil.reconciliation_case_fact", "2"));
+        QCOMPARE(openCases(lab), "unexpected_refund 3000"s);
+        QCOMPARE(lab.refund(paid, "70.00").status, 201);
+    }
+
     void aChargebackDebitsTheCreditedAccountAndSuspenseForTheRest()
     {
         ProviderLab lab;

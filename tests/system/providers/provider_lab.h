@@ -1,6 +1,8 @@
 // An engine whose merchant may refund, with a Stripe, an iyzico and an internal provider beside the generic one.
 #pragma once
 
+#include "core/base/clock.h"
+#include "core/base/digest.h"
 #include "core/base/json.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -52,6 +54,22 @@ public:
     Reply refund(const Reply& paid, const std::string& amount) const
     {
         return postTo("/payments/" + paid.member("operationId") + "/refunds", R"({"amount":")" + amount + "\"}");
+    }
+    Reply event(const std::string& provider, const std::string& signature, const std::string& body) const
+    {
+        return send("POST", "/providers/" + provider + "/events",
+                    {"Content-Type: application/json; charset=utf-8", signature}, body);
+    }
+    Reply stripeEvent(const std::string& object, const std::string& secret = kEventSecret) const
+    {
+        const std::string body = R"({"id":"evt_1","data":{"object":{"currency":"try","client_secret":"PRIVATE",)"
+                                 + object + "}}}";
+        return event("stripe", "Stripe-Signature: " + signatureOf(body, secret), body);
+    }
+    static std::string signatureOf(const std::string& body, const std::string& secret = kEventSecret)
+    {
+        const std::string time = std::to_string(wallClockMs() / 1'000);
+        return "t=" + time + ",v1=" + hex(hmacSha256(secret, time + "." + body));
     }
     std::string openWallet() const { return postTo("/accounts", R"({"currency":"TRY"})").member("accountId"); }
     std::string available(const std::string& account) const { return get("/accounts/" + account).member("available"); }

@@ -1,7 +1,7 @@
 -- needs: clearing/clearing_id clearing/payout_share
 -- Each payment has the source of funds that its provider allows, and each fee, chargeback and payout of token payments is
 -- posted once, with its amount. A row names a problem.
-create or replace function tekil.verify_clearing() returns table (subject text, problem text)
+create or replace function tekil.verify_token_payments() returns table (subject text, problem text)
     language sql stable
     set search_path = pg_catalog
 as $$
@@ -32,6 +32,9 @@ as $$
                   group by x.transaction_id) t on t.transaction_id = w.id
      where w.amount_minor is distinct from t.amount_minor
     union all
+    select 'payment ' || c.operation_id, 'has more chargebacks reversed than posted'
+      from tekil.clearing_chargeback c group by c.operation_id having sum(c.account_minor + c.suspense_minor) < 0
+    union all
     select 'payout ' || c.payout_id, 'should have ' || tekil.payout_share(p) || ' posted to the bank account, and has ' || e.posted_minor
       from tekil.clearing_payout c join tekil.payout p using (payout_id)
      cross join lateral (select coalesce(sum(x.amount_minor), 0) as posted_minor
@@ -43,5 +46,5 @@ as $$
      where (select count(*) from tekil.ledger_transaction t where t.kind = 'payout')
            <> (select coalesce(sum(c.postings), 0) from tekil.clearing_payout c)
 $$;
-revoke all on function tekil.verify_clearing() from public;
-grant execute on function tekil.verify_clearing() to tekil_engine;
+revoke all on function tekil.verify_token_payments() from public;
+grant execute on function tekil.verify_token_payments() to tekil_engine;
