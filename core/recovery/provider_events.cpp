@@ -204,7 +204,7 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
     const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.call);
     // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
     const auto object = parseJson(body);
-    if (object && object->find("providerStatus")
+    if (object && rows->boolean(0, 8)
         && (object->textOf("status") == "changed"
             || (outcome.proof == providers::Proof::Declined && subject.call == providers::Call::Charge
                 && outcome.reference != rows->optionalText(0, 7)))) {
