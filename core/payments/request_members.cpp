@@ -25,19 +25,33 @@ bool hasControl(std::string_view text)
     return false;
 }
 
-// 12 to 19 digits with a valid Luhn check digit, which spaces, dots or hyphens may group.
-bool isCardNumber(std::string_view text)
+bool passesLuhn(std::string_view digits)
 {
-    int digits = 0, sum = 0;
-    for (auto c = text.rbegin(); c != text.rend(); ++c) {
-        if (*c == ' ' || *c == '-' || *c == '.')
-            continue;
-        if (*c < '0' || *c > '9')
-            return false;
-        const int digit = (*c - '0') * (digits++ % 2 == 0 ? 1 : 2);
+    int sum = 0;
+    for (std::size_t place = 0; place < digits.size(); ++place) {
+        const int digit = (digits[digits.size() - 1 - place] - '0') * (place % 2 == 0 ? 1 : 2);
         sum += digit > 9 ? digit - 9 : digit;
     }
-    return digits >= 12 && digits <= 19 && sum % 10 == 0;
+    return sum % 10 == 0;
+}
+
+// A text without letters that starts with 12 to 19 digits with a valid check digit. Any other character may group them,
+// and an expiry date or security code may follow.
+bool isCardNumber(std::string_view text)
+{
+    const auto isDigit = [](char c) { return c >= '0' && c <= '9'; };
+    if (std::ranges::any_of(text, [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }))
+        return false;
+    std::string digits;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (!isDigit(text[at]))
+            continue;
+        digits += text[at];
+        const bool endsGroup = at + 1 == text.size() || !isDigit(text[at + 1]);
+        if (endsGroup && digits.size() >= 12 && digits.size() <= 19 && passesLuhn(digits))
+            return true;
+    }
+    return false;
 }
 
 // The fields in the order of `names`, so that the order in the request does not change its hash.

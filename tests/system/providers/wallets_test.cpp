@@ -132,6 +132,8 @@ private Q_SLOTS:
                  {with(R"("paymentMethod":{"token":"4242 4242 4242 4242"})"), "card number"},
                  {with(R"("paymentMethod":{"token":"t","4242424242424242":"x"})"), "card data"},
                  {with(R"("paymentMethod":"4242424242424242")"), "card data"},
+                 {with(R"("paymentMethod":{"token":"4242424242424242|12/30|123"})"), "card number"},
+                 {with(R"("paymentMethod":{"token":"4242_4242_4242_4242"})"), "card number"},
                  {with(R"("paymentMethod":{})"), "token: is missing"},
                  {with(token + R"(,"accountId":)" + wallet), "accountId"},
                  {with(R"("creditAccountId":)" + wallet), "needs a paymentMethod"},
