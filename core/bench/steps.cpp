@@ -98,9 +98,10 @@ Result<std::chrono::nanoseconds> Steps::run()
         .add(one(std::string("sale")));
     claim.add(one(invoice)).add(std::vector<bool>{true}).add(one(kMinor)).add(one(std::string("TRY")));
     claim.add(one(std::optional<std::string>())).add(kHashVersion).add(m_instance).add(kLease);
-    claim.add(std::vector<std::int64_t>{});
+    claim.add(std::vector<std::int64_t>{}).add("{}").add("{}").add("{}").add(one(std::string("stripe,iyzico")));
     accept.add(one(id)).add(one(std::int64_t{1})).add(m_instance);
     attempt.add(one(id)).add(one(std::int64_t{1})).add(one(charge + "}")).add(m_instance).add(kLease).add(kMargin);
+    attempt.add("{1}").add(one(std::optional<std::string>()));
     finish.add(one(id)).add(one(std::int64_t{1})).add(one(std::int64_t{1})).add(one(std::string("captured")));
     finish.add(one(std::optional(std::string(kReference)))).add(one(std::optional<std::string>()));
     finish.add(one(std::int64_t{201})).add(one(std::optional(charge + ",\"status\":\"captured\"}")));
