@@ -7865,10 +7865,6 @@
         <translation>Tekil protokolü</translation>
     </message>
     <message>
-        <source>Internal (spends wallets)</source>
-        <translation>Dahili (cüzdandan harcar)</translation>
-    </message>
-    <message>
         <source>Waiting for an engine</source>
         <translation>Motor bekleniyor</translation>
     </message>
@@ -7903,6 +7899,10 @@
     <message>
         <source>This type of provider does not have this setting.</source>
         <translation>Bu sağlayıcı türünde bu ayar yok.</translation>
+    </message>
+    <message>
+        <source>Wallets (internal)</source>
+        <translation>Cüzdanlar (dahili)</translation>
     </message>
 </context>
 <context>
@@ -13735,6 +13735,10 @@
     <message>
         <source>Change saved.</source>
         <translation>Değişiklik kaydedildi.</translation>
+    </message>
+    <message>
+        <source>Connection test requested.</source>
+        <translation>Bağlantı sınaması istendi.</translation>
     </message>
 </context>
 </TS>

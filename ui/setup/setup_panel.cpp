@@ -194,10 +194,12 @@ void SetupPanel::trigger(const QString& id)
     if (!entry && !action.addsEntry())
         return;
     auto* dialog = new SetupDialog(session(), action, action.addsEntry() ? SetupEntry() : *entry, this);
-    connect(dialog, &SetupDialog::changed, this, [this](const QJsonObject& answer) {
+    connect(dialog, &SetupDialog::changed, this, [this, id](const QJsonObject& answer) {
         const QJsonValue account = answer[u"facts"_s][u"accountId"_s];
         if (answer[u"request"_s].isObject())
             showResult(MessageBand::Kind::Pending, tr("Approval requested."), tr("Follow it under Approvals."));
+        else if (id == u"test"_s)
+            showResult(MessageBand::Kind::Quiet, tr("Connection test requested."));
         else
             showResult(MessageBand::Kind::Quiet,
                        account.isDouble() ? tr("Account %1 opened.").arg(account.toInteger()) : tr("Change saved."));

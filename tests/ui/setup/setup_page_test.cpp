@@ -35,7 +35,9 @@ class SetupPageTest : public ConsoleTest {
             panel->open(id);
         settle();
         click(panel->acts()->button(action));
-        return openDialog<setup::SetupDialog>();
+        auto* dialog = openDialog<setup::SetupDialog>();
+        settle(); // the form loads its choices and the key for secrets
+        return dialog;
     }
     // Sends the form, and has finance approve it where that is needed. Returns the secret that was shown.
     QString change(const QString& noun, const QString& id, const QString& action, const Values& values = {}) const

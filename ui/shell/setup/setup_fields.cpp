@@ -227,7 +227,7 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"unreadable"_s, Texts::tr("Cannot be decrypted: set it again")},
                                         {u"generic"_s, Texts::tr("Tekil protocol")},
                                         {u"stripe"_s, u"Stripe"_s},
-                                        {u"internal"_s, Texts::tr("Internal (spends wallets)")},
+                                        {u"internal"_s, Texts::tr("Wallets (internal)")},
                                         {u"waiting"_s, Texts::tr("Waiting for an engine")},
                                         {u"passed"_s, Texts::tr("Passed")},
                                         {u"reachable"_s, Texts::tr("Reachable")},

@@ -147,8 +147,10 @@ void SetupForm::add(const QString& id)
     entry.row = new FormRow({}, entry.input);
     if (entry.unit)
         entry.row->setBeside(entry.unit);
-    if (entry.field.type == File)
+    if (entry.field.type == File) {
         entry.row->setBeside(browseButton(static_cast<QLineEdit*>(entry.input), entry.field.label));
+        entry.input->setMinimumWidth(360);
+    }
     if (entry.field.type == Flag)
         entry.row->findChild<Label*>()->hide(); // the box has its own label
     layout()->addWidget(entry.row);
