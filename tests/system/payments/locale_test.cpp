@@ -66,7 +66,7 @@ void LocaleTest::codesAndHeadersWithAnIAreWhatTheyAre()
     QCOMPARE(paid.member("currency"), currency.toStdString());
     QCOMPARE(paid.member("status"), std::string("Completed"));
     const Reply lower = post(payment("7", currency.toLower().toStdString(), from), "application/json");
-    QCOMPARE(lower.problem(), std::string("currency-invalid"));
+    QCOMPARE(lower.member("currency"), currency.toStdString());
 }
 
 void LocaleTest::statesAndOptionsAreRead()

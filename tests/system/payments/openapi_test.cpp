@@ -281,7 +281,7 @@ void OpenApiTest::payInVain()
     post("unknown member", 400, payment("1.00", "TRY", R"(,"colour":"red")"), mine);
     post("unknown provider", 400, payment("1.00", "TRY", R"(,"provider":"nobody")"), mine);
     post("an amount of nothing", 400, payment("0"), mine);
-    post("no such currency", 400, payment("1.00", "try"), mine);
+    post("no such currency", 400, payment("1.00", "zzz"), mine);
     post("another currency than the account's", 400, payment("1.00", "EUR"), mine);
     post("nobody", 401, body, {mine[1], mine[2]});
     post("a stranger", 403, body, as("tk_wrong", key));

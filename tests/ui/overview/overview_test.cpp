@@ -71,10 +71,10 @@ private Q_SLOTS:
         signIn();
         QCOMPARE(m_window->page(), page()); // it is where a person lands
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
-        QCOMPARE(face(Tile::Unknown).words, u"44,033.40 TRY reserved"_s);
+        QCOMPARE(face(Tile::Unknown).words, u"44,033.40 TRY open"_s);
         QVERIFY(face(Tile::Unknown).asks);
         QVERIFY(face(Tile::OldestUnknown).value.contains(u's') || face(Tile::OldestUnknown).value.contains(u"min"_s));
-        QCOMPARE(face(Tile::OldestProcessing).words, u"21,480.10 TRY reserved"_s);
+        QCOMPARE(face(Tile::OldestProcessing).words, u"21,480.10 TRY open"_s);
         QCOMPARE(face(Tile::OldestProcessing).note, u"1 payment"_s);
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Completed).count, u"6"_s);
         QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Failed).count, u"1"_s);

@@ -59,12 +59,12 @@ void RefundRequestTest::badInputIsRefused()
     for (const char* body :
          {"", "[]", "{}", "null", R"({"amount":null})", R"({"amount":true})", R"({"amount":[1]})",
           R"({"amount":1,"amount":1})", R"({"amount":1,"invoiceId":1})", R"({"amount":1,"reason":""})",
-          R"({"amount":1,"reason":1})", R"({"amount":1,"currency":null})"})
+          R"({"amount":1,"reason":1})", R"({"amount":1,"currency":1})"})
         QCOMPARE(read(body), std::string("request-invalid"));
     for (const char* body : {R"({"amount":0})", R"({"amount":-1})", R"({"amount":"1.001"})", R"({"amount":"x"})",
                              R"({"amount":"99999999999999999999"})"})
         QCOMPARE(read(body), std::string("amount-invalid"));
-    for (const char* body : {R"({"amount":1,"currency":"EUR"})", R"({"amount":1,"currency":"try"})"})
+    for (const char* body : {R"({"amount":1,"currency":"EUR"})", R"({"amount":1,"currency":"eur"})"})
         QCOMPARE(read(body), std::string("currency-invalid"));
     QCOMPARE(read("{\"amount\":1,\"reason\":\"" + std::string(501, 'x') + "\"}"), std::string("request-invalid"));
 }

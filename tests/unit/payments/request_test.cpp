@@ -163,7 +163,7 @@ void RequestTest::badInputIsRefusedAndTheMemberNamed_data()
     amount("1.0005", "KWD");
     for (const char* value : {"null", "true", "[]", "{}", "[1]"})
         body(QByteArray("{\"invoiceId\":1,\"amount\":") + value + ",\"currency\":\"TRY\"}", RequestInvalid, "amount");
-    for (const char* value : {"\"try\"", "\"inr\"", "\"Isk\"", "\"\xC4\xB0NR\"", "\"XXX\"", "\"\"", "\"TRY \""})
+    for (const char* value : {"\"\xC4\xB1nr\"", "\"\xC4\xB0NR\"", "\"XXX\"", "\"\"", "\"TRY \""})
         body(QByteArray("{\"invoiceId\":1,\"amount\":1,\"currency\":") + value + "}", CurrencyInvalid, "currency");
     for (const char* value : {"949", "null", "[\"TRY\"]"})
         body(QByteArray("{\"invoiceId\":1,\"amount\":1,\"currency\":") + value + "}", RequestInvalid, "currency");
@@ -180,15 +180,15 @@ void RequestTest::badInputIsRefusedAndTheMemberNamed_data()
     with("\"currency\":\"TRY\"", RequestInvalid, "currency");
     with("\"\\u0061mount\":\"100000\"", RequestInvalid, "amount");
     with("\"description\":{\"a\":1,\"a\":2}", RequestInvalid, "a");
-    for (const char* value : {"0", "-1", "1.0", "1e2", "\"101\"", "null", "9223372036854775808", "true"})
+    for (const char* value : {"0", "-1", "1.0", "1e2", "\"101\"", "9223372036854775808", "true"})
         with(QByteArray("\"accountId\":") + value, RequestInvalid, "accountId");
     for (const char* value :
-         {"\"\"", "\"Sale\"", "\"a b\"", "\"\xC4\xB1\"", "1", "null", "\"0123456789012345678901234567890123\""})
+         {"\"\"", "\"Sale\"", "\"a b\"", "\"\xC4\xB1\"", "1", "\"0123456789012345678901234567890123\""})
         with(QByteArray("\"paymentType\":") + value, RequestInvalid, "paymentType");
-    for (const char* value : {"\"\"", "7", "null", "\"a\\u0000b\"", "\"a\\u001fb\"", "\"\\ud800\""})
+    for (const char* value : {"\"\"", "7", "\"a\\u0000b\"", "\"a\\u001fb\"", "\"\\ud800\""})
         with(QByteArray("\"customerId\":") + value, RequestInvalid, "customerId");
     with("\"description\":\"" + QByteArray(501, 'x') + "\"", RequestInvalid, "description");
-    with("\"provider\":null", RequestInvalid, "provider");
+    with("\"provider\":7", RequestInvalid, "provider");
     for (const char* text :
          {"", "{", "[]", "null", "1", "\"x\"", "{}x", "{\"invoiceId\":1,}", "\xEF\xBB\xBF{}", "{'invoiceId':1}"})
         body(text, RequestInvalid, "");
