@@ -22,7 +22,7 @@ Result<std::int64_t> toStripeAmount(Money money)
     if (currency.code() == "UGX" || currency.exponent() > 3)
         return Error{ErrorCode::CurrencyInvalid,
                      "currency: " + std::string(currency.code()) + " is not supported with Stripe"};
-    const auto amount = minorFromDecimal(money.decimal(), stripeExponent(currency));
+    auto amount = minorFromDecimal(money.decimal(), stripeExponent(currency));
     if (!amount)
         return Error{ErrorCode::AmountInvalid,
                      "amount: Stripe takes only whole amounts of " + std::string(currency.code())};
