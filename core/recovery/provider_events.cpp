@@ -77,8 +77,7 @@ Result<std::string> translate(db::Connection& connection, std::int64_t provider,
     if (Uuid::fromText(report.operationId))
         return providers::reportJson(report);
     const bool isRefund = report.call == providers::Call::Refund;
-    auto payment = paymentOfReference(connection, provider,
-                                            isRefund ? report.paymentReference : report.reference);
+    auto payment = paymentOfReference(connection, provider, isRefund ? report.paymentReference : report.reference);
     if (!payment || payment->empty())
         return payment;
     report.operationId = isRefund ? "" : *payment;
