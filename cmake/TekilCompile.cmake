@@ -15,8 +15,10 @@ target_compile_options(tekil_options INTERFACE
 target_include_directories(tekil_options INTERFACE "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/generated")
 target_compile_definitions(tekil_options INTERFACE
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED
-  SPDLOG_COMPILED_LIB QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS
-  TEKIL_VERSION="${PROJECT_VERSION}")
+  SPDLOG_COMPILED_LIB QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS)
+# A header rather than a flag, so that a new version recompiles only the sources that show it.
+file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/tekil_version.h"
+  CONTENT "#pragma once\n#define TEKIL_VERSION \"${PROJECT_VERSION}\"\n")
 if(TEKIL_ASSERTIONS)
   target_compile_definitions(tekil_options INTERFACE _GLIBCXX_ASSERTIONS)
 endif()

@@ -6,6 +6,7 @@
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
 #include "core/bench/machine.h"
+#include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/sinks/stdout_color_sinks.h>

@@ -7,6 +7,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
 #include "ui/shell/main_window.h"
+#include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
 #include <QApplication>

@@ -5,6 +5,7 @@
 #include "core/base/json.h"
 #include "core/engine/roles.h"
 #include "core/providers/adapters.h"
+#include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/pattern_formatter.h>

@@ -6,6 +6,7 @@
 #include "core/ledger/accounts.h"
 #include "core/people/operators.h"
 #include "core/recovery/left_behind.h"
+#include "tekil_version.h"
 
 #include <unistd.h>
 

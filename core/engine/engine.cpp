@@ -20,6 +20,7 @@
 #include "core/recovery/provider_events.h"
 #include "core/refunds/refund_worker.h"
 #include "sql_queries.h"
+#include "tekil_version.h"
 
 #include <spdlog/spdlog.h>
 #include <unistd.h>

@@ -5,6 +5,7 @@
 #include "core/recovery/left_behind.h"
 #include "core/setup/changes.h"
 #include "core/workspace/secrets_key.h"
+#include "tekil_version.h"
 
 #include <QJsonDocument>
 #include <spdlog/sinks/rotating_file_sink.h>

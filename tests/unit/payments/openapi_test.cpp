@@ -140,3 +140,4 @@ void OpenApiTest::itKnowsTheLongestTexts()
 
 TEKIL_TEST(OpenApiTest)
 #include "openapi_test.moc"
+#include "tekil_version.h"
