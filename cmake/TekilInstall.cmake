@@ -1,0 +1,32 @@
+# What cmake --install copies. The components server and console become the packages tekil-server and tekil.
+set(CMAKE_INSTALL_DOCDIR "share/doc/tekil-server" CACHE PATH "Documentation")
+include(GNUInstallDirs)
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME server)
+set(tekil_data "${CMAKE_INSTALL_DATADIR}/tekil")
+install(TARGETS tekild tekil-bank)
+install(FILES packaging/man/tekild.1 packaging/man/tekil-bank.1 DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+install(FILES packaging/systemd/sysusers.conf DESTINATION lib/sysusers.d RENAME tekil.conf)
+install(FILES sql/bootstrap/roles.sql resources/openapi.json packaging/prometheus/tekil.rules.yml DESTINATION "${tekil_data}")
+install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS OPTIONAL PATTERN __pycache__ EXCLUDE)
+
+# The documents keep their places in the source tree, so that their links work.
+install(FILES README.md ARCHITECTURE.md CHANGELOG.md TYPE DOC)
+install(DIRECTORY docs TYPE DOC)
+install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
+install(FILES app/bank/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/app/bank")
+
+install(CODE "
+  set(bindir [[${CMAKE_INSTALL_BINDIR}]])
+  set(docdir [[${CMAKE_INSTALL_DOCDIR}]])
+  set(sysconfdir [[${CMAKE_INSTALL_SYSCONFDIR}]])
+  include([[${CMAKE_CURRENT_LIST_DIR}/install_service.cmake]])")
+
+if(TEKIL_UI)
+  set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME console)
+  install(TARGETS tekil)
+  install(FILES packaging/man/tekil.1 DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+  install(FILES packaging/desktop/tekil.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
+  install(FILES packaging/desktop/tekil.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
+  install(FILES packaging/desktop/local.tekil.console.metainfo.xml DESTINATION "${CMAKE_INSTALL_DATADIR}/metainfo")
+endif()
