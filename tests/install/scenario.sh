@@ -1,0 +1,152 @@
+#!/usr/bin/env bash
+# The phases that tests/install/run runs inside the clean root: scenario.sh PHASE.
+set -euxo pipefail
+cd ~
+workspace=/home/user/.local/share/tekil
+
+as_user() { runuser -u user -- env --chdir=/home/user "$@"; }
+
+# eventually COMMAND…: tries for two minutes.
+eventually() {
+  local end=$((SECONDS + 120))
+  until "$@"; do
+    [ $SECONDS -lt $end ] || return 1
+    sleep 1
+  done
+}
+
+# follow HEADING: runs the sh blocks of that section of the installed deployment page, as they stand.
+follow() {
+  local commands
+  commands=$(awk -v wanted="$1" '
+    /^```/ { fenced = !fenced; shell = $0 == "```sh"; next }
+    !fenced && sub(/^#+ /, "") { heading = $0 }
+    fenced && shell && heading == wanted' /opt/deployment.md)
+  [ -n "$commands" ]
+  eval "$commands"
+}
+
+# pay URL KEY INVOICE: the payment completes, and its retry is a replay.
+pay() {
+  local request=(curl -sSi "$1/payments" -H "Authorization: Bearer $2" -H 'Content-Type: application/json'
+    -H "Idempotency-Key: order-$3" -d "{ \"invoiceId\": $3, \"amount\": 1000.00, \"currency\": \"TRY\" }")
+  [[ $(as_user "${request[@]}") = *'"status":"Completed"'* && $(as_user "${request[@]}") = *'Idempotent-Replayed: true'* ]]
+}
+
+# The demo's bank declines some payments, so each try has its own invoice.
+pay_in_demo() {
+  [ -s $workspace/demo-merchants ] && pay http://127.0.0.1:8080 "$(awk '$1 == "shop" { print $NF }' $workspace/demo-merchants)" "$(date +%s)"
+}
+
+sql() { runuser -u postgres -- psql -XAt -d tekil -c "$1"; }
+
+install_server() {
+  printf '#!/bin/sh\nexit 101\n' | install /dev/stdin /usr/sbin/policy-rc.d
+  useradd --create-home user
+  apt-get update
+  apt-get install -y --no-install-recommends ./tekil-server_*.deb
+  tekild --version
+  [[ $(dpkg-query -W) != *@(libqt6gui|libx11|postgresql-15)* ]]
+  [ "$(systemctl is-enabled tekild)" = disabled ]
+  [[ $(as_user tekild run --demo 2>&1) = *'install the package postgresql-15'* ]]
+  cp /usr/share/doc/tekil-server/docs/deployment.md /opt
+  apt-get purge -y tekil-server
+  follow Install
+  apt-get install -y jq # the page installs it in a phase that has no network
+}
+
+engine_demo() {
+  as_user tekild run --demo &
+  eventually pay_in_demo
+  pkill --exact tekild
+  wait $!
+  as_user tekild verify
+}
+
+install_console() {
+  apt-get install -y --no-install-recommends ./tekil_*.deb xvfb xauth x11-utils x11-apps netpbm
+}
+
+console_demo() {
+  as_user Xvfb :1 -screen 0 1280x800x24 &
+  export DISPLAY=:1
+  eventually as_user xwininfo -root
+  as_user tekil --demo &
+  eventually pay_in_demo
+  # The console is signed in only if Qt found its PostgreSQL driver.
+  eventually pgrep --full 'postgres: operations1 '
+  sleep 15 # for the charts in the screenshot
+  [[ $(as_user xwininfo -root -tree) = *'("tekil" "tekil")'* ]]
+  as_user sh -c 'xwd -root | xwdtopnm | pnmtopng >console.png'
+  pkill --exact tekil
+  wait $!
+  as_user tekild verify
+}
+
+certificate() {
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost \
+    -CA ca.crt -CAkey ca.key -keyout "$1.key" -out "$1.crt"
+}
+
+serves_certificate() {
+  [ "$(openssl s_client -connect localhost:8443 </dev/null 2>/dev/null | openssl x509)" = "$(cat "$1")" ]
+}
+
+deployment() {
+  trap 'tail -n 15 /var/log/tekild.log' EXIT
+  ln -s /opt/systemctl /usr/local/bin
+  openssl req -x509 -newkey rsa:2048 -nodes -subj '/CN=Test CA' -keyout ca.key -out ca.crt
+  certificate api
+  certificate db
+  pg_ctlcluster 15 main start
+
+  follow 'Create the database'
+  follow 'Create the keys'
+  follow 'Start the engine'
+  follow 'Take a first payment'
+  [ "$(sql 'select count(*) from tekil.payment')" = 1 ]
+  follow 'Add operators'
+  local engine
+  engine=$(pgrep --exact tekild)
+  systemctl reload tekild
+  eventually pay http://127.0.0.1:8080 "$KEY" 2
+  [ "$(pgrep --exact tekild)" = "$engine" ]
+
+  follow 'TLS for merchants'
+  follow 'TLS to PostgreSQL'
+  export CURL_CA_BUNDLE=/etc/tekil/db-ca.crt
+  eventually pay https://localhost:8443 "$KEY" 3
+  certificate renewed
+  cat renewed.crt >/etc/tekil/tls.crt
+  cat renewed.key >/etc/tekil/tls.key
+  systemctl reload tekild
+  eventually serves_certificate renewed.crt
+
+  follow 'Back up'
+  pg_dropcluster --stop 15 main
+  (umask 022 && pg_createcluster 15 main)
+  follow 'TLS to PostgreSQL'
+  follow Restore
+  eventually pay https://localhost:8443 "$KEY" 3
+  follow 'Upgrade Tekil'
+  eventually pay https://localhost:8443 "$KEY" 4
+  [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
+  [ "$(curl -s http://127.0.0.1:8090/ledger/counts | jq .booked)" = 4 ]
+  systemctl stop tekild
+  pg_ctlcluster 15 main stop
+}
+
+purge() {
+  find /etc/tekil /var/lib/tekil-server /var/lib/postgresql $workspace -type f ! -name tekild.toml -exec md5sum {} + >sums
+  apt-mark auto postgresql postgresql-15
+  apt-get purge -y --autoremove tekil tekil-server
+  [[ ! -e /usr/bin/tekild && ! -e /usr/bin/tekil && ! -e /etc/tekil/tekild.toml ]]
+  md5sum --check --quiet sums
+  [ "$(stat -c %U /var/lib/tekil-server/audit.key)" = tekil ]
+  pg_ctlcluster 15 main start
+  [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
+}
+
+mount -t tmpfs tmpfs /dev/shm
+ip link show up | grep -q LOOPBACK || ip link set lo up
+"$1"
