@@ -19,6 +19,10 @@ begin
     end if;
     execute format('alter role %I password %L', known.login, verifier);
     begin
+        -- Ending a session needs its login's privileges. From 16 on, a creator gets ADMIN on a login but not those.
+        if is_reset and not pg_has_role(known.login_oid, 'usage') then
+            execute format('grant %I to tekil_login_maker', known.login);
+        end if;
         perform pg_terminate_backend(a.pid) from pg_stat_activity a where is_reset and a.usesysid = known.login_oid;
     exception when insufficient_privilege then null;
     end;
