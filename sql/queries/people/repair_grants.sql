@@ -9,10 +9,16 @@ begin
         return;
     end if;
     for login in
-        select r.oid, r.rolname from tekil.bound_operator b join pg_catalog.pg_roles r on r.rolname = b.login
+        select r.oid, r.rolname, o.external
+          from tekil.bound_operator b
+          join tekil.operator o on o.operator_id = b.operator_id
+          join pg_catalog.pg_roles r on r.rolname = b.login
          where not pg_catalog.pg_has_role(r.oid, 'tekil_login_maker', 'member')
     loop
-        execute format('grant %I to tekil_login_maker with admin true, inherit false, set false', login.rolname);
+        -- ADMIN would let Tekil set the password of a login that it did not create.
+        if not login.external then
+            execute format('grant %I to tekil_login_maker with admin true, inherit false, set false', login.rolname);
+        end if;
         for membership in
             select m.roleid::regrole as role, m.grantor::regrole as grantor
               from pg_catalog.pg_auth_members m join tekil.operator_role g on m.roleid = to_regrole('tekil_' || g.role)
