@@ -15,7 +15,7 @@ select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.
 --@ where object
    and (l.object like :object or l.object like '% ' || :object::text)
 --@ where text
-   and (l.object ilike :text or l.actor ilike :text or l.act ilike :text)
+   and (l.object ilike :text or l.object collate "C" ilike :text or l.actor collate "C" ilike :text or l.act collate "C" ilike :text)
 --@ where from
    and l.at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
 --@ where until

@@ -13,7 +13,7 @@ select a.account_id, a.owner_name, a.kind, a.purpose, a.provider, a.currency, a.
 --@ where range
    and a.account_id between :range_from::bigint and :range_to::bigint
 --@ where owner
-   and a.owner_name ilike :owner
+   and (a.owner_name ilike :owner or a.owner_name collate "C" ilike :owner)
 --@ where kind
    and a.kind = :kind
 --@ where currency

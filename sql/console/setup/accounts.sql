@@ -14,7 +14,7 @@ select a.account_id::text,
 --@ where id
    and a.account_id = :id::bigint
 --@ where owner
-   and a.owner_name ilike :owner
+   and (a.owner_name ilike :owner or a.owner_name collate "C" ilike :owner)
 --@ after older
    and a.account_id < :cursor::bigint
 --@ after older_or_same

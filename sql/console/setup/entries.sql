@@ -11,4 +11,4 @@ select e.id, e.settings::text,
 --@ where id
    and e.id = :id
 --@ where text
-   and e.id ilike :text
+   and e.id collate "C" ilike :text

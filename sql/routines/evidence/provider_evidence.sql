@@ -4,7 +4,8 @@ create or replace function tekil.provider_evidence(id uuid) returns jsonb
     language sql stable
     set search_path = pg_catalog
 as $$
-    select jsonb_agg(jsonb_strip_nulls(e.item) order by e.line_id, e.item)
+    select jsonb_agg(jsonb_strip_nulls(e.item)
+                     order by e.line_id, (e.item ->> 'code') collate "C", (e.item ->> 'providerReference') collate "C")
       from (select 0 as line_id, jsonb_build_object('code', r.code, 'providerReference', r.reference) as item
               from tekil.provider_report r where r.operation_id = id
             union all

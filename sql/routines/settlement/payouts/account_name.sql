@@ -2,7 +2,7 @@
 create or replace function tekil.account_name(told text) returns text
     language sql immutable
 begin atomic
-    select upper(regexp_replace(coalesce(told, ''), '[^A-Za-z0-9]', '', 'g'));
+    select upper(regexp_replace(coalesce(told, ''), '[^A-Za-z0-9]', '', 'g') collate "C");
 end;
 revoke all on function tekil.account_name(text) from public;
 grant execute on function tekil.account_name(text) to tekil_engine;

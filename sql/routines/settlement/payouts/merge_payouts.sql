@@ -26,7 +26,7 @@ begin
        or not exists (select from tekil.settlement_file f where f.provider_id = file.provider_id and f.kind = 'transactions') then
         return;
     end if;
-    for own in select * from tekil.payout p where p.file_id = file.file_id order by p.line_id nulls first, p.names loop
+    for own in select * from tekil.payout p where p.file_id = file.file_id order by p.line_id nulls first, p.names collate "C" loop
         select * into kept from tekil.same_payout(own);
         continue when not found;
         delete from tekil.payout p where p.payout_id = own.payout_id;

@@ -27,7 +27,10 @@ begin
           cross join lateral (select * from tekil.settlement_file x where x.file_id = l.file_id offset 0) f
           join unnest(records, texts) as g (record_no, words) on g.record_no = l.record_no
           cross join lateral (select tekil.account_name(l.other_refs ->> 'acquirerMerchant') as account) a
-          cross join lateral (select left(upper(substring(l.other_refs ->> 'bank' from '.*[0-9].*')), 16) as reference) r
+          -- The reference enters a stored hash, so its capitals must not follow the database's locale.
+          cross join lateral (select left(upper(translate(substring(l.other_refs ->> 'bank' from '.*[0-9].*'),
+                                                          'àáâãäåæçèéêëìíîïðñòóôõöøùúûüýþğış',
+                                                          'ÀÁÂÃÄÅÆÇÈÉÊËÌÍÎÏÐÑÒÓÔÕÖØÙÚÛÜÝÞĞIŞ') collate "C"), 16) as reference) r
          where l.kind = 'entry' and l.is_booked and l.amount_minor > 0
            and coalesce(l.value_date, l.booking_date) is not null),
     kept as (

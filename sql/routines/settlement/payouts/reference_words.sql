@@ -16,7 +16,8 @@ begin
                    from (select distinct ltrim(x.word, '0') as word
                            from unnest(string_to_array(regexp_replace(plain, '[^A-Z0-9]+', ' ', 'g'), ' ')) x (word)
                           where x.word ~ '[0-9]') w
-                  where length(w.word) >= 5 and w.word !~ '^20[0-9]{2}(0[1-9]|1[0-2])([0-2][0-9]|3[01])$' order by length(w.word) desc, w.word);
+                  where length(w.word) >= 5 and w.word !~ '^20[0-9]{2}(0[1-9]|1[0-2])([0-2][0-9]|3[01])$'
+                  order by length(w.word) desc, w.word collate "C");
 end
 $$;
 revoke all on function tekil.reference_words(text) from public;
