@@ -52,7 +52,6 @@ install_server() {
   cp /usr/share/doc/tekil-server/docs/deployment.md /opt
   apt-get purge -y tekil-server
   follow Install
-  apt-get install -y jq # the page installs it in a phase that has no network
 }
 
 engine_demo() {
@@ -123,9 +122,10 @@ deployment() {
   eventually serves_certificate renewed.crt
 
   follow 'Back up'
+  systemctl stop tekild
   pg_dropcluster --stop 15 main
-  (umask 022 && pg_createcluster 15 main)
-  follow 'TLS to PostgreSQL'
+  pg_createcluster 15 main
+  follow 'TLS to PostgreSQL' # the new cluster has no certificate yet
   follow Restore
   eventually pay https://localhost:8443 "$KEY" 3
   follow 'Upgrade Tekil'
