@@ -90,6 +90,21 @@ std::size_t endOfFirstRecord(std::string_view text)
     return std::string_view::npos;
 }
 
+// Cuts the bytes of a record that ends with a slash off the front of a line's bytes.
+std::string_view takeRaw(std::string_view& raw, std::string_view record, Charset charset)
+{
+    using namespace std::string_view_literals;
+    const std::string_view slash = charset == Charset::Utf16Le   ? "/\0"sv
+                                   : charset == Charset::Utf16Be ? "\0/"sv
+                                                                 : "/"sv;
+    std::size_t end = 0;
+    for (auto left = std::ranges::count(record, '/'); left > 0 && end < raw.size(); end += slash.size())
+        left -= raw.substr(end).starts_with(slash) ? 1 : 0;
+    const std::string_view taken = raw.substr(0, end);
+    raw.remove_prefix(taken.size());
+    return taken;
+}
+
 struct Logical {
     std::string code;
     Fields fields; // without the code
@@ -157,12 +172,14 @@ Result<void> Bai2Reader::take(const TextLine& line)
             m_record->raw += line.raw;
         return {};
     }
+    std::string_view raw = line.raw;
     for (std::size_t end = endOfFirstRecord(text); end != std::string_view::npos; end = endOfFirstRecord(text)) {
-        if (auto taken = takePhysical(text.substr(0, end), text.substr(0, end), line.number); !taken)
+        const std::string_view record = text.substr(0, end);
+        if (auto taken = takePhysical(record, takeRaw(raw, record, m_lines.charset()), line.number); !taken)
             return taken;
         text = trimmed(text.substr(end));
     }
-    return takePhysical(text, line.raw, line.number);
+    return takePhysical(text, raw, line.number);
 }
 
 Result<void> Bai2Reader::takePhysical(std::string_view text, std::string_view raw, std::int64_t number)

@@ -45,6 +45,7 @@ private Q_SLOTS:
     void partsOfAnEntryKeepTheirReferences();
     void noEntityIsExpandedAndNoDtdRead();
     void contentAfterTheXmlDocumentIsRefusedWhereverABlockEnds();
+    void recordsOfOneLineKeepTheirOwnBytes();
     void sumsThatDoNotFitContradict();
     void aProfileIsReadStrictly_data();
     void aProfileIsReadStrictly();
@@ -77,6 +78,26 @@ void ReadersTest::rawBytesAreTheFilesOwn()
             const auto before = std::count(bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(found), '\n');
             QCOMPARE(line.physicalLine, before + 1);
         }
+    }
+}
+
+void ReadersTest::recordsOfOneLineKeepTheirOwnBytes()
+{
+    const std::string first = "16,142,500,Z,R\xCB,,A/ 88,B/", second = " 16,142,100,Z,,,/\n";
+    const std::string bytes = "01,B,S,260305,2200,1,,,2/\n02,S,B,1,260305,,USD,2/\n03,7,USD,,,,/\n" + first + second
+                              + "49,600,5/\n98,600,1,7/\n99,600,1,9/\n";
+    const auto asUtf16 = [](const std::string& latin1) {
+        std::string wide;
+        for (const char c : latin1)
+            wide += {c, '\0'};
+        return wide;
+    };
+    for (const bool isWide : {false, true}) {
+        Reading out;
+        readIn(out, isWide ? "\xFF\xFE" + asUtf16(bytes) : bytes, *shippedProfile("bai2"), 5);
+        QCOMPARE(out.kept.lines.size(), 2U);
+        QCOMPARE(out.kept.lines[0].raw, isWide ? asUtf16(first) : first);
+        QCOMPARE(out.kept.lines[1].raw, isWide ? asUtf16(second) : second);
     }
 }
 
