@@ -82,6 +82,12 @@ groups:
         annotations:
           summary: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed.
           next_step: Find the transaction on the Engines page and have it ended.
+      - alert: TekilHolidaysEnding
+        expr: job:alarm_firing:max{alarm="holidays_ending"} == 1
+        labels: {severity: info}
+        annotations:
+          summary: The holiday calendar ends within 90 days or has ended, so payout due dates may be wrong.
+          next_step: Add the next year's holidays to the table tekil.holiday.
       - alert: TekilCriticalCase
         expr: job:alarm_firing:max{alarm="critical_case"} == 1
         labels: {severity: warning}

@@ -1655,6 +1655,15 @@
         <source>snoozed by %1 until %2: %3</source>
         <translation>%1 erteledi (bitiş %2): %3</translation>
     </message>
+    <message>
+        <source>The holiday calendar ends with %1</source>
+        <comment>a year</comment>
+        <translation>Tatil takvimi %1 sonunda bitiyor</translation>
+    </message>
+    <message>
+        <source>Payout due dates depend on it. Have the next year&apos;s holidays added to tekil.holiday.</source>
+        <translation>Hakediş vadeleri bu takvime bağlıdır. Gelecek yılın tatillerini tekil.holiday tablosuna ekletin.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>

@@ -90,5 +90,12 @@ as $$
       from tekil.open_transaction t
      where t.first_seen_at < t.seen_at - interval '5 minutes' and t.seen_at > moment - interval '1 minute'
     having count(*) > 0
+    union all
+    -- The calendar covers whole years. The subject is the last one; an acknowledgement holds until it is over.
+    select 'holidays_ending', to_char(h.last_day, 'YYYY'), 3, 1, e.at - interval '90 days',
+           case when moment < e.at then e.at - interval '90 days' else e.at end, null
+      from (select max(day)::timestamp as last_day from tekil.holiday) h
+     cross join lateral (select (date_trunc('year', h.last_day) + interval '1 year') at time zone 'UTC' as at) e
+     where moment >= e.at - interval '90 days'
 $$;
 revoke all on function tekil.alarm_conditions(timestamptz) from public;

@@ -139,6 +139,23 @@ private Q_SLOTS:
         QCOMPARE(fleet.books.sql(alarms), "1");
     }
 
+    void theHolidayCalendarWarnsNinetyDaysBeforeItEnds()
+    {
+        TwoEngines fleet;
+        const auto alarmAt = [&](const std::string& moment) {
+            return fleet.books.sql("select subject || ' ' || (worsened_at > began_at) from tekil.alarm_conditions('"
+                                   + moment + "Z') where kind = 'holidays_ending'");
+        };
+        QCOMPARE(alarmAt("2030-10-02 23:59"), "");
+        QCOMPARE(alarmAt("2030-10-03 00:00"), "2030 false");
+        QCOMPARE(alarmAt("2031-01-01 00:00"), "2030 true");
+        fleet.books.sql("insert into tekil.holiday (day, name) values ('2031-01-01', 'Yılbaşı')");
+        QCOMPARE(alarmAt("2031-01-01 00:00"), "");
+        fleet.books.sql("delete from tekil.holiday where day >= '2025-01-01'");
+        fleet.tick(10);
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"holidays_ending\"}"), "1");
+    }
+
     void aTransactionOpenForFiveMinutesRaisesAnAlarm()
     {
         TwoEngines fleet;
