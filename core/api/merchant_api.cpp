@@ -4,6 +4,7 @@
 #include "core/api/cached_payments.h"
 #include "core/api/idempotency_key.h"
 #include "core/api/prefer.h"
+#include "core/api/problem_pages.h"
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/http/content_type.h"
@@ -163,6 +164,10 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
     if (request.path == kDescription) {
         reply(exchange,
               isGet ? http::jsonResponse(200, std::string(resources::openapi)) : methodNotAllowed("GET, HEAD"));
+        return;
+    }
+    if (auto page = problemPage(request.path)) {
+        reply(exchange, isGet ? *std::move(page) : methodNotAllowed("GET, HEAD"));
         return;
     }
     Target target = targetOf(request.path);
