@@ -24,6 +24,9 @@ add_library(tekil_test_lab STATIC EXCLUDE_FROM_ALL support/engine_lab.cpp suppor
 target_sources(tekil_test_lab PRIVATE support/lab_traffic.cpp)
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
 
+add_library(tekil_test_server STATIC EXCLUDE_FROM_ALL support/server_copy.cpp)
+target_link_libraries(tekil_test_server PUBLIC tekil_test_support tekil_db)
+
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
 if(TEKIL_UI)
   tekil_precompile(pch_test_ui HEADERS QTest QtWidgets LIBRARIES tekil_base Qt6::Test Qt6::Widgets)
@@ -96,7 +99,8 @@ tekil_tests(system payments tekil_test_lab OpenSSL::SSL)
 tekil_tests(system messages tekil_test_lab tekil_db)
 tekil_tests(system providers tekil_test_lab tekil_providers)
 tekil_tests(system refunds tekil_test_lab)
-tekil_tests(system restore tekil_test_lab tekil_db)
+tekil_tests(system restore tekil_test_lab tekil_test_server)
+tekil_tests(system server tekil_test_lab tekil_test_server)
 tekil_tests(system people tekil_test_lab tekil_db)
 tekil_tests(system workspace tekil_test_lab)
 tekil_tests(system amqp tekil_test_lab tekil_messages PkgConfig::RABBITMQ)
@@ -116,7 +120,7 @@ set_tests_properties(system.payments system.workspace PROPERTIES COST 1000)
 set_tests_properties(system.crash system.refunds system.weather system.bench model.payment
   PROPERTIES COST 900 RESOURCE_LOCK processors)
 set_tests_properties(system.providers system.messages system.reconciliation system.people db.reconciliation PROPERTIES COST 800)
-set_tests_properties(system.amqp system.cache system.metrics system.restore system.audit db.payments db.db db.ledger PROPERTIES COST 500)
+set_tests_properties(system.amqp system.cache system.metrics system.restore system.server system.audit db.payments db.db db.ledger PROPERTIES COST 500)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
   tekil_tests(ui db tekil_test_ui)
@@ -132,7 +136,9 @@ if(TEKIL_UI)
   tekil_tests(ui reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
   tekil_tests(ui setup tekil_test_ui)
-  tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # the one UI test with a real engine
+  tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # this and the next have a real engine
+  tekil_tests(ui engine tekil_test_ui tekil_console_engine tekil_test_server)
+  add_dependencies(test_ui_engine tekild)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 800)
   set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)

@@ -17,14 +17,14 @@ inline int tell(bool json, const std::string& jsonText, const std::string& words
 
 // Runs the command on a connection of the owner.
 template <class Run>
-int withOwner(const TargetOptions& options, Run run)
+int withOwner(const TargetOptions& options, Run run, Target::Use use = Target::Use::Changes)
 {
     auto target = Target::open(options);
     if (!target)
         return fail(target.error());
     int code = 0;
     {
-        auto connection = target->connectAsOwner();
+        auto connection = target->connectAsOwner(use);
         code = connection ? run(*connection) : fail(connection.error());
     }
     if (const auto closed = target->close(); !closed)

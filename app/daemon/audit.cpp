@@ -48,7 +48,7 @@ Result<audit::ExportReport> exportFrom(const Target& target, const AuditOptions&
         if (const auto sealed = sealer->seal(*engine); !sealed)
             return sealed.error();
     }
-    auto connection = target.connectAsOwner();
+    auto connection = target.connectAsOwner(Target::Use::Reads);
     if (!connection)
         return connection.error();
     return audit::writeExport(*connection, options.from, options.to, options.out);

@@ -54,7 +54,13 @@ int workspaceStatus(const TargetOptions& target, bool json);
 int workspaceStop(const TargetOptions& target, bool json);
 int workspaceBackup(const TargetOptions& target, const std::string& file, bool json);
 int workspaceRestore(const TargetOptions& target, const std::string& file, bool replace, bool json);
+int workspaceUpgrade(const TargetOptions& target, bool json);
 
+struct ServerInitOptions {
+    std::string database = "tekil";
+    std::string ownerPasswordFile, enginePasswordFile;
+};
+int serverInit(const TargetOptions& target, const ServerInitOptions& options, bool json);
 int serverRestored(const TargetOptions& target, bool json);
 
 struct WebhookOptions {

@@ -34,6 +34,7 @@ struct Options {
     SealOptions seals;
     AuditOptions audit;
     SettlementOptions settlement;
+    ServerInitOptions serverInit;
     std::string configFile, file;
     bool replace = false;
     bool json = false;
@@ -126,12 +127,30 @@ void addWorkspace(CLI::App& app, Options& options, Command& chosen)
     restore->callback([&options, &chosen] {
         chosen = [&options] { return workspaceRestore(options.target, options.file, options.replace, options.json); };
     });
+    workspace
+        ->add_subcommand("upgrade",
+                         "Moves the workspace to the newest installed PostgreSQL, or the one in TEKIL_PG_BIN.\n"
+                         "The old data is kept in DIR/before-upgrade-…")
+        ->callback(
+            [&options, &chosen] { chosen = [&options] { return workspaceUpgrade(options.target, options.json); }; });
 }
 
 void addServer(CLI::App& app, Options& options, Command& chosen)
 {
     CLI::App* server = app.add_subcommand("server", "Administers Tekil on your own PostgreSQL server.");
     server->require_subcommand(1);
+    CLI::App* init = server->add_subcommand(
+        "init", "Creates the roles, the database and the schema. The login in --dsn needs CREATEROLE and CREATEDB.\n"
+                "Safe to repeat.");
+    init->add_option("--database", options.serverInit.database, "The database to create")->capture_default_str();
+    init->add_option("--owner-password-file", options.serverInit.ownerPasswordFile,
+                     "Sets the password of tekil_owner; otherwise a new login's is generated and shown once")
+        ->check(CLI::ExistingFile);
+    init->add_option("--engine-password-file", options.serverInit.enginePasswordFile, "The same for tekil_engine")
+        ->check(CLI::ExistingFile);
+    init->callback([&options, &chosen] {
+        chosen = [&options] { return serverInit(options.target, options.serverInit, options.json); };
+    });
     CLI::App* restored = server->add_subcommand(
         "restored", "Run as tekil_owner after any restore, before starting engines. Open payments and refunds\n"
                     "count as possibly sent, and operators are bound to their logins again. Safe to repeat.");

@@ -6,9 +6,12 @@
 #include "core/messages/brokers.h"
 #include "core/recovery/left_behind.h"
 #include "core/sandbox/demo.h"
+#include "core/workspace/engine_lock.h"
 #include "core/workspace/server_keeper.h"
 
+#include <fcntl.h>
 #include <spdlog/spdlog.h>
+#include <unistd.h>
 
 #include <csignal>
 #include <cstdio>
@@ -70,12 +73,23 @@ Result<void> findAudit(const Target& target, const RunOptions& options, engine::
     return {};
 }
 
-// The signal that ends the program. With TLS, SIGHUP is for a new certificate; without, a terminal that went away.
-int waitForEnd(const sigset_t& signals, engine::Engine& engine, bool tls)
+bool hasTerminal()
+{
+    const int terminal = open("/dev/tty", O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (terminal >= 0)
+        close(terminal);
+    return terminal >= 0;
+}
+
+// The signal that ends the program. SIGHUP does so only without TLS and on a terminal; a service manager means
+// "reload".
+int waitForEnd(const sigset_t& signals, engine::Engine& engine, bool tls, bool onTerminal)
 {
     int signal = 0;
-    while (sigwait(&signals, &signal) == 0 && signal == SIGHUP && tls) {
-        if (const auto read = engine.reloadTls(); !read)
+    while (sigwait(&signals, &signal) == 0 && signal == SIGHUP && (tls || !onTerminal)) {
+        if (!tls)
+            spdlog::info("nothing to reload: SIGHUP reloads only TLS files");
+        else if (const auto read = engine.reloadTls(); !read)
             spdlog::error("cannot reload the TLS files; keeping the previous ones: {}", read.error().detail);
         else
             spdlog::info("reloaded the TLS files");
@@ -103,7 +117,7 @@ void tellLeftBehind(const Target& target)
     if (const auto status = workspace::Workspace::status(target.workspace()->directory()))
         for (const workspace::WorkspaceUser& user : status->users)
             living.push_back(user.pid);
-    auto connection = target.connectAsOwner();
+    auto connection = target.connectAsOwner(Target::Use::Reads);
     const auto left = connection ? recovery::findLeftBehind(*connection, living)
                                  : Result<recovery::LeftBehind>(connection.error());
     if (!left)
@@ -133,11 +147,17 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     if (fault::isArmed)
         spdlog::warn("TEKIL_FAULT is set: this engine will misbehave at {}; it is for tests only", fault);
     const sigset_t signals = blockEndSignals();
+    const bool onTerminal = hasTerminal();
     auto target = Target::open(targetOptions, Target::Missing::IsCreated);
     if (!target)
         return fail(target.error());
     std::unique_ptr<workspace::ServerKeeper> keeper;
+    std::optional<workspace::EngineLock> engineLock;
     if (target->workspace()) {
+        auto lock = workspace::EngineLock::open(target->workspace()->directory());
+        if (!lock)
+            return fail(lock.error());
+        engineLock.emplace(*std::move(lock)).share();
         keeper = std::make_unique<workspace::ServerKeeper>(*target->workspace());
         tellLeftBehind(*target);
     }
@@ -166,7 +186,7 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     }
     tellReady(**engine, target->dsn("tekil_engine"));
 
-    const int signal = waitForEnd(signals, **engine, !options.tlsCertificate.empty());
+    const int signal = waitForEnd(signals, **engine, !options.tlsCertificate.empty(), onTerminal);
     spdlog::info("signal {}: finishing the payments in flight", signal);
     // A database that is silent may hold a thread for longer than is left. Nothing is lost by going: what is not ended
     // keeps its lease, and another engine goes on with it.

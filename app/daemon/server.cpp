@@ -1,9 +1,9 @@
-// Commands for a PostgreSQL server that Tekil does not run itself.
+// tekild server restored: makes a restored PostgreSQL server safe to use.
 #include "app/daemon/commands.h"
 
 #include "core/audit/store.h"
 #include "core/base/json.h"
-#include "core/db/migrator.h"
+#include "core/db/preflight.h"
 #include "core/people/operators.h"
 #include "core/recovery/left_behind.h"
 
@@ -69,11 +69,8 @@ Result<RestoredServer> prepareServer(const std::string& dsn)
     auto connection = db::Connection::open(dsn, {.applicationName = "tekild restored", .statementTimeoutMs = 0});
     if (!connection)
         return connection.error();
-    const auto schema = db::checkSchema(*connection, db::embeddedSchema());
-    if (!schema)
-        return schema.error();
-    if (*schema != db::SchemaState::Current)
-        return Error{ErrorCode::SchemaMismatch, "the database is not at this program's schema; run: tekild migrate"};
+    if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
+        return checked.error();
     auto transaction = db::Transaction::begin(*connection);
     if (!transaction)
         return transaction.error();

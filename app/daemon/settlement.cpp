@@ -1,6 +1,7 @@
 #include "app/daemon/commands.h"
 
 #include "core/base/json.h"
+#include "core/db/preflight.h"
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/settlement_import.h"
@@ -265,6 +266,9 @@ int withDatabase(const TargetOptions& where, int fd, const SettlementOptions& op
     int code = 0;
     {
         auto connection = connectForImport(target->dsn("tekil_engine"));
+        if (connection)
+            if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
+                connection = checked.error();
         code = !connection
                    ? fail(connection.error())
                    : withProfile(

@@ -120,7 +120,7 @@ Result<std::string> firstLineOf(const std::string& file)
 
 int printList(const TargetOptions& target, const std::string& noun, bool json, std::int64_t after, std::int64_t limit)
 {
-    return withOwner(target, [&](db::Connection& connection) {
+    const auto print = [&](db::Connection& connection) {
         const bool isPaged = noun == "account";
         auto entries = isPaged ? setup::listAccounts(connection, after, limit + 1)
                                : setup::listEntries(connection, noun);
@@ -141,7 +141,8 @@ int printList(const TargetOptions& target, const std::string& noun, bool json, s
             list.boolean("hasMore", hasMore);
         return tell(json, list.take(),
                     *table + (hasMore ? "\nMore accounts follow: use --after with the last ID." : ""));
-    });
+    };
+    return withOwner(target, print, Target::Use::Reads);
 }
 
 } // namespace tekil::daemon

@@ -1,5 +1,7 @@
 #include "app/daemon/target.h"
 
+#include "core/db/preflight.h"
+
 #include <spdlog/spdlog.h>
 
 namespace tekil::daemon {
@@ -47,9 +49,15 @@ std::string Target::dsn(std::string_view user) const
     return m_workspace ? m_workspace->dsn(user) : m_dsn;
 }
 
-Result<db::Connection> Target::connectAsOwner() const
+Result<db::Connection> Target::connectAsOwner(Use use) const
 {
-    return db::Connection::open(dsn("tekil_owner"), {.applicationName = "tekild admin"});
+    db::ConnectionSettings settings{.applicationName = "tekild admin"};
+    if (use != Use::Reads)
+        settings.preflight = [use](db::Connection& connection) {
+            return db::checkBeforeChange(connection,
+                                         use == Use::Migrates ? db::Preflight::Database : db::Preflight::Schema);
+        };
+    return db::Connection::open(dsn("tekil_owner"), std::move(settings));
 }
 
 Result<void> Target::close()

@@ -24,7 +24,9 @@ public:
 
     // The conninfo for a service's login; a --dsn is used as it was given.
     std::string dsn(std::string_view user) const;
-    Result<db::Connection> connectAsOwner() const;
+    // Reading needs no preflight, so it works on a standby too.
+    enum class Use : std::uint8_t { Reads, Changes, Migrates };
+    Result<db::Connection> connectAsOwner(Use use) const;
     const std::optional<workspace::Workspace>& workspace() const { return m_workspace; }
     std::optional<workspace::Workspace>& workspace() { return m_workspace; }
     // Leaves a workspace; the last user stops its server.

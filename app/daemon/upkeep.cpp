@@ -104,10 +104,12 @@ int migrate(const TargetOptions& options, bool json)
     if (target->workspace()) {
         report = target->workspace()->report().migration;
     } else {
-        auto connection = target->connectAsOwner();
+        auto connection = target->connectAsOwner(Target::Use::Migrates);
         if (!connection)
             return fail(connection.error());
         auto migrated = db::migrate(*connection, db::embeddedSchema());
+        if (!migrated && migrated.error().code == ErrorCode::PermissionDenied)
+            return fail(Error{ErrorCode::PermissionDenied, migrated.error().detail + "; connect as tekil_owner"});
         if (!migrated)
             return fail(migrated.error());
         report = *std::move(migrated);

@@ -1,5 +1,7 @@
 #include "core/db/connection.h"
 
+#include "core/base/several_hosts.h"
+
 #include <libpq-fe.h>
 #include <poll.h>
 #include <spdlog/spdlog.h>
@@ -48,13 +50,17 @@ bool isError(const PGresult* result)
     }
 }
 
+// A stale plan, a prepared statement that a pooler lost or repeated, or a server that has become read-only.
+bool needsReconnect(std::string_view sqlState)
+{
+    return sqlState == "0A000" || sqlState == "26000" || sqlState == "42P05" || sqlState == "25006";
+}
+
 ErrorCode codeOf(std::string_view sqlState)
 {
     const std::string_view group = sqlState.substr(0, 2);
-    // The server cannot now (no disk, memory or connection, shutting down), or a plan is stale and a reconnect heals
-    // it.
-    if (group == "08" || group == "53" || group == "58" || sqlState.starts_with("57P0") || sqlState == "0A000"
-        || sqlState == "26000")
+    // The server cannot now: no disk, memory or connection, or it is shutting down.
+    if (group == "08" || group == "53" || group == "58" || sqlState.starts_with("57P0") || needsReconnect(sqlState))
         return ErrorCode::DatabaseUnavailable;
     // Somebody else was in the way, be it that waiting for it took longer than a statement may (57014).
     if (sqlState == "40001" || sqlState == "40P01" || sqlState == "55P03" || sqlState == "57014")
@@ -219,12 +225,13 @@ struct Connection::Wire {
     PGcancel* cancelKey = nullptr; // guarded by cancelMutex
     std::uint64_t session = 0; // counts the connects
     std::map<std::string, std::string, std::less<>> prepared; // name to text
-    bool planIsStale = false;
+    bool isStale = false;
     bool notOnStandby = false; // a commit was cut short before the synchronous standby had it
 
     ~Wire() { disconnect(); }
 
     void disconnect();
+    void dial(const char* wantedServer);
     Result<void> connect();
     bool isConnected() const { return conn != nullptr && PQstatus(conn) == CONNECTION_OK; }
     bool inTransaction() const;
@@ -249,7 +256,7 @@ void Connection::Wire::disconnect()
     PQfinish(conn);
     conn = nullptr;
     prepared.clear();
-    planIsStale = false;
+    isStale = false;
 }
 
 void Connection::Wire::onNotice(void* self, const PGresult* notice)
@@ -259,20 +266,39 @@ void Connection::Wire::onNotice(void* self, const PGresult* notice)
     spdlog::debug("postgresql: {}", field(notice, PG_DIAG_MESSAGE_PRIMARY));
 }
 
-Result<void> Connection::Wire::connect()
+void Connection::Wire::dial(const char* wantedServer)
 {
     disconnect();
-    ++session;
     const std::string timeout = std::to_string(settings.connectTimeoutSeconds);
-    // What stands before dbname, the conninfo may change; what stands after it, it may not.
-    const char* const names[] = {"connect_timeout",           "keepalives",
-                                 "keepalives_idle",           "keepalives_interval",
-                                 "keepalives_count",          "tcp_user_timeout",
-                                 "fallback_application_name", "dbname",
-                                 "client_encoding",           nullptr};
-    const char* const values[] = {timeout.c_str(),  "1",    "10",   "5", "3", "20000", settings.applicationName.c_str(),
-                                  conninfo.c_str(), "UTF8", nullptr};
-    conn = PQconnectdbParams(names, values, 1);
+    // The conninfo may override what comes before it, but not what follows. libpq ignores empty values.
+    const std::pair<const char*, const char*> options[] = {
+        {"connect_timeout", timeout.c_str()},
+        {"keepalives", "1"},
+        {"keepalives_idle", "10"},
+        {"keepalives_interval", "5"},
+        {"keepalives_count", "3"},
+        {"tcp_user_timeout", "20000"},
+        {"fallback_application_name", settings.applicationName.c_str()},
+        {"target_session_attrs", wantedServer},
+        {"dbname", conninfo.c_str()},
+        {"dbname", settings.database.c_str()},
+        {"client_encoding", "UTF8"},
+        {nullptr, nullptr}};
+    std::vector<const char*> names, values;
+    for (const auto& [name, value] : options) {
+        names.push_back(name);
+        values.push_back(value);
+    }
+    conn = PQconnectdbParams(names.data(), values.data(), 1);
+}
+
+Result<void> Connection::Wire::connect()
+{
+    ++session;
+    dial("");
+    if (isConnected() && tookAnyOfSeveralHosts(conn)
+        && (serverReports(conn, "in_hot_standby") || serverReports(conn, "default_transaction_read_only")))
+        dial("read-write");
     if (!isConnected()) {
         Error error{ErrorCode::DatabaseUnavailable,
                     conn == nullptr ? "out of memory" : firstLine(PQerrorMessage(conn))};
@@ -288,7 +314,11 @@ Result<void> Connection::Wire::connect()
     const auto until = Clock::now() + std::chrono::seconds(settings.connectTimeoutSeconds);
     if (Result<Rows> set = exec(settingsText(conn, settings), Mode::Reads, until); !set) {
         disconnect();
-        return set.error();
+        if (Clock::now() < until)
+            return set.error();
+        return Error{ErrorCode::DatabaseUnavailable,
+                     "the database accepted the connection but does not respond; behind "
+                     "a pooler, raise its pool size"};
     }
     return {};
 }
@@ -380,7 +410,7 @@ Result<Rows> Connection::Wire::conclude(bool sent, const Deadline& until, bool m
     Answer answer = await(until);
     if (answer && isError(answer.get()) && isDefinite(answer.get())) {
         Error error = errorOf(answer.get());
-        planIsStale = planIsStale || error.sqlState == "0A000" || error.sqlState == "26000";
+        isStale = isStale || needsReconnect(error.sqlState);
         return error;
     }
     if (!answer || isError(answer.get()) || !isConnected())
@@ -458,9 +488,17 @@ Result<Connection> Connection::open(std::string_view conninfo, ConnectionSetting
     auto wire = std::make_unique<Wire>();
     wire->conninfo = conninfo;
     wire->settings = std::move(settings);
-    if (Result<void> connected = wire->connect(); !connected)
+    Connection connection(std::move(wire));
+    if (Result<void> connected = connection.reconnect(); !connected)
         return connected.error();
-    return Connection(std::move(wire));
+    return connection;
+}
+
+Result<Connection> Connection::openAnother() const
+{
+    ConnectionSettings settings = m_wire->settings;
+    settings.preflight = {};
+    return open(m_wire->conninfo, std::move(settings));
 }
 
 Connection::Connection(std::unique_ptr<Wire> wire) : m_wire(std::move(wire)) {}
@@ -480,12 +518,17 @@ Result<Rows> Connection::exec(std::string_view sql, Mode mode)
 
 bool Connection::healthy() const
 {
-    return m_wire->isConnected() && !m_wire->inTransaction() && !m_wire->planIsStale;
+    return m_wire->isConnected() && !m_wire->inTransaction() && !m_wire->isStale;
 }
 
 Result<void> Connection::reconnect()
 {
-    return m_wire->connect();
+    Result<void> connected = m_wire->connect();
+    if (connected && m_wire->settings.preflight)
+        connected = m_wire->settings.preflight(*this);
+    if (!connected)
+        m_wire->disconnect();
+    return connected;
 }
 
 void Connection::cancel()
@@ -504,6 +547,11 @@ int Connection::socket() const
 int Connection::serverVersion() const
 {
     return m_wire->isConnected() ? PQserverVersion(m_wire->conn) : 0;
+}
+
+int Connection::announcedPid() const
+{
+    return m_wire->isConnected() ? PQbackendPID(m_wire->conn) : 0;
 }
 
 Result<std::vector<Notification>> Connection::takeNotifications()

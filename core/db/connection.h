@@ -7,6 +7,7 @@
 #include "core/db/params.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,6 +19,8 @@ struct pg_result;
 
 namespace tekil::db {
 
+class Connection;
+
 // Set on every connect, and again on every reconnect.
 struct ConnectionSettings {
     std::string applicationName = "tekil";
@@ -26,6 +29,9 @@ struct ConnectionSettings {
     int lockTimeoutMs = 5'000;       // 0: none
     int idleInTransactionTimeoutMs = 60'000;
     std::vector<std::pair<std::string, std::string>> extra = {}; // further settings of the session
+    std::string database = {}; // replaces the one in the conninfo
+    // Runs after every connect and reconnect. If it fails, the connection is closed and its error is returned.
+    std::function<Result<void>(Connection&)> preflight = {};
 };
 
 // Whether a statement outside a transaction changes anything. An answer lost to a writing one is CommitInDoubt, to a
@@ -70,6 +76,7 @@ struct Notification {
 class Connection {
 public:
     // The conninfo is libpq's: key words, a URI, service=…. DatabaseUnavailable, with the server's words.
+    // Of several hosts it takes the writable one, unless the conninfo has its own target_session_attrs.
     static Result<Connection> open(std::string_view conninfo, ConnectionSettings settings = {});
 
     Connection(Connection&&) noexcept;
@@ -91,6 +98,9 @@ public:
     void cancel();
     int socket() const; // -1 when there is none
     int serverVersion() const; // 150004 for 15.4
+    int announcedPid() const; // of the server process; a pooler announces a number of its own
+    // A second connection with the same conninfo and settings, but no preflight.
+    Result<Connection> openAnother() const;
 
     // What LISTEN brought since the last call, without waiting.
     Result<std::vector<Notification>> takeNotifications();

@@ -247,20 +247,4 @@ Result<SchemaState> checkSchema(Connection& connection, const Schema& schema)
     return SchemaState::Current;
 }
 
-Result<void> refuseUnsafeServer(Connection& connection, Durability durability)
-{
-    if (durability == Durability::WaivedForTests)
-        return {};
-    Result<Rows> off = connection.run(sql::db::unsafeSettings, {}, Mode::Reads);
-    if (!off)
-        return off.error();
-    if (off->count() == 0)
-        return {};
-    const std::string setting(off->text(0, 0));
-    return Error{ErrorCode::Refused, "the server runs with " + setting
-                                         + " off and can lose payments that it has "
-                                           "confirmed: set "
-                                         + setting + " = on in its configuration and restart it"};
-}
-
 } // namespace tekil::db

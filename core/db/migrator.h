@@ -36,10 +36,4 @@ enum class SchemaState : std::uint8_t { Empty, Older, Current, Newer };
 // Looks only. SchemaMismatch as above, but Newer is an answer here. Older also where only routines differ.
 Result<SchemaState> checkSchema(Connection& connection, const Schema& schema);
 
-// Tests run on clusters without fsync; nothing else may.
-enum class Durability : std::uint8_t { Required, WaivedForTests };
-
-// Refused, saying which setting: a server that can lose what it has confirmed (fsync or full_page_writes off).
-Result<void> refuseUnsafeServer(Connection& connection, Durability durability = Durability::Required);
-
 } // namespace tekil::db

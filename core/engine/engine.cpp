@@ -5,7 +5,7 @@
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/cache/response_cache.h"
-#include "core/db/migrator.h"
+#include "core/db/preflight.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
 #include "core/engine/roles.h"
@@ -39,6 +39,8 @@ using namespace std::chrono_literals;
 
 constexpr auto kHeartbeat = 1s;
 constexpr auto kHeartbeatLimit = 4s;
+constexpr auto kReadyWait = 3s; // start() returns after it even if the engine is not ready
+constexpr std::size_t kSharedConnections = 3; // two jobs may be waiting for the network while they hold one
 constexpr int kBeatsToTell = 10;
 constexpr std::size_t kOwnFiles = 512; // the database, providers, logs
 constexpr auto kDoorbell = 150ms; // at most this often people's consoles are woken
@@ -68,6 +70,7 @@ std::string hostName()
 struct Engine::Impl {
     Impl(EngineOptions given, audit::Sealer sealer, std::unique_ptr<messages::Broker> opened)
         : options(std::move(given)), broker(std::move(opened)),
+          background(options.dsn, jobs::batchSettings("background"), kSharedConnections),
           loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop, options.secretsKey),
           restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
           refunds(loop, pipeline, refundJournal, options.dsn, instance, options.niceness), api(pipeline, refunds),
@@ -84,8 +87,8 @@ struct Engine::Impl {
           sampler(pipeline.recorder(), {.dsn = options.dsn,
                                         .niceness = options.niceness,
                                         .monitorsDatabase = has("metrics") || has("reconcile")}),
-          roleTasks(makeRoleTasks(
-              {options, instance, pipeline, refundWorker.task(), events.task(), *broker, relayPausedUntil, providers}))
+          roleTasks(makeRoleTasks({options, instance, pipeline, refundWorker.task(), events.task(), *broker,
+                                   relayPausedUntil, providers, background}))
     {
         restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
             return lostCommits.findMissing(connection, intactAt);
@@ -100,17 +103,16 @@ struct Engine::Impl {
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
             jobs::PeriodicTask::Options{.name = "refusals", .period = kHeartbeat * kBeatsToTell},
             [this] { return tellRefusals(); }));
-        ownTasks.add(std::make_unique<Upkeep>(options.dsn, niceness, std::move(sealer)));
+        ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer)));
         ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
     }
 
     payments::PipelineOptions pipelineOptions();
     bool has(std::string_view role) const { return hasRole(options, role); }
-    // A frozen server raises no error: what counts is that something was written lately.
-    bool databaseUp() const
-    {
-        return pipeline.databaseUp() && bootTime() - std::chrono::nanoseconds(heardAt) < kHeartbeatLimit;
-    }
+    bool takesPayments() const { return has("api") || has("worker") || has("recovery"); }
+    std::optional<std::string> databaseProblem() const;
+    bool databaseUp() const { return !databaseProblem(); }
+    http::Response readiness() const;
     Result<void> loadProviders();
     Result<void> listen();
     Result<void> listenToMerchants();
@@ -135,6 +137,7 @@ struct Engine::Impl {
     std::atomic<int> beats = 0;
     std::string toldRefusals;
     std::string toldStates; // of the chores' thread
+    jobs::ConnectionPool background;
     http::Loop loop;
     providers::ProviderRegistry providers;
     recovery::RestoreWatch restores;
@@ -161,7 +164,10 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
                                    .lease = options.lease,
                                    .admission = {}};
     made.queuesPayments = options.queuesPayments;
-    made.checkServer = [this](db::Connection& connection) { return restores.check(connection); };
+    made.checkServer = [this](db::Connection& connection) {
+        const auto durable = db::asUnavailable(db::checkDurability(connection));
+        return durable ? restores.check(connection) : durable;
+    };
     made.admission.maxInFlight = options.maxInFlight;
     made.admission.target = options.queueTarget;
     made.admission.burst = options.queueTarget * 2;
@@ -260,6 +266,8 @@ Result<jobs::NextRun> Engine::Impl::beat(db::Connection& connection)
     }
     if (!done)
         return done.error();
+    if (takesPayments() && !drained)
+        pipeline.checkConnections();
     return jobs::NextRun();
 }
 
@@ -316,6 +324,31 @@ std::string Engine::Impl::scrape()
     return registry.text();
 }
 
+std::optional<std::string> Engine::Impl::databaseProblem() const
+{
+    if (auto problem = pipeline.chores().connectionProblem())
+        return problem;
+    // A frozen server raises no error: what counts is that something was written lately.
+    if (bootTime() - std::chrono::nanoseconds(heardAt) >= kHeartbeatLimit)
+        return "the database has not confirmed a recent heartbeat";
+    return takesPayments() ? pipeline.connectionProblem() : std::nullopt;
+}
+
+http::Response Engine::Impl::readiness() const
+{
+    const auto problem = databaseProblem();
+    const bool draining = drained, commitsLost = pipeline.halted();
+    const bool ready = !problem && !draining && !commitsLost;
+    JsonWriter body;
+    body.member("status", ready ? "ready" : "not ready").boolean("database", !problem).boolean("draining", draining);
+    body.boolean("commitsLost", commitsLost).member("instance", instance.text());
+    if (!ready)
+        body.member("reason", draining      ? "the engine is shutting down"
+                              : commitsLost ? "the database lost commits; recent payments are being checked"
+                                            : *problem);
+    return http::jsonResponse(ready ? 200 : 503, body.take());
+}
+
 void Engine::Impl::answerAdmin(const http::Request& request, const http::Responder& responder)
 {
     if (request.method != "GET" && request.method != "HEAD") {
@@ -324,14 +357,7 @@ void Engine::Impl::answerAdmin(const http::Request& request, const http::Respond
     } else if (request.path == "/healthz") {
         responder.answer(http::jsonResponse(200, "{\"status\":\"alive\"}"));
     } else if (request.path == "/readyz") {
-        const bool ready = databaseUp() && !drained && !pipeline.halted();
-        responder.answer(http::jsonResponse(ready ? 200 : 503, JsonWriter()
-                                                                   .member("status", ready ? "ready" : "not ready")
-                                                                   .boolean("database", databaseUp())
-                                                                   .boolean("draining", drained)
-                                                                   .boolean("commitsLost", pipeline.halted())
-                                                                   .member("instance", instance.text())
-                                                                   .take()));
+        responder.answer(readiness());
     } else if (request.path == "/metrics") {
         http::Response response{.status = 200, .headers = {}, .body = scrape()};
         response.headers.set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
@@ -389,7 +415,7 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     while (taken && !told && std::chrono::steady_clock::now() < end + 1s)
         std::this_thread::sleep_for(5ms);
     loop.stop();
-    sampler.stop(told && databaseUp());
+    sampler.stop(told && pipeline.databaseUp());
     ownTasks.stop();
     roleTasks.stop();
     refunds.stop();
@@ -416,16 +442,8 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
         auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
         if (!connection)
             return connection.error();
-        if (const auto safe = db::refuseUnsafeServer(*connection); !safe)
-            return safe.error();
-        const auto state = db::checkSchema(*connection, db::embeddedSchema());
-        if (!state)
-            return state.error();
-        if (*state != db::SchemaState::Current)
-            return Error{ErrorCode::SchemaMismatch,
-                         *state == db::SchemaState::Newer
-                             ? "the database is newer than this program; start the newer program"
-                             : "the database is not at this program's schema; run: tekild migrate"};
+        if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
+            return checked.error();
         if (const auto checked = recovery::RestoreWatch(options.dsn, Uuid::next()).check(*connection); !checked)
             return checked.error();
     }
@@ -441,6 +459,8 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     impl->ownTasks.start();
     impl->sampler.start();
     impl->roleTasks.start();
+    for (const auto end = bootTime() + kReadyWait; !impl->databaseUp() && bootTime() < end;)
+        std::this_thread::sleep_for(5ms);
     return std::unique_ptr<Engine>(new Engine(std::move(impl)));
 }
 

@@ -24,8 +24,8 @@ std::unique_ptr<jobs::PeriodicTask> every(std::chrono::milliseconds period, cons
 {
     const jobs::DatabaseTask::Options options{.name = name,
                                               .period = period,
-                                              .dsn = context.options.dsn,
-                                              .niceness = context.options.niceness + extraNiceness};
+                                              .niceness = context.options.niceness + extraNiceness,
+                                              .shared = &context.background};
     return std::make_unique<jobs::DatabaseTask>(options, std::move(work));
 }
 
@@ -50,6 +50,7 @@ void addRelay(const RoleContext& context, jobs::TaskGroup& tasks)
                           stepsOf(std::make_shared<messages::WebhookSender>(context.instance)));
     const auto relay = std::make_shared<messages::Relay>(context.broker.publisher(),
                                                          [sender = webhooks.get()] { sender->wake(); });
+    // Its own connection, because it keeps a transaction open while the broker confirms.
     jobs::DatabaseTask::Options options{
         .name = "relay", .period = 200ms, .dsn = context.options.dsn, .niceness = context.options.niceness};
     options.settings = jobs::batchSettings(options.name);
@@ -94,7 +95,7 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
         return applySettlementEffects(connection, context.instance);
     };
     tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply), kBackgroundNiceness));
-    tasks.add(std::make_unique<SettlementFolders>(options.dsn, niceness));
+    tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
     tasks.add(std::make_unique<SettlementJobs>(
         reconciliation::UploadJobs::Options{.dsn = options.dsn, .instance = context.instance, .lease = options.lease},
         niceness, [context] { return !context.pipeline.halted(); }));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/engine/engine.h"
+#include "core/jobs/connection_pool.h"
 #include "core/jobs/task_group.h"
 
 #include <atomic>
@@ -32,6 +33,7 @@ struct RoleContext {
     const messages::Broker& broker;
     const std::atomic<std::chrono::nanoseconds>& relayPausedUntil; // bootTime()
     providers::ProviderRegistry& providers;
+    jobs::ConnectionPool& background;
 };
 
 std::vector<std::string> roleNames(); // all that --roles accepts

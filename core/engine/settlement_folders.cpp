@@ -45,14 +45,14 @@ std::string refusal(const Result<reconciliation::ImportReport>& report)
 
 } // namespace
 
-SettlementFolders::SettlementFolders(const std::string& dsn, int niceness)
+SettlementFolders::SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness)
     : DatabaseTask({.name = "folders",
                     .period = kLook,
-                    .dsn = dsn,
                     .niceness = niceness,
-                    .settings = reconciliation::importSettings(),
-                    .cancelsAtShutdown = true},
-                   std::bind_front(&SettlementFolders::look, this))
+                    .shared = &pool,
+                    .onShutdown = [this] { m_importer.shutDown(); }},
+                   std::bind_front(&SettlementFolders::look, this)),
+      m_importer(dsn, reconciliation::importSettings())
 {
 }
 
@@ -66,23 +66,29 @@ Result<jobs::NextRun> SettlementFolders::look(db::Connection& connection)
             const auto value = rows->optionalText(row, column);
             return value ? std::optional(std::string(*value)) : std::nullopt;
         };
-        lookInto(connection, {*text(0), *text(1), text(2).value_or(""), text(3), text(4)});
+        lookInto({*text(0), *text(1), text(2).value_or(""), text(3), text(4)});
     }
+    m_importer.close();
     return jobs::NextRun();
 }
 
-void SettlementFolders::lookInto(db::Connection& connection, const Source& source)
+void SettlementFolders::lookInto(const Source& source)
 {
     WatchedFolder& folder = m_folders.try_emplace(source.folder, source.folder, kSettled).first->second;
-    const auto taken = folder.look([&](int fd, const std::string& name) { return take(connection, source, fd, name); });
+    const auto taken = folder.look([&](int fd, const std::string& name) { return take(source, fd, name); });
     tell(source.folder, taken ? "" : taken.error().detail);
 }
 
-WatchedFolder::Outcome SettlementFolders::take(db::Connection& connection, const Source& source, int fd,
-                                               const std::string& name)
+WatchedFolder::Outcome SettlementFolders::take(const Source& source, int fd, const std::string& name)
 {
     if (isHeld())
         return {WatchedFolder::Fate::Later, {}};
+    const auto opened = m_importer.get();
+    if (!opened) {
+        spdlog::warn("{} of {} is deferred: {}", name, source.provider, opened.error().detail);
+        return {WatchedFolder::Fate::Later, {}};
+    }
+    db::Connection& connection = **opened;
     reconciliation::ImportOptions options{
         .provider = source.provider, .name = name, .channel = reconciliation::Channel::Folder, .by = "folder"};
     std::optional<reconciliation::Profile> profile;

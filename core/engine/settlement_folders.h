@@ -1,5 +1,5 @@
-// Takes providers' settlement files from the folders that they are put into (role reconcile), on a thread and a
-// connection of its own. Any number of engines may: one at a time looks into a folder.
+// Takes providers' settlement files from the folders that they are put into (role reconcile), on a thread of its
+// own. Any number of engines may: one at a time looks into a folder.
 #pragma once
 
 #include "core/jobs/database_task.h"
@@ -12,7 +12,7 @@ namespace tekil::engine {
 // hold() rolls back a running import; its file stays for the next engine.
 class SettlementFolders : public jobs::DatabaseTask {
 public:
-    SettlementFolders(const std::string& dsn, int niceness);
+    SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness);
     ~SettlementFolders() override { stop(); }
 
 private:
@@ -22,11 +22,11 @@ private:
     };
 
     Result<jobs::NextRun> look(db::Connection& connection);
-    void lookInto(db::Connection& connection, const Source& source);
-    reconciliation::WatchedFolder::Outcome take(db::Connection& connection, const Source& source, int fd,
-                                                const std::string& name);
+    void lookInto(const Source& source);
+    reconciliation::WatchedFolder::Outcome take(const Source& source, int fd, const std::string& name);
     void tell(const std::string& folder, const std::string& problem);
 
+    jobs::JobConnection m_importer; // open only while there are files
     std::map<std::string, reconciliation::WatchedFolder> m_folders; // by path
     std::map<std::string, std::string> m_told;                      // the last problem of each
 };

@@ -21,8 +21,8 @@ constexpr char kCadence[] = "10 seconds";
 
 } // namespace
 
-Upkeep::Upkeep(const std::string& dsn, int niceness, audit::Sealer sealer)
-    : DatabaseTask({.name = "upkeep", .period = kLook, .dsn = dsn, .niceness = niceness},
+Upkeep::Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer)
+    : DatabaseTask({.name = "upkeep", .period = kLook, .niceness = niceness, .shared = &pool},
                    std::bind_front(&Upkeep::foldAndSeal, this)),
       m_sealer(std::move(sealer))
 {

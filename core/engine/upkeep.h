@@ -1,4 +1,4 @@
-// What an engine does beside payments, on threads and connections of its own: folds counters and credits, seals the
+// What an engine does beside payments, on threads of its own: folds counters and credits, seals the
 // audit log; and checks the books, which may take longer than those can wait.
 // Any number of engines may: the database lets one at a time check, and none waits for another.
 #pragma once
@@ -10,7 +10,7 @@ namespace tekil::engine {
 
 class Upkeep : public jobs::DatabaseTask {
 public:
-    Upkeep(const std::string& dsn, int niceness, audit::Sealer sealer);
+    Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer);
     ~Upkeep() override { stop(); }
 
 private:

@@ -1,9 +1,5 @@
 #include "core/jobs/database_task.h"
 
-#include "sql_queries.h"
-
-#include <bit>
-
 namespace tekil::jobs {
 
 DatabaseTask::DatabaseTask(const Options& options, DatabaseWork work)
@@ -11,30 +7,23 @@ DatabaseTask::DatabaseTask(const Options& options, DatabaseWork work)
                     .period = options.period,
                     .niceness = options.niceness,
                     .startsAtOnce = true,
-                    .onHold = [this] { cancel(); },
-                    .interrupt = [this] { cancel(); }},
-                   [this, work = std::move(work)] { return runOnce(work); }),
-      m_cancels(options.cancelsAtShutdown),
-      m_connection(options.dsn, options.settings.value_or(batchSettings(options.name)))
+                    .onHold = [this, options] { cancel(options); },
+                    .interrupt = [this, options] { cancel(options); }},
+                   [this, shared = options.shared, work = std::move(work)] {
+                       return (shared != nullptr ? *shared : m_own)
+                           .use([&](db::Connection& connection) { return reschedule(work(connection)); },
+                                [this] { return isHeld(); });
+                   }),
+      m_own(options.dsn, options.settings.value_or(batchSettings(options.name)), 1)
 {
 }
 
-Result<void> DatabaseTask::runOnce(const DatabaseWork& work)
+void DatabaseTask::cancel(const Options& options)
 {
-    const auto connection = m_connection.get();
-    if (!connection)
-        return connection.error();
-    // As a lane does: plans made while the tables were almost empty must not last until the next ANALYZE.
-    if (std::has_single_bit(m_runs++))
-        if (const auto dropped = (*connection)->run(sql::db::forgetPlans, {}, db::Mode::Reads); !dropped)
-            return dropped.error();
-    return reschedule(work(**connection));
-}
-
-void DatabaseTask::cancel()
-{
-    if (m_cancels)
-        m_connection.shutDown();
+    if (options.cancelsAtShutdown)
+        m_own.shutDown();
+    if (options.onShutdown)
+        options.onShutdown();
 }
 
 } // namespace tekil::jobs

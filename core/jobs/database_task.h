@@ -1,7 +1,8 @@
-// A periodic task with its own database connection. Most background jobs are one of these.
+// A periodic task that works on the database, over a shared connection or its own. Most background jobs are one of
+// these.
 #pragma once
 
-#include "core/jobs/job_connection.h"
+#include "core/jobs/connection_pool.h"
 #include "core/jobs/periodic_task.h"
 
 namespace tekil::jobs {
@@ -13,10 +14,12 @@ public:
     struct Options {
         std::string name;
         std::chrono::milliseconds period{1'000};
-        std::string dsn;
+        std::string dsn = {}; // of its own connection
         int niceness = 0;
-        std::optional<db::ConnectionSettings> settings = {}; // batchSettings() by default
-        bool cancelsAtShutdown = false; // for statements too long to wait for
+        std::optional<db::ConnectionSettings> settings = {}; // of its own connection; batchSettings() by default
+        bool cancelsAtShutdown = false; // for statements on its own connection that are too long to wait for
+        ConnectionPool* shared = nullptr; // instead of its own connection; it must outlive the task
+        std::function<void()> onShutdown = {}; // abandons other long work; may be called repeatedly
     };
 
     // The first run is at start().
@@ -24,12 +27,9 @@ public:
     ~DatabaseTask() override { stop(); }
 
 private:
-    Result<void> runOnce(const DatabaseWork& work);
-    void cancel();
+    void cancel(const Options& options);
 
-    std::uint64_t m_runs = 0;
-    const bool m_cancels;
-    JobConnection m_connection;
+    ConnectionPool m_own;
 };
 
 } // namespace tekil::jobs

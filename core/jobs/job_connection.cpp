@@ -1,5 +1,7 @@
 #include "core/jobs/job_connection.h"
 
+#include "core/db/preflight.h"
+
 namespace tekil::jobs {
 
 db::ConnectionSettings batchSettings(const std::string& name, std::chrono::milliseconds statementTimeout)
@@ -9,6 +11,7 @@ db::ConnectionSettings batchSettings(const std::string& name, std::chrono::milli
     settings.connectTimeoutSeconds = 3;
     settings.statementTimeoutMs = static_cast<int>(statementTimeout.count());
     settings.lockTimeoutMs = 1'000;
+    settings.preflight = db::checkEngineConnection;
     // Plans for arrays of any length, made once: the rows of a batch first, then what they need by key. What is worked
     // on is in memory, so that pages cost nothing and rows cost all; with the usual costs, a batch's look-ups seem
     // dearer than reading a young table whole.
@@ -49,6 +52,12 @@ Result<db::Rows> JobConnection::run(const sql::Statement& statement, const db::P
     if (!connection)
         return connection.error();
     return (*connection)->run(statement, params, mode);
+}
+
+void JobConnection::close()
+{
+    const std::lock_guard lock(m_mutex);
+    m_connection.reset();
 }
 
 void JobConnection::shutDown()

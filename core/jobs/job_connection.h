@@ -16,10 +16,11 @@ class JobConnection {
 public:
     JobConnection(std::string dsn, db::ConnectionSettings settings);
 
-    // These two from one thread at a time.
+    // These three from one thread at a time.
     Result<db::Connection*> get();
     Result<db::Rows> run(const sql::Statement& statement, const db::Params& params = {},
                          db::Mode mode = db::Mode::Writes);
+    void close(); // the next use opens a new one
     // Cancels the running statement; later ones fail with Draining. From any thread.
     void shutDown();
 

@@ -54,6 +54,34 @@ Result<void> LaneCore::connect()
     return {};
 }
 
+void LaneCore::noteConnection(const Result<void>& outcome)
+{
+    if (!outcome) {
+        const std::lock_guard lock(m_problemMutex);
+        m_problem = outcome.error().detail;
+    }
+    m_connected = outcome.ok();
+}
+
+std::optional<std::string> LaneCore::connectionProblem() const
+{
+    if (m_connected)
+        return std::nullopt;
+    const std::lock_guard lock(m_problemMutex);
+    return m_options.name + ": " + m_problem;
+}
+
+void LaneCore::refreshConnection()
+{
+    // The first read takes the server's last message, and the second finds the socket closed. Neither is a round trip.
+    for (int read = 0; read < 2 && m_connection; ++read)
+        if (!m_connection->takeNotifications())
+            break;
+    noteConnection(connect());
+    if (m_connected)
+        m_awaySince.reset();
+}
+
 void LaneCore::pause(std::chrono::milliseconds time)
 {
     const auto end = std::chrono::steady_clock::now() + jittered(time);
@@ -79,10 +107,12 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
     int conflicts = 0;
     while (true) {
         auto done = connect();
-        m_connected = done.ok();
+        if (!done)
+            noteConnection(done);
         if (done && m_unsettled && m_options.settle)
             done = m_options.settle(*m_connection);
         if (done) {
+            m_connected = true;
             m_unsettled = false;
             done = attempt(*m_connection);
         }
@@ -94,7 +124,7 @@ Result<void> LaneCore::persist(const Attempt& attempt, std::size_t rows)
         const bool away = code == ErrorCode::DatabaseUnavailable || code == ErrorCode::CommitInDoubt;
         const auto now = std::chrono::steady_clock::now();
         if (away) {
-            m_connected = false;
+            noteConnection(done);
             m_unsettled = true;
             m_awaySince = m_awaySince.value_or(now);
         }

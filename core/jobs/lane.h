@@ -49,6 +49,8 @@ public:
     explicit LaneCore(LaneOptions options) : m_options(std::move(options)) {}
 
     bool connected() const { return m_connected; }
+    // Why it is not connected; nothing if it is. From any thread.
+    std::optional<std::string> connectionProblem() const;
     // How long it rests after a small batch, in percent of the time that it took. From any thread.
     void setRest(int percent) { m_restPercent = percent; }
     // How often a batch was tried again because somebody else was in the way (40001, 40P01, 55P03, 57014).
@@ -59,6 +61,8 @@ protected:
 
     // Runs an attempt on a batch of so many rows until it succeeds, fails for good, or patience or the lane ends.
     Result<void> persist(const Attempt& attempt, std::size_t rows);
+    // Opens the connection if it is missing or the server has closed it.
+    void refreshConnection();
     void enterThread() const; // names it, sets its niceness
     // Has statements planned anew each time that twice as many rows have been carried: a plan made while a table was
     // all but empty reads it whole for each row of a batch, and nothing else would end that before the next ANALYZE.
@@ -71,10 +75,13 @@ protected:
 private:
     Result<void> connect();
     void pause(std::chrono::milliseconds time);
+    void noteConnection(const Result<void>& outcome);
 
     std::optional<db::Connection> m_connection;
     std::optional<std::chrono::steady_clock::time_point> m_awaySince;
     std::atomic<bool> m_connected = false;
+    mutable std::mutex m_problemMutex;
+    std::string m_problem = "not connected yet";
     std::atomic<std::uint64_t> m_conflicts = 0;
     std::uint64_t m_carried = 0;
     std::uint64_t m_carriedAtPlan = 1;
@@ -114,6 +121,16 @@ public:
         return true;
     }
 
+    // Asks an idle lane to check its connection, so that connected() holds without traffic. From any thread.
+    void checkConnection()
+    {
+        {
+            const std::lock_guard lock(m_mutex);
+            m_checkWanted = true;
+        }
+        m_arrived.notify_one();
+    }
+
     // How long the oldest item waits that no batch has taken yet. From any thread, without a lock.
     std::chrono::nanoseconds delay(std::chrono::nanoseconds now) const
     {
@@ -150,10 +167,15 @@ private:
             {
                 std::unique_lock lock(m_mutex);
                 gather(lock, restUntil);
-                m_arrived.wait(lock, [this] { return m_stopping || !m_queue.empty(); });
+                m_arrived.wait(lock, [this] { return m_stopping || m_checkWanted || !m_queue.empty(); });
                 if (m_stopping)
                     break;
+                m_checkWanted = false;
                 takeInto(batch, m_options.maxBatch);
+            }
+            if (batch.empty()) {
+                refreshConnection();
+                continue;
             }
             const std::size_t size = batch.size();
             const auto began = bootTime();
@@ -222,6 +244,7 @@ private:
     std::condition_variable m_arrived;
     std::deque<Waiting> m_queue;
     bool m_resting = false;
+    bool m_checkWanted = false;
     std::atomic<std::chrono::nanoseconds::rep> m_oldest = 0; // bootTime() when the first of the queue came; 0: empty
     std::thread m_thread; // last: it uses all of the above
 };

@@ -1,5 +1,6 @@
 #include "core/metrics/sampler.h"
 
+#include "core/db/preflight.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -23,7 +24,8 @@ db::ConnectionSettings connectionSettings()
             .extra = {{"plan_cache_mode", "force_generic_plan"},
                       {"enable_seqscan", "off"},
                       {"enable_bitmapscan", "off"},
-                      {"jit", "off"}}};
+                      {"jit", "off"}},
+            .preflight = db::checkEngineConnection};
 }
 
 std::optional<std::string> cumulativeArray(const Histogram& histogram)

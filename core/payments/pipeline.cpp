@@ -31,7 +31,9 @@ Result<void> Pipeline::settle(db::Connection& connection)
 {
     if (auto settled = m_watch.settle(connection); !settled)
         return settled;
-    return m_options.checkServer ? m_options.checkServer(connection) : Result<void>();
+    auto checked = m_options.checkServer ? m_options.checkServer(connection) : Result<void>();
+    m_serverUnfit = !checked && checked.error().code == ErrorCode::DatabaseUnavailable;
+    return checked;
 }
 
 jobs::LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds patience)
@@ -363,6 +365,22 @@ std::vector<Uuid> Pipeline::withOldLease() const
         if (now - std::max(operation->started, operation->renewed) > m_options.lease * 2 / 3)
             ids.push_back(id);
     return ids;
+}
+
+void Pipeline::checkConnections()
+{
+    m_doors.checkConnection();
+    for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
+        lane->checkConnection();
+}
+
+std::optional<std::string> Pipeline::connectionProblem() const
+{
+    for (const jobs::LaneCore* lane :
+         std::initializer_list<const jobs::LaneCore*>{&m_doors, &m_claims, &m_accepts, &m_attempts, &m_finishes})
+        if (auto problem = lane->connectionProblem())
+            return problem;
+    return std::nullopt;
 }
 
 void Pipeline::tick()

@@ -29,7 +29,8 @@ struct PipelineOptions {
     AdmissionLimits admission = {};
     std::size_t maxOfOneProvider = 10'000; // of them: what is left stays free for the other providers
     bool queuesPayments = false; // a worker sends what this engine accepts
-    // Runs on every new connection before any work, because the server behind it may have been restored.
+    // Runs on every new connection before any work, and with every heartbeat: the server may have been restored or
+    // reconfigured.
     std::function<Result<void>(db::Connection&)> checkServer = {};
 };
 
@@ -112,6 +113,7 @@ public:
     }
     [[nodiscard]] bool push(jobs::Chore chore) { return m_chores.push(std::move(chore)); }
     jobs::ChoreLane& chores() { return m_chores; }
+    const jobs::ChoreLane& chores() const { return m_chores; }
     // Look-ups for requests at the door: on a lane of their own, so that a flood of them delays no lease.
     [[nodiscard]] bool pushLookUp(jobs::Chore chore) { return m_doors.push(std::move(chore)); }
 
@@ -144,6 +146,10 @@ public:
     // How often a batch was tried again because somebody else was in the way.
     std::uint64_t conflicts() const;
     bool databaseUp() const { return m_chores.connected(); }
+    // Keeps the connections that a payment needs open while there is no traffic.
+    void checkConnections();
+    // Why one of those is down; nothing if all are up.
+    std::optional<std::string> connectionProblem() const;
     // Whether anything that people see has changed since the last call.
     bool takeChanged() { return m_changed.exchange(false); }
 
@@ -235,6 +241,7 @@ private:
     const PipelineOptions m_options;
     std::atomic<std::uint64_t> m_ended = 0;
     std::atomic<bool> m_changed = false;
+    std::atomic<bool> m_serverUnfit = false; // checkServer failed last time, so open connections take no new payment
     std::atomic<bool> m_draining = false;
     std::atomic<int> m_ticks = 0;
 

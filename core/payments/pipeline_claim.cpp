@@ -64,6 +64,10 @@ void Pipeline::submit(Submission submission)
         operation->answer(refused(ErrorCode::DatabaseUnavailable, "the database has lost committed data"));
         return;
     }
+    if (m_serverUnfit) {
+        operation->answer(refused(ErrorCode::DatabaseUnavailable, "the database failed the last check"));
+        return;
+    }
     const auto late = delay();
     bool room = false;
     {

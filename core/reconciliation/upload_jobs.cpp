@@ -1,6 +1,7 @@
 #include "core/reconciliation/upload_jobs.h"
 
 #include "core/base/json.h"
+#include "core/db/preflight.h"
 #include "core/jobs/periodic_task.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
@@ -122,7 +123,8 @@ Result<void> UploadJobs::connect()
 {
     if (m_desk && m_desk->healthy())
         return {};
-    auto opened = db::Connection::open(m_options.dsn, {.applicationName = "tekil jobs"});
+    auto opened = db::Connection::open(m_options.dsn,
+                                       {.applicationName = "tekil jobs", .preflight = db::checkEngineConnection});
     if (!opened)
         return opened.error();
     m_desk.emplace(*std::move(opened));

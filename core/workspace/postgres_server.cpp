@@ -68,28 +68,36 @@ std::optional<int> leadingNumber(std::string_view text)
     return problem == std::errc() ? std::optional(value) : std::nullopt;
 }
 
-fs::path binOf(int major)
-{
-    if (const char* set = std::getenv("TEKIL_PG_BIN"); set != nullptr && *set != '\0')
-        return set;
-    return fs::path("/usr/lib/postgresql") / std::to_string(major) / "bin";
-}
+struct Installation {
+    fs::path bin;
+    int major = 0;
+};
 
-bool isInstalled(int major)
+// The one that TEKIL_PG_BIN names, then Debian's from the newest to the oldest.
+Result<std::vector<Installation>> installations(const process::Account& account)
 {
-    std::error_code ignored;
-    return fs::exists(binOf(major) / "initdb", ignored) && fs::exists(binOf(major) / "pg_ctl", ignored);
-}
-
-std::optional<int> newestInstalled()
-{
-    std::optional<int> newest;
+    std::vector<Installation> found;
     std::error_code ignored;
     for (const fs::directory_entry& entry : fs::directory_iterator("/usr/lib/postgresql", ignored))
         if (const auto major = leadingNumber(entry.path().filename().string());
-            major && *major >= kOldestMajor && isInstalled(*major) && (!newest || *major > *newest))
-            newest = major;
-    return newest;
+            major && fs::exists(entry.path() / "bin/initdb", ignored)
+            && fs::exists(entry.path() / "bin/pg_ctl", ignored))
+            found.push_back({entry.path() / "bin", *major});
+    std::ranges::sort(found, std::greater(), &Installation::major);
+    const char* const set = std::getenv("TEKIL_PG_BIN");
+    if (set == nullptr || *set == '\0')
+        return found;
+    constexpr std::string_view kBefore = "(PostgreSQL) ";
+    const fs::path bin = fs::absolute(set, ignored);
+    const auto version = runProgram({bin / "pg_ctl", {"--version"}, account}, std::chrono::seconds(30));
+    const std::size_t at = version ? version->output.find(kBefore) : std::string::npos;
+    const auto major = at == std::string::npos ? std::nullopt
+                                               : leadingNumber(version->output.substr(at + kBefore.size()));
+    if (!major)
+        return Error{ErrorCode::Refused, "the user " + account.name + " cannot run pg_ctl in " + bin.string()
+                                             + ": set TEKIL_PG_BIN to PostgreSQL's bin directory, or unset it"};
+    found.insert(found.begin(), {bin, *major});
+    return found;
 }
 
 // A setting's value: in quotes, doubled within.
@@ -112,23 +120,27 @@ Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const proce
 {
     const Result<std::string> version = readFile(cluster / "PG_VERSION", account);
     const std::optional<int> made = version ? leadingNumber(*version) : std::nullopt;
+    const Result<std::vector<Installation>> installed = installations(account);
+    if (!installed)
+        return installed.error();
     if (!made) {
-        const std::optional<int> newest = newestInstalled();
-        if (!newest)
+        if (installed->empty() || installed->front().major < kOldestMajor)
             return Error{ErrorCode::Refused,
                          "PostgreSQL 15 or newer is not installed: install the package postgresql-15"};
-        return PostgresServer(cluster, account, binOf(*newest), *newest);
+        return PostgresServer(cluster, account, installed->front().bin, installed->front().major);
     }
     const std::string name = "PostgreSQL " + std::to_string(*made);
     if (*made < kOldestMajor)
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
                                              + ", which this program does not support: upgrade it to PostgreSQL 15 "
                                                "with pg_upgrade, or name another directory with --workspace"};
-    if (!isInstalled(*made))
-        return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
-                                             + ", which is not installed: install the package postgresql-"
-                                             + std::to_string(*made) + ", or name another directory with --workspace"};
-    return PostgresServer(cluster, account, binOf(*made), *made);
+    const auto own = std::ranges::find(*installed, *made, &Installation::major);
+    if (own == installed->end())
+        return Error{ErrorCode::Refused,
+                     cluster.string() + " was made by " + name
+                         + ", which is not installed: install the package postgresql-" + std::to_string(*made)
+                         + ", name its bin directory in TEKIL_PG_BIN, or name another directory with --workspace"};
+    return PostgresServer(cluster, account, own->bin, *made);
 }
 
 Result<void> PostgresServer::run(const std::string& program, std::vector<std::string> arguments,
@@ -401,6 +413,37 @@ Result<void> PostgresServer::load(const std::string& database, int fd) const
                {"--exit-on-error", "--single-transaction", "-w", "-h", file->socketDirectory.string(), "-p", "5432",
                 "-U", "postgres", "-d", database},
                kDumpLimit, -1, fd);
+}
+
+Result<void> PostgresServer::upgradeFrom(const PostgresServer& old, const fs::path& socketDirectory) const
+{
+    const Result<ProgramEnd> end = runProgram(
+        {.file = m_bin / "pg_upgrade",
+         .arguments = {"-b", old.m_bin.string(), "-B", m_bin.string(), "-d", old.m_cluster.string(), "-D",
+                       m_cluster.string(), "-U", "postgres", "-s", socketDirectory.string()},
+         .account = m_account,
+         .directory = m_cluster.parent_path()},
+        kDumpLimit);
+    if (!end)
+        return end.error();
+    if (end->exitCode != 0) {
+        constexpr std::size_t kShown = 400; // it ends with its reason, over several lines
+        std::string reason = end->output.substr(end->output.size() - std::min(end->output.size(), kShown));
+        std::ranges::replace(reason, '\n', ' ');
+        return Error{ErrorCode::IoFailed, "pg_upgrade failed: " + reason};
+    }
+    const Result<std::string> settings = readFile(old.m_cluster / "postgresql.auto.conf", m_account);
+    const process::FilesAs as(m_account);
+    std::error_code ignored;
+    fs::remove(m_cluster.parent_path() / "delete_old_cluster.sh", ignored); // its path will hold the new cluster
+    return settings ? replaceFile(m_cluster / "postgresql.auto.conf", *settings) : Result<void>();
+}
+
+Result<void> PostgresServer::analyze(const std::string& database) const
+{
+    return run("vacuumdb",
+               {"--analyze-only", "-w", "-h", lastSocketDirectory().string(), "-p", "5432", "-U", "postgres", database},
+               kDumpLimit);
 }
 
 fs::path PostgresServer::lastSocketDirectory() const

@@ -43,6 +43,11 @@ public:
     // Fills an empty database from such a file, in one transaction.
     Result<void> load(const std::string& database, int fd) const;
 
+    // Fills this new, stopped cluster with a copy of an older, stopped one, and of its ALTER SYSTEM settings.
+    Result<void> upgradeFrom(const PostgresServer& old, const std::filesystem::path& socketDirectory) const;
+    // Collects the planner's statistics, which pg_upgrade does not carry over completely.
+    Result<void> analyze(const std::string& database) const;
+
     static std::string conninfo(const std::filesystem::path& socketDirectory, std::string_view database,
                                 std::string_view user);
 

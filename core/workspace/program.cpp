@@ -21,7 +21,7 @@ Result<ProgramEnd> runProgram(const Program& program, std::chrono::seconds limit
                           .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C", "TZ=UTC"},
                           .inheritsEnvironment = false,
                           .account = program.account,
-                          .directory = "/",
+                          .directory = program.directory.string(),
                           .fileMask = 077,
                           .inputFd = program.inputFd,
                           .outputFd = program.outputFd,

@@ -13,6 +13,7 @@ struct Program {
     process::Account account;
     int outputFd = -1; // -1: into the result
     int inputFd = -1;
+    std::filesystem::path directory = "/";
 };
 
 struct ProgramEnd {

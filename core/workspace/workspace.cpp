@@ -439,8 +439,6 @@ Result<Workspace> Workspace::open(const fs::path& directory, const WorkspaceOpti
     return Workspace(std::move(state));
 }
 
-namespace {
-
 Error notThere(const fs::path& directory, DirectoryKind kind)
 {
     const std::string what = kind == DirectoryKind::Missing      ? " does not exist"
@@ -450,8 +448,6 @@ Error notThere(const fs::path& directory, DirectoryKind kind)
                                      + ": name an existing one with --workspace; tekild run and the console make new "
                                        "ones"};
 }
-
-} // namespace
 
 Result<WorkspaceStatus> Workspace::status(const fs::path& directory)
 {

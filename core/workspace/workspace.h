@@ -82,6 +82,12 @@ struct RestoreReport {
     std::string setAside; // a whole workspace with what was there before; empty where nothing was
 };
 
+struct UpgradeReport {
+    int from = 0, to = 0; // PostgreSQL's major versions
+    std::string setAside; // a whole workspace with the old cluster; empty if there was nothing to upgrade to
+};
+using BeforeUpgradedUse = std::function<Result<void>(const std::string& superuserDsn)>;
+
 class Workspace {
 public:
     // $XDG_DATA_HOME/tekil, ~/.local/share/tekil; for root /var/lib/tekil.
@@ -102,6 +108,11 @@ public:
     // workspace that others use, one that is there already without `replace`, and as open().
     static Result<RestoreReport> restore(const std::filesystem::path& directory, const std::filesystem::path& file,
                                          const RestoreOptions& options = {});
+
+    // Copies the cluster into the newest installed PostgreSQL with pg_upgrade, so logins and passwords stay. The old
+    // cluster is set aside and never deleted. Refused while others use the workspace; after a failure nothing has
+    // changed.
+    static Result<UpgradeReport> upgrade(const std::filesystem::path& directory, const BeforeUpgradedUse& beforeUse);
 
     Workspace(Workspace&&) noexcept;
     Workspace& operator=(Workspace&&) = delete;

@@ -54,7 +54,8 @@ Result<void> checkBackup(const PostgresServer& server, const OpenFile& file, con
     return {};
 }
 
-// What a restore needs of the workspace that is there: nobody in it, and its server at rest.
+} // namespace
+
 Result<void> emptyOfUsers(FileLock& users, const fs::path& directory)
 {
     if (users.tryExclusive())
@@ -62,8 +63,6 @@ Result<void> emptyOfUsers(FileLock& users, const fs::path& directory)
     return refused(describe(otherHolders(directory / kUsersFile)) + " uses " + directory.string()
                    + ": stop that program first. Nothing was changed");
 }
-
-} // namespace
 
 Result<void> discardRestoring(const fs::path& directory, const process::Account& account)
 {
@@ -82,19 +81,23 @@ Result<void> discardRestoring(const fs::path& directory, const process::Account&
                : Result<void>();
 }
 
+// The directories and the marker of a new workspace in DIR/restoring.
+Result<void> Workspace::State::prepareBeside()
+{
+    alone = true;
+    const process::FilesAs as(account);
+    for (const fs::path& each : {directory, directory / "log", directory / "backups"})
+        if (mkdir(each.c_str(), 0700) != 0)
+            return Error{ErrorCode::IoFailed, "cannot create " + each.string() + ": " + std::strerror(errno)};
+    return writeMarker(directory, server->major());
+}
+
 // A cluster of its own in DIR/restoring, with the backup in it, at this program's schema, checked and at rest.
 Result<void> Workspace::State::fillFrom(int fd, const RestoreOptions& restore)
 {
     tell(WorkspacePhase::Creating);
-    {
-        const process::FilesAs as(account);
-        for (const fs::path& each : {directory, directory / "log", directory / "backups"})
-            if (mkdir(each.c_str(), 0700) != 0)
-                return Error{ErrorCode::IoFailed, "cannot create " + each.string() + ": " + std::strerror(errno)};
-        if (Result<void> marked = writeMarker(directory, server->major()); !marked)
-            return marked;
-    }
-    alone = true;
+    if (Result<void> prepared = prepareBeside(); !prepared)
+        return prepared;
     Result<void> done = fill();
     tell(WorkspacePhase::Restoring);
     if (done)
@@ -114,19 +117,24 @@ Result<void> Workspace::State::fillFrom(int fd, const RestoreOptions& restore)
 
 // The steps are ordered so that at each instant the present data is in DIR/data or in a directory that is never
 // removed.
-Result<void> Workspace::State::putInPlace(State& restored, DirectoryKind kind, RestoreReport& told)
+Result<void> Workspace::State::swapWith(State& other, const std::string& asidePrefix, std::string& setAside) const
 {
     const process::FilesAs as(account);
+    const fs::path aside = directory / (asidePrefix + timestamp());
+    if (Result<void> named = renameToNew(other.directory, aside); !named)
+        return named;
+    if (Result<void> changed = exchange(data(), aside / "data"); !changed)
+        return changed;
+    setAside = aside.string();
+    return recordSchema(directory, other.server->major(), other.report.migration.to);
+}
+
+Result<void> Workspace::State::putInPlace(State& restored, DirectoryKind kind, RestoreReport& told)
+{
+    if (kind == DirectoryKind::Ours)
+        return swapWith(restored, "before-restore-", told.setAside);
+    const process::FilesAs as(account);
     std::error_code failed;
-    if (kind == DirectoryKind::Ours) {
-        const fs::path aside = directory / ("before-restore-" + timestamp());
-        if (Result<void> named = renameToNew(restored.directory, aside); !named)
-            return named;
-        if (Result<void> changed = exchange(data(), aside / "data"); !changed)
-            return changed;
-        told.setAside = aside.string();
-        return recordSchema(directory, restored.server->major(), restored.report.migration.to);
-    }
     for (const char* const each : {"data", "log", "backups"}) {
         fs::rename(restored.directory / each, directory / each, failed);
         if (failed)

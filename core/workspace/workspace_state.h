@@ -51,10 +51,16 @@ struct Workspace::State {
 
     // Restoring: see workspace_restore.cpp.
     Result<void> fillFrom(int fd, const RestoreOptions& restore);
+    Result<void> prepareBeside();
+    Result<void> swapWith(State& other, const std::string& asidePrefix, std::string& setAside) const;
     Result<void> putInPlace(State& restored, DirectoryKind kind, RestoreReport& told);
+
+    // Upgrading: see workspace_upgrade.cpp.
+    Result<void> upgradeFrom(const State& old, const BeforeUpgradedUse& beforeUse);
 };
 
 std::filesystem::path fullPath(const std::filesystem::path& directory);
+Error notThere(const std::filesystem::path& directory, DirectoryKind kind);
 Error foreignError(const std::filesystem::path& directory);
 std::string describe(const std::vector<LockHolder>& holders);
 Result<FileLock> openAs(const process::Account& account, const std::filesystem::path& file);
@@ -65,6 +71,8 @@ Result<FileLock> takeLock(const std::filesystem::path& directory, const process:
 Result<void> checkPath(const std::filesystem::path& directory);
 // For a file's name: 20260305T140709Z.
 std::string timestamp();
+// Takes the lock of the users exclusively, or refuses and names one of them.
+Result<void> emptyOfUsers(FileLock& users, const std::filesystem::path& directory);
 // Stops what runs in DIR/restoring and takes it away.
 Result<void> discardRestoring(const std::filesystem::path& directory, const process::Account& account);
 

@@ -1,6 +1,8 @@
 // Runs statements over QPSQL, and tells a lost connection from a refused statement.
 #include "ui/db/connection.h"
 
+#include "core/base/several_hosts.h"
+
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlField>
@@ -172,7 +174,15 @@ std::optional<OpenError> Connection::open()
     m_database.setUserName(options->user);
     m_database.setPassword(options->password);
     m_database.setConnectOptions(options->options);
-    if (m_database.open()) {
+    bool opened = m_database.open();
+    if (PGconn* pg = pgConnection(m_database);
+        opened && tookAnyOfSeveralHosts(pg) && serverReports(pg, "in_hot_standby")) {
+        m_database.close();
+        // It comes first, so that the conninfo's own choice overrides it.
+        m_database.setConnectOptions(u"target_session_attrs=primary "_s + options->options);
+        opened = m_database.open();
+    }
+    if (opened) {
         m_wire->attach(pgConnection(m_database));
         return std::nullopt;
     }

@@ -62,6 +62,7 @@ ConsoleEngine::ConsoleEngine(std::filesystem::path directory, bool demo, ListenO
 {
     m_status.settings = readSettings(m_directory);
     connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::count);
+    connect(&m_second, &QTimer::timeout, this, &ConsoleEngine::takeOverIfAlone);
 }
 
 ConsoleEngine::~ConsoleEngine()
@@ -277,16 +278,6 @@ void ConsoleEngine::countLeftBehind()
     });
 }
 
-bool ConsoleEngine::isUsedByOthers() const
-{
-    if (m_workspace->report().started)
-        return false;
-    const auto status = workspace::Workspace::status(m_directory);
-    return status && std::any_of(status->users.begin(), status->users.end(), [](const workspace::WorkspaceUser& user) {
-               return user.pid != ::getpid();
-           });
-}
-
 bool ConsoleEngine::startEngine()
 {
     if (m_engine)
@@ -343,12 +334,30 @@ void ConsoleEngine::bringUp()
 {
     if (!openWorkspace())
         return;
-    const bool joins = isUsedByOthers();
-    if (!followSetup(!joins))
+    if (!m_engineLock) {
+        auto lock = workspace::EngineLock::open(m_workspace->directory());
+        if (!lock)
+            return fail(lock.error());
+        m_engineLock.emplace(*std::move(lock));
+    }
+    if (m_engine || m_engineLock->takeIfFree())
+        return runEngine();
+    if (followSetup(false))
+        set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Joined; });
+}
+
+void ConsoleEngine::takeOverIfAlone()
+{
+    if (m_draining || status().phase != ui::EngineStatus::Phase::Joined || !m_engineLock->takeIfFree())
         return;
-    if (joins)
-        return set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Joined; });
-    if (!startEngine() || !startDemo())
+    spdlog::info("the other program's engine has ended; starting this console's own");
+    set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Starting; });
+    runOnThread([this] { runEngine(); });
+}
+
+void ConsoleEngine::runEngine()
+{
+    if (!followSetup(true) || !startEngine() || !startDemo())
         return;
     const std::string url = m_engine->httpUrl();
     spdlog::info("the engine accepts payments at {}", url);
@@ -376,6 +385,7 @@ void ConsoleEngine::bringDown()
     stopEngine();
     m_demonstration.reset();
     m_bank.reset();
+    m_engineLock.reset();
     m_keeper.reset();
     if (m_workspace) {
         if (const auto closed = m_workspace->close(); !closed)

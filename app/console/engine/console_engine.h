@@ -4,6 +4,7 @@
 #include "app/console/engine/local_sandbox.h"
 #include "core/engine/engine.h"
 #include "core/sandbox/demo.h"
+#include "core/workspace/engine_lock.h"
 #include "core/workspace/server_keeper.h"
 #include "core/workspace/workspace.h"
 #include "ui/shell/embedded_engine.h"
@@ -44,13 +45,14 @@ private:
     void runOnThread(std::function<void()> work);
     void bringUp();  // on the thread
     void bringDown(); // on the thread
+    void runEngine(); // on the thread
+    void takeOverIfAlone();
     bool openWorkspace();
     void countLeftBehind();
     void stopEngine();
     bool startEngine();
     bool followSetup(bool runsBank);
     bool startDemo();
-    bool isUsedByOthers() const;
     void set(const std::function<void(ui::EngineStatus&)>& change);
     void fail(const Error& error);
     void count();
@@ -62,6 +64,7 @@ private:
     ui::EngineStatus m_status;
     std::optional<workspace::Workspace> m_workspace;
     std::unique_ptr<workspace::ServerKeeper> m_keeper; // ends before the workspace is left
+    std::optional<workspace::EngineLock> m_engineLock; // the window's thread uses it only while Joined
     std::unique_ptr<engine::Engine> m_engine;
     std::unique_ptr<sandbox::Demo> m_demonstration;
     std::unique_ptr<SimulatedBank> m_bank;

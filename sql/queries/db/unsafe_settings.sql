@@ -1,2 +1,2 @@
 -- Settings with which a server can lose what it has confirmed.
-SELECT name FROM pg_settings WHERE name IN ('fsync', 'full_page_writes') AND setting <> 'on' ORDER BY name
+SELECT s.name FROM unnest(ARRAY['fsync', 'full_page_writes']) s (name) WHERE current_setting(s.name) <> 'on'

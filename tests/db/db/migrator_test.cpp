@@ -1,5 +1,6 @@
 // The migrator's rules, with migrations of its own.
 #include "core/db/migrator.h"
+#include "core/db/preflight.h"
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 
@@ -161,11 +162,10 @@ private Q_SLOTS:
     {
         const TestDatabase database(TestDatabase::Content::Empty);
         Connection connection = owner(database);
-        const Result<void> refused = refuseUnsafeServer(connection);
+        const Result<void> refused = checkDurability(connection);
         QVERIFY(!refused.ok());
         QCOMPARE(refused.error().code, ErrorCode::Refused);
         QVERIFY(refused.error().detail.find("fsync") != std::string::npos);
-        QVERIFY(refuseUnsafeServer(connection, Durability::WaivedForTests).ok());
     }
 };
 TEKIL_TEST(MigratorTest)

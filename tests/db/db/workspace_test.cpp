@@ -1,4 +1,5 @@
 // The local workspace: who creates, joins, stops and refuses, also when processes die. Other users are forked children.
+#include "core/db/preflight.h"
 #include "core/workspace/workspace.h"
 #include "tests/support/test_main.h"
 
@@ -175,7 +176,7 @@ private Q_SLOTS:
             QCOMPARE(read(workspace->dsn("tekil_owner"), "SHOW listen_addresses"), std::string());
             QCOMPARE(read(workspace->dsn("tekil_owner"), "SHOW fsync"), std::string("on"));
             Result<Connection> owner = Connection::open(workspace->dsn("tekil_owner"));
-            QVERIFY(refuseUnsafeServer(*owner).ok());
+            QVERIFY(checkDurability(*owner).ok());
             QVERIFY(workspace->close().ok());
         }
         QVERIFY(!isRunning(place));

@@ -28,7 +28,7 @@ DatabaseWork running(const std::string& sql)
 class TasksTest : public QObject {
     Q_OBJECT
 
-    test::TestDatabase m_database{test::TestDatabase::Content::Empty};
+    test::TestDatabase m_database;
 
 private Q_SLOTS:
     void aTaskReconnectsAfterItsConnectionIsLost()
@@ -39,6 +39,35 @@ private Q_SLOTS:
             "select pg_terminate_backend(pid, 20000) from pg_stat_activity where application_name = 'tekil lost'");
         QVERIFY(!task.step().ok());
         QVERIFY(task.step().ok());
+    }
+
+    void tasksTakeTurnsOnASharedConnectionAndStopWhileTheyWait()
+    {
+        ConnectionPool pool(m_database.dsn(), batchSettings("shared"), 1);
+        std::promise<void> entered, release;
+        std::atomic<int> holderPid = 0, waiterPid = 0;
+        DatabaseTask holder({.name = "holder", .period = 1h, .shared = &pool}, [&](db::Connection& connection) {
+            holderPid = connection.announcedPid();
+            entered.set_value();
+            release.get_future().wait();
+            return NextRun();
+        });
+        const DatabaseWork notePid = [&](db::Connection& connection) {
+            waiterPid = connection.announcedPid();
+            return NextRun();
+        };
+        DatabaseTask waiter({.name = "waiter", .shared = &pool}, notePid);
+        DatabaseTask stopped({.name = "stopped", .shared = &pool}, notePid);
+        holder.start();
+        entered.get_future().wait();
+        waiter.start();
+        stopped.hold();
+        const auto refused = stopped.step();
+        const int pidMeanwhile = waiterPid;
+        release.set_value();
+        QCOMPARE(refused.error().code, ErrorCode::Draining);
+        QCOMPARE(pidMeanwhile, 0);
+        QTRY_COMPARE(waiterPid.load(), holderPid.load());
     }
 
     void aTaskWithMoreWorkRunsAgainBeforeItsPeriod()

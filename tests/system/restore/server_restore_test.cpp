@@ -1,7 +1,7 @@
 // Real restores and failovers of a PostgreSQL server, while the providers keep what they were sent.
+#include "tests/support/server_copy.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
-#include "tests/system/restore/server_copy.h"
 
 #include <QTest>
 

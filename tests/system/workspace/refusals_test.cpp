@@ -20,8 +20,9 @@ private Q_SLOTS:
     void aMistypedWorkspaceIsNotMade_data()
     {
         QTest::addColumn<QByteArray>("line");
-        for (const char* const line : {"admin account open --currency TRY", "verify", "migrate", "workspace status",
-                                       "workspace stop", "workspace backup /tmp/tekil-never-written.dump"})
+        for (const char* const line :
+             {"admin account open --currency TRY", "verify", "migrate", "workspace status", "workspace stop",
+              "workspace upgrade", "workspace backup /tmp/tekil-never-written.dump"})
             QTest::newRow(line) << QByteArray(line);
     }
     void aMistypedWorkspaceIsNotMade()
@@ -39,11 +40,28 @@ private Q_SLOTS:
         QVERIFY(!fs::exists(mistyped));
     }
 
+    // The upgrade itself needs two versions of PostgreSQL: see tests/postgres_upgrade.
+    void anUpgradeNeedsAnUnusedWorkspaceAndANewerPostgres()
+    {
+        Place place;
+        const fs::path workspace = place.root / "ws";
+        const Texts upgrade{"workspace", "upgrade", "--workspace", workspace.string()};
+        const auto engine = place.start(workspace);
+        std::string errors;
+        QCOMPARE(place.tekild(upgrade, &errors).exitCode, 1);
+        QVERIFY(isOneLine(errors) && has(errors, "stop that program first"));
+        QCOMPARE(asOwner(engine->dsn(), "select 1"), "1");
+        QCOMPARE(engine->terminate(), 0);
+        QVERIFY(has(place.tekild(upgrade).output, "no newer one is installed"));
+        QCOMPARE(place.tekild(upgrade, &errors, {.environment = {"TEKIL_PG_BIN=/nowhere"}}).exitCode, 1);
+        QVERIFY(isOneLine(errors) && has(errors, "cannot run pg_ctl in /nowhere"));
+    }
+
     void whatNeedsAWorkspaceIsUsageElsewhere_data()
     {
         QTest::addColumn<QByteArray>("line");
-        for (const char* const line :
-             {"run --demo", "workspace status", "workspace stop", "workspace backup f", "workspace restore f"})
+        for (const char* const line : {"run --demo", "workspace status", "workspace stop", "workspace upgrade",
+                                       "workspace backup f", "workspace restore f"})
             QTest::newRow(line) << QByteArray(line);
     }
     void whatNeedsAWorkspaceIsUsageElsewhere()

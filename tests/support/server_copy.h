@@ -1,4 +1,4 @@
-// A second PostgreSQL server, made from a running one in each of the ways that administrators restore.
+// A second PostgreSQL server, made from a running one in each of the ways that administrators restore or replicate.
 #pragma once
 
 #include "tests/support/cluster.h"
@@ -13,6 +13,8 @@ public:
     enum class Method {
         NewTimeline, // as after point-in-time recovery or a promotion
         Snapshot,    // looks like a crash
+        Standby,     // read-only until it is promoted
+        Empty,       // a new cluster; nothing is copied
         Dump,        // pg_dumpall into a new cluster
     };
 

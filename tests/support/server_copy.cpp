@@ -1,4 +1,4 @@
-#include "tests/system/restore/server_copy.h"
+#include "tests/support/server_copy.h"
 
 #include "core/db/connection.h"
 #include "tests/support/paths.h"
@@ -33,22 +33,25 @@ ServerCopy::ServerCopy(const std::string& source, std::string database, Method m
     const std::string data = host() + "/data";
     if (geteuid() == 0)
         run({"/bin/chown", "postgres", host()}, {});
-    if (method == Method::Dump)
+    if (method == Method::Dump || method == Method::Empty)
         run({tool("initdb"), "-N", "-D", data, "-U", "postgres", "-A", "trust", "--locale=C.UTF-8"});
     else
         run({tool("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N"});
     if (method == Method::NewTimeline)
         run({"/usr/bin/touch", data + "/recovery.signal"});
+    if (method == Method::Standby)
+        run({"/usr/bin/touch", data + "/standby.signal"});
     m_server = std::make_unique<Process>(std::vector<std::string>{tool("postgres"), "-D", data, "-k", host(),
                                                                   "--listen_addresses=", "--restore_command=false"},
                                          kAsPostgres);
-    const std::string writable = "host=" + host() + " user=postgres dbname=postgres target_session_attrs=read-write";
-    if (!QTest::qWaitFor([&] { return db::Connection::open(writable).ok(); }, 60'000))
+    const std::string superuser = "host=" + host() + " user=postgres dbname=postgres"
+                                  + (method == Method::Standby ? "" : " target_session_attrs=read-write");
+    if (!QTest::qWaitFor([&] { return db::Connection::open(superuser).ok(); }, 60'000))
         qFatal("the copy does not start");
     if (method == Method::Dump) {
         run({tool("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
              host() + "/dump"});
-        run({tool("psql"), "-Xq", "-d", writable + " options=--synchronous_commit=off", "-f", host() + "/dump"});
+        run({tool("psql"), "-Xq", "-d", superuser + " options=--synchronous_commit=off", "-f", host() + "/dump"});
     }
 }
 

@@ -1,0 +1,113 @@
+// tekild server init and the preflight, on a new PostgreSQL server.
+#include "core/base/json.h"
+#include "core/db/connection.h"
+#include "tests/support/server_copy.h"
+#include "tests/support/test_main.h"
+#include "tests/system/server/command.h"
+
+#include <QTest>
+
+#include <fstream>
+
+using namespace tekil;
+using namespace tekil::test;
+
+class InitTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<ServerCopy> m_server;
+    const std::string m_roles = "select count(*) from pg_roles where rolname like 'tekil%'";
+
+    std::string dsn(const std::string& user, const std::string& database = "tekil") const
+    {
+        return "host=" + m_server->host() + " dbname=" + database + " user=" + user;
+    }
+    Command initAs(const std::string& user, std::vector<std::string> options = {}) const
+    {
+        options.insert(options.begin(), {"server", "init", "--json"});
+        return tekild(dsn(user, "postgres"), options);
+    }
+    void requirePasswords() const
+    {
+        std::ofstream(m_server->host() + "/data/pg_hba.conf") << "local all postgres,boss trust\n"
+                                                                 "local all all scram-sha-256\n";
+        m_server->sql("select pg_reload_conf()");
+        QTRY_VERIFY(!db::Connection::open(dsn("tekil_owner")).ok());
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_server = std::make_unique<ServerCopy>("", "postgres", ServerCopy::Method::Empty);
+        m_server->sql("create role boss login createrole createdb");
+    }
+    void cleanup() { m_server.reset(); }
+
+    void anAdministratorSetsTheServerUpAndMayRepeatIt()
+    {
+        const Command first = initAs("boss");
+        QVERIFY2(first.exitCode == 0, first.errors.c_str());
+        QCOMPARE(
+            tekild(dsn("tekil_owner"), {"admin", "operator", "add", "--login", "ann", "--role", "finance"}).exitCode,
+            0);
+        QCOMPARE(tekild(dsn("tekil_owner"), {"verify"}).exitCode, 0);
+        const Command second = initAs("boss");
+        QCOMPARE(second.exitCode, 0);
+        QVERIFY2(second.output.find("\"passwords\":{}") != std::string::npos, second.output.c_str());
+
+        requirePasswords();
+        const JsonValue printed = parseJson(first.output).value();
+        for (const char* login : {"tekil_owner", "tekil_engine"})
+            QVERIFY(
+                db::Connection::open(dsn(login) + " password=" + printed.find("passwords")->find(login)->text).ok());
+    }
+
+    void theDatabaseAndThePasswordsCanBeChosen()
+    {
+        const std::string file = m_server->host() + "/password";
+        std::ofstream(file) << "short\n";
+        QVERIFY(initAs("boss", {"--engine-password-file", file}).errors.find("at least 12") != std::string::npos);
+        QCOMPARE(m_server->sql(m_roles), "0");
+
+        std::ofstream(file) << "a-long-enough-password\n";
+        const Command done = initAs("boss", {"--engine-password-file", file, "--database", "Ödeme; x"});
+        QVERIFY2(done.exitCode == 0, done.errors.c_str());
+        QVERIFY(done.output.find("tekil_engine") == std::string::npos);
+        requirePasswords();
+        QVERIFY(db::Connection::open(dsn("tekil_engine", "'Ödeme; x'") + " password=a-long-enough-password").ok());
+    }
+
+    void anUnfitServerIsRefusedBeforeAnyChange()
+    {
+        m_server->sql("create role clerk login createdb");
+        QVERIFY(initAs("clerk").failsWith("needs CREATEROLE and CREATEDB"));
+        m_server->sql("create database legacy owner boss template template0 encoding 'LATIN5' locale 'C'");
+        QVERIFY(initAs("boss", {"--database", "legacy"}).failsWith("LATIN5, not UTF8"));
+        QVERIFY(tekild(dsn("boss", "legacy"), {"migrate"}).failsWith("LATIN5, not UTF8"));
+        m_server->sql("create database tekil owner boss");
+        QVERIFY(initAs("boss").failsWith("belongs to boss"));
+        QVERIFY(tekild(dsn("boss"), {"migrate"}).failsWith("run tekild server init"));
+        QCOMPARE(db::Connection::open(dsn("boss"))->exec("select from pg_namespace where nspname = 'tekil'")->count(),
+                 0);
+
+        m_server->sql("alter system set full_page_writes = off");
+        m_server->sql("select pg_reload_conf()");
+        QTRY_COMPARE(m_server->sql("show full_page_writes"), "off");
+        QVERIFY(initAs("boss", {"--database", "other"}).failsWith("set full_page_writes = on"));
+        QCOMPARE(m_server->sql(m_roles), "0");
+    }
+
+    void aWrongLoginOrAReadOnlyDatabaseIsNamed()
+    {
+        QCOMPARE(initAs("postgres").exitCode, 0);
+        QVERIFY(tekild(dsn("boss"), {"run"}).failsWith("connect as tekil_engine"));
+        QVERIFY(tekild(dsn("tekil_engine"), {"migrate"}).failsWith("connect as tekil_owner"));
+        m_server->sql("alter database tekil set default_transaction_read_only = on");
+        QVERIFY(tekild(dsn("tekil_engine"), {"run"}).failsWith("read-only: turn"));
+        QVERIFY(
+            tekild(dsn("tekil_owner"), {"admin", "account", "open", "--currency", "TRY"}).failsWith("read-only: turn"));
+        QCOMPARE(tekild(dsn("tekil_owner"), {"admin", "merchant", "list"}).exitCode, 0);
+    }
+};
+TEKIL_TEST(InitTest)
+#include "init_test.moc"
