@@ -3,6 +3,7 @@
 #include "core/http/problem.h"
 #include "core/payments/request.h"
 #include "openapi_json.h"
+#include "tekil_version.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -140,4 +141,3 @@ void OpenApiTest::itKnowsTheLongestTexts()
 
 TEKIL_TEST(OpenApiTest)
 #include "openapi_test.moc"
-#include "tekil_version.h"
