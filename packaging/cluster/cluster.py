@@ -88,6 +88,7 @@ class Cluster:
                    "LOG_BASE": f"{folder}/log", "MNESIA_BASE": f"{folder}/data", "PID_FILE": f"{folder}/erlang.pid",
                    "SERVER_ADDITIONAL_ERL_ARGS": "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"}
         environment = {f"RABBITMQ_{name}": value for name, value in options.items()} | {"ERL_EPMD_PORT": port}
+        environment["RUNNING_UNDER_SYSTEMD"] = "true"  # The script then becomes the server, instead of its parent.
         self.start_tier(Service(folder, [self.programs["rabbitmq-server"]], environment=environment))
 
     def start_postgres(self) -> None:
