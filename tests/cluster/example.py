@@ -1,0 +1,96 @@
+"""The running cluster example, and the faults that the test causes in it."""
+import base64
+import contextlib
+import json
+import os
+import signal
+import subprocess
+from pathlib import Path
+
+from web import request, wait_for
+
+COMMAND = Path(__file__).resolve().parents[2] / "packaging/cluster/run"
+
+
+def basic(login, password):
+    return {"Authorization": "Basic " + base64.b64encode(f"{login}:{password}".encode()).decode()}
+
+
+def children_of(pid):
+    return [int(child) for child in subprocess.run(["pgrep", "-P", str(pid)], capture_output=True).stdout.split()]
+
+
+class Example:
+    def __enter__(self):
+        self.process = subprocess.Popen([COMMAND, "--json", "--keep"], stdout=subprocess.PIPE, start_new_session=True)
+        try:
+            self.facts = json.loads(self.process.stdout.readline() or "null")
+            assert self.facts, "the example did not start"
+        except BaseException:
+            self.__exit__()
+            raise
+        self.folder = Path(self.facts["folder"])
+        return self
+
+    def __exit__(self, *_):
+        self.process.send_signal(signal.SIGINT)
+        self.process.wait()
+
+    def nodes(self, role):
+        """The nodes that Patroni reports as primary, synchronous or replica."""
+        return [name for name, node in self.facts["nodes"].items()
+                if request("GET", f"{node['patroni']}/{role}")[0] == 200]
+
+    def primary(self):
+        return wait_for("a primary", lambda: self.nodes("primary"))[0]
+
+    def is_whole(self):
+        return (len(self.nodes("replica")) == 2 and len(self.nodes("synchronous")) == 1
+                and all(request("GET", f"{engine}/readyz")[0] == 200 for engine in self.facts["engines"].values()))
+
+    def sql(self, text):
+        """Runs on the primary, as the superuser."""
+        address = self.facts["nodes"][self.primary()]["postgres"]
+        dsn = f"postgresql://postgres@{address}/tekil?passfile={self.folder}/pgpass"
+        return subprocess.run([f"{self.facts['postgresPrograms']}/psql", "-XAtq", "-d", dsn, "-c", text],
+                              stdout=subprocess.PIPE, text=True, check=True, timeout=60).stdout.splitlines()
+
+    def pid_of(self, name):
+        return int((self.folder / f"{name}.pid").read_text())
+
+    def kill_machine(self, node):
+        """SIGKILL for the node's Patroni, its etcd member and every PostgreSQL process."""
+        postmaster = int((self.folder / node / "data/postmaster.pid").read_text().split()[0])
+        for pid in (self.pid_of(node), self.pid_of(node.replace("node", "etcd")), postmaster, *children_of(postmaster)):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
+
+    def kill_engine(self, engine):
+        os.kill(self.pid_of(engine), signal.SIGKILL)
+
+    def switch_over(self):
+        leader = self.primary()
+        candidate = wait_for("a synchronous standby", lambda: self.nodes("synchronous"))[0]
+        subprocess.run(["patronictl", "-c", self.folder / leader / "patroni.yml", "switchover", "--force",
+                        "--candidate", candidate], stdout=subprocess.DEVNULL, check=True, timeout=180)
+
+    def restart_ended(self):
+        self.process.send_signal(signal.SIGUSR1)
+        wait_for("every node and engine", self.is_whole)
+
+    def take_messages(self):
+        status, body = request("POST", f"{self.facts['rabbitmq']}/api/queues/tekil/subscriber.events/get",
+                               {"count": 1000, "ackmode": "ack_requeue_false", "encoding": "auto"},
+                               basic("subscriber", self.facts["subscriberPassword"]))
+        assert status == 200, (status, body)
+        return [json.loads(message["payload"]) for message in json.loads(body)]
+
+    def remaining_processes(self):
+        """Those that work in the example's folder."""
+        found = []
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                command = (process / "cmdline").read_bytes()
+                if bytes(self.folder) in command or (process / "cwd").readlink().is_relative_to(self.folder):
+                    found.append(command)
+        return found
