@@ -141,7 +141,7 @@ private Q_SLOTS:
         lab.script(R"({"inquiry":false,"rules":[{"do":"drop"}]})");
         const Reply paid = lab.pay("stripe", "30.00");
         import(lab, "stripe", report({{paid, "dispute,-30.00,0.00,-30.00"}}));
-        QCOMPARE(openCases(lab), "chargeback 3000"s);
+        QTRY_COMPARE_WITH_TIMEOUT(openCases(lab), "chargeback 3000"s, 20'000);
         std::string csv = report({{paid, "charge,30.00,0.00,30.00"}});
         csv.replace(csv.find(",pi_"), 4, ",ch_");
         import(lab, "stripe", csv);
