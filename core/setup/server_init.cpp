@@ -5,11 +5,14 @@
 #include "core/people/operators.h"
 #include "sql_queries.h"
 
+#include <thread>
+
 namespace tekil::setup {
 
 namespace {
 
 constexpr std::size_t kLongestName = 63; // PostgreSQL cuts a longer one short
+constexpr int kReplicationTries = 5;
 
 enum Column : std::uint8_t { Login, MayCreate, HasOwner, HasEngine, DatabaseOwner, Encoding };
 
@@ -106,6 +109,11 @@ Result<void> initServer(const ServerInit& init, ServerInitReport& report)
     settings.database = init.database;
     settings.extra = {{"role", "tekil_owner"}};
     auto owner = db::Connection::open(init.adminDsn, settings);
+    // Of several hosts, libpq stops at a standby that does not have the new database yet.
+    for (int tries = 0; !owner && report.createdDatabase && tries < kReplicationTries; ++tries) {
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        owner = db::Connection::open(init.adminDsn, settings);
+    }
     if (!owner)
         return Error{owner.error().code, owner.error().detail + "; let this login connect to " + init.database
                                              + " and repeat, or run tekild migrate as tekil_owner"};
