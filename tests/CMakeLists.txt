@@ -5,7 +5,7 @@ add_compile_options(-O0)
 # Qt also defines the absolute source and build folders, for QFINDTESTDATA. No test uses it, and ccache would miss.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 tekil_precompile(pch_test HEADERS QTest QJsonArray QJsonDocument QJsonObject LIBRARIES tekil_base Qt6::Test)
-add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp support/paths.cpp support/sql_pool.cpp)
+add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp support/paths.cpp support/sql_pool.cpp support/server_copy.cpp)
 set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
   TEKIL_SOURCE_DIR="${CMAKE_SOURCE_DIR}" TEKIL_BUILD_DIR="${CMAKE_BINARY_DIR}")
 target_link_libraries(tekil_test_support PUBLIC tekil_process Qt6::Core Qt6::Test PRIVATE PostgreSQL::PostgreSQL)
@@ -23,9 +23,6 @@ endforeach()
 add_library(tekil_test_lab STATIC EXCLUDE_FROM_ALL support/engine_lab.cpp support/ledger_oracle.cpp support/site.cpp)
 target_sources(tekil_test_lab PRIVATE support/lab_traffic.cpp)
 target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVATE PostgreSQL::PostgreSQL)
-
-add_library(tekil_test_server STATIC EXCLUDE_FROM_ALL support/server_copy.cpp)
-target_link_libraries(tekil_test_server PUBLIC tekil_test_support tekil_db)
 
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
 if(TEKIL_UI)
@@ -99,8 +96,8 @@ tekil_tests(system payments tekil_test_lab OpenSSL::SSL)
 tekil_tests(system messages tekil_test_lab tekil_db)
 tekil_tests(system providers tekil_test_lab tekil_providers)
 tekil_tests(system refunds tekil_test_lab)
-tekil_tests(system restore tekil_test_lab tekil_test_server)
-tekil_tests(system server tekil_test_lab tekil_test_server)
+tekil_tests(system restore tekil_test_lab tekil_db)
+tekil_tests(system server tekil_test_lab tekil_db)
 tekil_tests(system people tekil_test_lab tekil_db)
 tekil_tests(system workspace tekil_test_lab)
 tekil_tests(system amqp tekil_test_lab tekil_messages PkgConfig::RABBITMQ)
@@ -137,7 +134,7 @@ if(TEKIL_UI)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
   tekil_tests(ui setup tekil_test_ui)
   tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # this and the next have a real engine
-  tekil_tests(ui engine tekil_test_ui tekil_console_engine tekil_test_server)
+  tekil_tests(ui engine tekil_test_ui tekil_console_engine)
   add_dependencies(test_ui_engine tekild)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 800)

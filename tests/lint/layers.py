@@ -6,9 +6,9 @@ from tree import ROOT, code_of, exists, files, finish, line_of, read
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"\n]+)"|<([^>\n]+)>)', re.M)
 QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|PrintSupport|Sql|Svg|Test|Widgets|Xml)(/Qt\w+)?")
 MAX_BEAST_FILES = 6
-# Headers made from sql/ and resources/, and who may see them.
+# Generated headers, and who may see them; None is everybody.
 GENERATED = {"sql_queries.h": "core", "sql_schema.h": "core", "sql_bench.h": "core", "sql_console.h": "ui", "openapi_json.h": "core",
-             "settlement_profiles.h": "core", "schema27_profiles.h": "core"}
+             "settlement_profiles.h": "core", "schema27_profiles.h": "core", "tekil_version.h": None}
 # core/ is free of Qt, except where it may serve behind a reader.
 QT_IN_CORE = ("core/reconciliation",)
 
@@ -50,6 +50,8 @@ def folder_of(path: str) -> str:
 
 def allowed(path: str, included: str, arrows: dict) -> bool:
     top, folder, target = path.split("/")[0], folder_of(path), folder_of(included)
+    if included in GENERATED and GENERATED[included] is None:
+        return True
     if included in GENERATED:
         return GENERATED[included] == top and folder not in ("core/base", "core/http") or top == "tests"
     if top in ("core", "ui"):
@@ -58,7 +60,7 @@ def allowed(path: str, included: str, arrows: dict) -> bool:
         return target == folder or target.startswith(("core/", "ui/"))
     if target in ("tests/support", folder):
         return True
-    if path.startswith("tests/ui/first_run/") and target == "app/console":
+    if path.startswith(("tests/ui/first_run/", "tests/ui/engine/")) and target == "app/console":
         return True
     if folder == "tests/support":
         return target in ("core/base", "core/process") or path.startswith("tests/support/ui_") and target.startswith("ui/") \

@@ -1,6 +1,5 @@
 #include "tests/support/server_copy.h"
 
-#include "core/db/connection.h"
 #include "tests/support/paths.h"
 
 #include <QTest>
@@ -26,6 +25,11 @@ void run(const std::vector<std::string>& command, const ProcessOptions& options 
         qFatal("%s failed", command.front().c_str());
 }
 
+Ended query(const std::string& dsn, const std::string& text)
+{
+    return runToEnd({tool("psql"), "-XAtq", "-d", dsn, "-c", text});
+}
+
 } // namespace
 
 ServerCopy::ServerCopy(const std::string& source, std::string database, Method method) : m_database(std::move(database))
@@ -46,7 +50,7 @@ ServerCopy::ServerCopy(const std::string& source, std::string database, Method m
                                          kAsPostgres);
     const std::string superuser = "host=" + host() + " user=postgres dbname=postgres"
                                   + (method == Method::Standby ? "" : " target_session_attrs=read-write");
-    if (!QTest::qWaitFor([&] { return db::Connection::open(superuser).ok(); }, 60'000))
+    if (!QTest::qWaitFor([&] { return query(superuser, "select").exitCode == 0; }, 60'000))
         qFatal("the copy does not start");
     if (method == Method::Dump) {
         run({tool("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
@@ -62,11 +66,10 @@ std::string ServerCopy::dsn(const std::string& user) const
 
 std::string ServerCopy::sql(const std::string& text, const std::string& user) const
 {
-    auto connection = db::Connection::open(dsn(user));
-    const auto rows = connection ? connection->exec(text) : Result<db::Rows>(connection.error());
-    if (!rows)
-        qFatal("%s: %s", text.c_str(), rows.error().detail.c_str());
-    return std::string(rows->count() > 0 ? rows->optionalText(0, 0).value_or("") : "");
+    const Ended ended = query(dsn(user), text);
+    if (ended.exitCode != 0)
+        qFatal("failed: %s", text.c_str());
+    return ended.output.substr(0, ended.output.find('\n'));
 }
 
 Ended ServerCopy::tekild(std::vector<std::string> arguments) const
