@@ -3,7 +3,8 @@ set(CMAKE_INSTALL_DOCDIR "share/doc/tekil-server" CACHE PATH "Documentation")
 include(GNUInstallDirs)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME server)
-set(tekil_data "${CMAKE_INSTALL_DATADIR}/tekil")
+# Not share/tekil: under the prefix ~/.local, that is the default workspace.
+set(tekil_data "${CMAKE_INSTALL_DATADIR}/tekil-server")
 install(TARGETS tekild tekil-bank)
 install(FILES packaging/man/tekild.1 packaging/man/tekil-bank.1 DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
 install(FILES packaging/systemd/sysusers.conf DESTINATION lib/sysusers.d RENAME tekil.conf)

@@ -71,14 +71,17 @@ class Packages(unittest.TestCase):
 
     def test_the_server_ships_its_data_files_and_documents(self):
         cluster = {f"cluster/{name}" for name in files(ROOT / "packaging/cluster")}
-        self.assertEqual(files(SERVER / "usr/share/tekil"), {"roles.sql", "openapi.json", "tekil.rules.yml"} | cluster)
+        self.assertEqual(files(SERVER / "usr/share/tekil-server"),
+                         {"roles.sql", "openapi.json", "tekil.rules.yml"} | cluster)
+        for package in SERVER, CONSOLE:
+            self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))
 
     def test_the_deployment_page_has_working_links_and_a_runbook_for_every_alarm(self):
         page = (DOCS / "docs/deployment.md").read_text()
         links = set(re.findall(r"\]\(([^)#]+)", page))
         self.assertEqual({link for link in links if not (DOCS / "docs" / link).exists()}, set())
-        rules = (SERVER / "usr/share/tekil/tekil.rules.yml").read_text()
+        rules = (SERVER / "usr/share/tekil-server/tekil.rules.yml").read_text()
         alarms = set(re.findall(r'alarm="(\w+)"', rules) + re.findall(r"alert: (\w+)\n(?!.*alarm=)", rules))
         self.assertGreater(len(alarms), 20)
         rows = "".join(re.findall(r"^\| [^|]+", page.partition("## Runbook")[2], re.M))
