@@ -1,6 +1,8 @@
 # What cmake --install copies. The components server and console become the packages tekil-server and tekil.
-set(CMAKE_INSTALL_DOCDIR "share/doc/tekil-server" CACHE PATH "Documentation")
 include(GNUInstallDirs)
+if("$CACHE{CMAKE_INSTALL_DOCDIR}" STREQUAL "")
+  set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/tekil-server")
+endif()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME server)
 # Not share/tekil: under the prefix ~/.local, that is the default workspace.
