@@ -38,7 +38,7 @@ def signed_in_console(example):
 
 
 def reads_from_primary(example):
-    """Whether the console has just read Tekil's data on the primary."""
+    """Whether the console has just finished a read on the primary. Only its commit stays visible."""
     return example.sql("""select pid from pg_stat_activity
-                           where application_name like 'tekil console%' and query like '%console.%'
+                           where application_name like 'tekil console%' and query = 'commit'
                              and query_start > now() - interval '2 seconds'""")
