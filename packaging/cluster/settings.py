@@ -1,4 +1,4 @@
-"""The values for the placeholders in the configuration files: programs, free loopback ports and new passwords."""
+"""The values of the variables in the configuration files: programs, free loopback ports and new passwords."""
 import os
 import random
 import secrets
