@@ -139,7 +139,7 @@ class Cluster:
         """libpq gives up at a standby that lacks the database or the login, instead of trying the next host."""
         psql = [f"{self.values['postgres_programs']}/psql", "-XAtw", "-d", self.dsn("tekil_owner", nodes=[node]),
                 "-c", "select name from tekil.merchant"]
-        return subprocess.run(psql, capture_output=True, env={}).stdout.strip() == b"shop"
+        return subprocess.run(psql, capture_output=True, env={"LANG": "C.UTF-8"}).stdout.strip() == b"shop"
 
     def start_engines(self) -> None:
         self.tekild("audit", "key", "--make", f"{self.folder}/audit.key")
