@@ -12,13 +12,15 @@ function(tekil_embed_sql target kind)
     list(APPEND made "${folder}/sql_${kind}.cpp")
     target_sources(${target} PRIVATE "${folder}/sql_${kind}.cpp")
   endif()
+  # A deleted file is newer than nothing, so the list itself is a dependency.
+  file(CONFIGURE OUTPUT "${folder}/sql_files.txt" CONTENT "${files}")
   # Files are by-products, written only where they change, so that Ninja goes on with nothing else.
   add_custom_command(
     OUTPUT "${stamp}"
     BYPRODUCTS ${made}
     COMMAND Python3::Interpreter "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py" "${CMAKE_SOURCE_DIR}/sql" ${kind} "${folder}"
     COMMAND ${CMAKE_COMMAND} -E touch "${stamp}"
-    DEPENDS ${files} "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py"
+    DEPENDS ${files} "${folder}/sql_files.txt" "${CMAKE_SOURCE_DIR}/cmake/embed_sql.py"
     COMMENT "Embedding sql/ (${kind})"
     VERBATIM)
   add_custom_target(${target}_sql_${kind} DEPENDS "${stamp}")
