@@ -389,7 +389,10 @@ void Pipeline::tick()
     for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
         lane->setRest(rest);
     renewLeases();
-    const auto failed = [](const Error& error) { spdlog::warn("maintenance failed: {}", error.detail); };
+    const auto failed = [](const Error& error) {
+        if (error.code != ErrorCode::DatabaseUnavailable) // the lane and the heartbeat log that once
+            spdlog::warn("maintenance failed: {}", error.detail);
+    };
     bool taken = m_chores.push(
         jobs::Chore{[this](db::Connection& connection) { return flushEvents(connection); }, failed});
     if (++m_ticks % kProviderTicks == 0)
