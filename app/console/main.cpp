@@ -2,12 +2,12 @@
 #include "app/console/desktop_notification.h"
 #include "app/console/display.h"
 #include "app/console/engine/console_engine.h"
+#include "tekil_version.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
 #include "ui/shell/main_window.h"
-#include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
 #include <QApplication>
