@@ -57,7 +57,8 @@ Result<std::string> firstSetup(db::Connection& owner, const std::string& changes
 Result<LocalState> localState(db::Connection& owner)
 {
     const auto rows = owner.run(sql::setup::localState, {}, db::Mode::Reads);
-    return rows ? Result<LocalState>(LocalState{rows->boolean(0, 0), rows->boolean(0, 1)}) : rows.error();
+    return rows ? Result<LocalState>(LocalState{rows->boolean(0, 0), rows->boolean(0, 1), rows->boolean(0, 2)})
+                : rows.error();
 }
 
 Result<void> pointSimulatedProviders(db::Connection& owner, const std::string& url)

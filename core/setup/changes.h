@@ -26,7 +26,7 @@ Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_v
 Result<std::string> firstSetup(db::Connection& owner, const std::string& changes, bool onlyCheck, std::string_view by);
 
 struct LocalState {
-    bool hasNoOperator = false, usesSimulatedBank = false;
+    bool hasNoOperator = false, usesSimulatedBank = false, usesRabbitMq = false;
 };
 Result<LocalState> localState(db::Connection& owner);
 Result<void> pointSimulatedProviders(db::Connection& owner, const std::string& url);

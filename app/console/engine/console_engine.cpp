@@ -2,6 +2,7 @@
 #include "app/console/engine/console_engine.h"
 
 #include "app/console/engine/workspace_settings.h"
+#include "core/engine/roles.h"
 #include "core/recovery/left_behind.h"
 #include "core/setup/changes.h"
 #include "core/workspace/secrets_key.h"
@@ -25,6 +26,7 @@ namespace {
 constexpr auto kDrainTime = 8s;
 constexpr int kNiceness = 5; // the window comes first
 constexpr std::size_t kSamples = 60;
+constexpr int kSecondsToTakeOver = 5; // a program that restarts gets its ports back
 
 // From here on the log is the workspace's own; what cannot be written there stays on stderr.
 void logInto(const std::filesystem::path& directory)
@@ -174,6 +176,7 @@ bool ConsoleEngine::followSetup(bool runsBank)
         return false;
     }
     set([&](ui::EngineStatus& now) { now.needsSetup = state->hasNoOperator && !m_demo; });
+    m_usesRabbitMq = state->usesRabbitMq;
     if (!runsBank || !state->usesSimulatedBank || m_bank)
         return true;
     auto started = SimulatedBank::start(*owner, m_workspace->directory());
@@ -293,6 +296,13 @@ bool ConsoleEngine::startEngine()
                                                      : m_listen.admin;
     }
     options.niceness = kNiceness;
+    if (m_usesRabbitMq) {
+        // This engine has only the PostgreSQL broker, so its relay would drop what RabbitMQ's subscribers expect.
+        spdlog::warn("this workspace last used RabbitMQ: messages wait in the outbox until tekild runs a relay");
+        options.roles = engine::roleNames();
+        std::erase(options.roles, "relay");
+        std::erase(options.roles, "worker");
+    }
     auto audit = audit::filesIn(m_workspace->directory());
     if (!audit) {
         fail(audit.error());
@@ -348,8 +358,12 @@ void ConsoleEngine::bringUp()
 
 void ConsoleEngine::takeOverIfAlone()
 {
-    if (m_draining || status().phase != ui::EngineStatus::Phase::Joined || !m_engineLock->takeIfFree())
+    if (m_draining || status().phase != ui::EngineStatus::Phase::Joined)
         return;
+    m_secondsAlone = m_engineLock->takeIfFree() ? m_secondsAlone + 1 : 0;
+    if (m_secondsAlone <= kSecondsToTakeOver)
+        return;
+    m_secondsAlone = 0;
     spdlog::info("the other program's engine has ended; starting this console's own");
     set([](ui::EngineStatus& now) { now.phase = ui::EngineStatus::Phase::Starting; });
     runOnThread([this] { runEngine(); });

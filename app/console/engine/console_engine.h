@@ -69,6 +69,8 @@ private:
     std::unique_ptr<sandbox::Demo> m_demonstration;
     std::unique_ptr<SimulatedBank> m_bank;
     std::thread m_thread;
+    bool m_usesRabbitMq = false; // of the thread
+    int m_secondsAlone = 0; // while Joined
     bool m_draining = false;
     QTimer m_second;
     std::deque<std::uint64_t> m_requests; // answered so far, a sample a second

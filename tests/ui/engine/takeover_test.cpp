@@ -1,5 +1,6 @@
 // Which program runs the engine of a shared workspace, and which of several servers a console takes.
 #include "app/console/engine/console_engine.h"
+#include "core/base/json.h"
 #include "tests/support/server_copy.h"
 #include "tests/support/test_main.h"
 #include "ui/db/connection.h"
@@ -24,7 +25,11 @@ private Q_SLOTS:
         const std::string workspace = directory.filePath(u"ws"_s).toStdString(), anyPort = "127.0.0.1:0";
         Process daemon({buildDirectory() + "/bin/tekild", "run", "--workspace", workspace, "--listen", anyPort,
                         "--admin-listen", anyPort});
-        QVERIFY(daemon.readLine(std::chrono::seconds(120)));
+        const auto ready = daemon.readLine(std::chrono::seconds(120));
+        QVERIFY(ready);
+        const std::string dsn = parseJson(*ready)->find("dsn")->text + " user=tekil_owner";
+        const auto sql = [&](const std::string& text) { return runToEnd({"psql", dsn, "-XAtqc", text}).output; };
+        QTRY_COMPARE_WITH_TIMEOUT(sql("update tekil.engine_instance set broker = 'amqp' returning 1"), "1\n", kWait);
         console::ConsoleEngine one(workspace, false, {anyPort, anyPort}), other(workspace, false, {anyPort, anyPort});
         for (console::ConsoleEngine* console : {&one, &other}) {
             console->start();
@@ -37,6 +42,9 @@ private Q_SLOTS:
         console::ConsoleEngine &first = oneRuns ? one : other, &second = oneRuns ? other : one;
         QVERIFY(!first.status().httpUrl.isEmpty());
         QCOMPARE(second.status().phase, Phase::Joined);
+        // RabbitMQ's messages must stay in the outbox.
+        QTRY_COMPARE_WITH_TIMEOUT(
+            sql("select roles && '{relay,worker}' from tekil.engine_instance where program = 'tekil'"), "f\n", kWait);
 
         first.drain();
         QTRY_COMPARE_WITH_TIMEOUT(second.status().phase, Phase::Running, kWait);
