@@ -4,18 +4,22 @@
 #include "core/audit/store.h"
 #include "core/base/json.h"
 #include "core/people/operators.h"
+#include "core/recovery/left_behind.h"
 
 namespace tekil::daemon {
 
 namespace {
 
-// From PostgreSQL 16 on, the operators' groups must have been granted by the role that will revoke them.
-Result<void> repairOperators(const std::string& superuserDsn)
+// The new cluster has another identity, as after a restore. And from PostgreSQL 16 on, the operators' groups must have
+// been granted by the role that will revoke them.
+Result<void> prepareCluster(const std::string& superuserDsn)
 {
     auto connection = db::Connection::open(superuserDsn,
                                            {.applicationName = "tekild upgrade", .statementTimeoutMs = 0});
     if (!connection)
         return connection.error();
+    if (const auto treated = recovery::treatAfterRestore(*connection); !treated)
+        return treated.error();
     const auto operators = people::rebindOperators(*connection);
     if (!operators)
         return operators.error();
@@ -35,7 +39,7 @@ int workspaceUpgrade(const TargetOptions& options, bool json)
 {
     if (!options.dsn.empty())
         return usage("tekild workspace upgrade is for a local workspace: omit --dsn, or use pg_upgrade for a server");
-    const auto report = workspace::Workspace::upgrade(workspaceDirectory(options), repairOperators);
+    const auto report = workspace::Workspace::upgrade(workspaceDirectory(options), prepareCluster);
     if (!report)
         return fail(report.error());
     JsonWriter out;
@@ -44,7 +48,7 @@ int workspaceUpgrade(const TargetOptions& options, bool json)
     if (report->setAside.empty())
         return tell(json, out.null("setAside").take(), "the workspace uses " + to + ", and no newer one is installed");
     return tell(json, out.member("setAside", report->setAside).take(),
-                "upgraded to " + to + "; the old data is kept, as a separate workspace, in " + report->setAside);
+                "upgraded to " + to + "; the old data is kept in " + report->setAside);
 }
 
 } // namespace tekil::daemon

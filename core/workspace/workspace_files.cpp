@@ -340,7 +340,8 @@ Result<void> checkMarker(const fs::path& directory)
 
 Result<void> recordSchema(const fs::path& directory, int postgresMajor, int schema)
 {
-    if (recordedSchema(directory) == schema)
+    const Result<std::string> text = readAll(directory / kMarkerFile);
+    if (text && numberAfter(*text, "schema") == schema && numberAfter(*text, "postgresMajor") == postgresMajor)
         return {};
     return replaceFile(directory / kMarkerFile, "{\"format\":" + std::to_string(kFormat)
                                                     + ",\"postgresMajor\":" + std::to_string(postgresMajor)
