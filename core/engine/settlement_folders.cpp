@@ -46,21 +46,26 @@ std::string refusal(const Result<reconciliation::ImportReport>& report)
 } // namespace
 
 SettlementFolders::SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness)
-    : DatabaseTask({.name = "folders",
+    : PeriodicTask({.name = "folders",
                     .period = kLook,
                     .niceness = niceness,
-                    .shared = &pool,
-                    .onShutdown = [this] { m_importer.shutDown(); }},
-                   std::bind_front(&SettlementFolders::look, this)),
-      m_importer(dsn, reconciliation::importSettings())
+                    .startsAtOnce = true,
+                    .onHold = [this] { m_importer.shutDown(); },
+                    .interrupt = [this] { m_importer.shutDown(); }},
+                   [this] { return look(); }),
+      m_pool(pool), m_importer(dsn, reconciliation::importSettings())
 {
 }
 
-Result<jobs::NextRun> SettlementFolders::look(db::Connection& connection)
+Result<void> SettlementFolders::look()
 {
-    const auto rows = connection.run(sql::settlement::folders, {}, db::Mode::Reads);
-    if (!rows)
-        return rows.error();
+    Result<db::Rows> rows = db::Rows();
+    const auto list = [&rows](db::Connection& connection) {
+        rows = connection.run(sql::settlement::folders, {}, db::Mode::Reads);
+        return rows ? Result<void>() : rows.error();
+    };
+    if (auto listed = m_pool.use(list, [this] { return isHeld(); }); !listed)
+        return listed;
     for (int row = 0; row < rows->count(); ++row) {
         const auto text = [&](int column) {
             const auto value = rows->optionalText(row, column);
@@ -69,7 +74,7 @@ Result<jobs::NextRun> SettlementFolders::look(db::Connection& connection)
         lookInto({*text(0), *text(1), text(2).value_or(""), text(3), text(4)});
     }
     m_importer.close();
-    return jobs::NextRun();
+    return {};
 }
 
 void SettlementFolders::lookInto(const Source& source)

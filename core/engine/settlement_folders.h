@@ -2,7 +2,8 @@
 // own. Any number of engines may: one at a time looks into a folder.
 #pragma once
 
-#include "core/jobs/database_task.h"
+#include "core/jobs/connection_pool.h"
+#include "core/jobs/periodic_task.h"
 #include "core/reconciliation/watched_folder.h"
 
 #include <map>
@@ -10,7 +11,7 @@
 namespace tekil::engine {
 
 // hold() rolls back a running import; its file stays for the next engine.
-class SettlementFolders : public jobs::DatabaseTask {
+class SettlementFolders : public jobs::PeriodicTask {
 public:
     SettlementFolders(jobs::ConnectionPool& pool, const std::string& dsn, int niceness);
     ~SettlementFolders() override { stop(); }
@@ -21,11 +22,12 @@ private:
         std::optional<std::string> cutOff, zone;
     };
 
-    Result<jobs::NextRun> look(db::Connection& connection);
+    Result<void> look();
     void lookInto(const Source& source);
     reconciliation::WatchedFolder::Outcome take(const Source& source, int fd, const std::string& name);
     void tell(const std::string& folder, const std::string& problem);
 
+    jobs::ConnectionPool& m_pool; // only for the list of folders, because an import may take minutes
     jobs::JobConnection m_importer; // open only while there are files
     std::map<std::string, reconciliation::WatchedFolder> m_folders; // by path
     std::map<std::string, std::string> m_told;                      // the last problem of each

@@ -7,23 +7,22 @@ DatabaseTask::DatabaseTask(const Options& options, DatabaseWork work)
                     .period = options.period,
                     .niceness = options.niceness,
                     .startsAtOnce = true,
-                    .onHold = [this, options] { cancel(options); },
-                    .interrupt = [this, options] { cancel(options); }},
+                    .onHold = [this] { cancel(); },
+                    .interrupt = [this] { cancel(); }},
                    [this, shared = options.shared, work = std::move(work)] {
                        return (shared != nullptr ? *shared : m_own)
                            .use([&](db::Connection& connection) { return reschedule(work(connection)); },
                                 [this] { return isHeld(); });
                    }),
+      m_cancels(options.cancelsAtShutdown),
       m_own(options.dsn, options.settings.value_or(batchSettings(options.name)), 1)
 {
 }
 
-void DatabaseTask::cancel(const Options& options)
+void DatabaseTask::cancel()
 {
-    if (options.cancelsAtShutdown)
+    if (m_cancels)
         m_own.shutDown();
-    if (options.onShutdown)
-        options.onShutdown();
 }
 
 } // namespace tekil::jobs

@@ -19,7 +19,6 @@ public:
         std::optional<db::ConnectionSettings> settings = {}; // of its own connection; batchSettings() by default
         bool cancelsAtShutdown = false; // for statements on its own connection that are too long to wait for
         ConnectionPool* shared = nullptr; // instead of its own connection; it must outlive the task
-        std::function<void()> onShutdown = {}; // abandons other long work; may be called repeatedly
     };
 
     // The first run is at start().
@@ -27,8 +26,9 @@ public:
     ~DatabaseTask() override { stop(); }
 
 private:
-    void cancel(const Options& options);
+    void cancel();
 
+    const bool m_cancels;
     ConnectionPool m_own;
 };
 
