@@ -111,7 +111,9 @@ Result<void> setAccess(db::Connection& owner, const TargetOptions& target, const
 
 int fail(const Error& error)
 {
-    std::fprintf(stderr, "tekild: %s\n", error.detail.c_str());
+    const bool lacksRights = error.sqlState == "42501"
+                             && error.detail.find("permission denied for ") != std::string::npos;
+    std::fprintf(stderr, "tekild: %s%s\n", error.detail.c_str(), lacksRights ? "; connect as tekil_owner" : "");
     return 1;
 }
 

@@ -108,8 +108,6 @@ int migrate(const TargetOptions& options, bool json)
         if (!connection)
             return fail(connection.error());
         auto migrated = db::migrate(*connection, db::embeddedSchema());
-        if (!migrated && migrated.error().code == ErrorCode::PermissionDenied)
-            return fail(Error{ErrorCode::PermissionDenied, migrated.error().detail + "; connect as tekil_owner"});
         if (!migrated)
             return fail(migrated.error());
         report = *std::move(migrated);

@@ -79,6 +79,10 @@ Result<void> checkSchemaIsCurrent(Connection& connection, const Rows& facts)
         return state.error();
     if (*state == SchemaState::Newer)
         return Error{ErrorCode::SchemaMismatch, "the database is newer than this program; start the newer program"};
+    if (*state == SchemaState::Empty)
+        return Error{ErrorCode::SchemaMismatch,
+                     "the database " + std::string(facts.text(0, Name))
+                         + " has no Tekil schema: check dbname; for a new database, run: tekild migrate"};
     if (*state != SchemaState::Current)
         return Error{ErrorCode::SchemaMismatch, "the database is not at this program's schema; run: tekild migrate"};
     return {};

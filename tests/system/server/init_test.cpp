@@ -102,6 +102,9 @@ private Q_SLOTS:
         QCOMPARE(initAs("postgres").exitCode, 0);
         QVERIFY(tekild(dsn("boss"), {"run"}).failsWith("connect as tekil_engine"));
         QVERIFY(tekild(dsn("tekil_engine"), {"migrate"}).failsWith("connect as tekil_owner"));
+        QVERIFY(tekild(dsn("tekil_engine"), {"admin", "account", "open", "--currency", "TRY"})
+                    .failsWith("connect as tekil_owner"));
+        QVERIFY(tekild(dsn("tekil_engine", "postgres"), {"run"}).failsWith("check dbname"));
         m_server->sql("alter database tekil set default_transaction_read_only = on");
         QVERIFY(tekild(dsn("tekil_engine"), {"run"}).failsWith("read-only: turn"));
         QVERIFY(
