@@ -68,7 +68,7 @@ std::optional<std::string> LaneCore::connectionProblem() const
     if (m_connected)
         return std::nullopt;
     const std::lock_guard lock(m_problemMutex);
-    return m_options.name + ": " + m_problem;
+    return m_problem;
 }
 
 void LaneCore::refreshConnection()
