@@ -83,7 +83,7 @@ std::size_t endOfFirstRecord(std::string_view text)
         const std::string_view first = fields.substr(0, comma);
         const bool hasNumber = comma != std::string_view::npos && !first.empty() && readWhole(first);
         const bool followsText = (code == "16" && hasNumber && first.size() == 3) || (code == "49" && hasNumber)
-                                 || (code == "88" && (text[slash - 1] == ',' || text[slash + 1] == ' '));
+                                 || (code == "88" && (text.substr(0, slash).ends_with(',') || text[slash + 1] == ' '));
         if (!hasFreeText || followsText)
             return slash + 1;
     }
