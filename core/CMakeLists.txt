@@ -33,7 +33,7 @@ tekil_room(tekil_actions core/actions tekil_jobs)
 tekil_room(tekil_audit core/audit tekil_workspace)
 tekil_room(tekil_engine core/engine tekil_api tekil_messages tekil_reconciliation tekil_actions tekil_recovery tekil_payments tekil_ledger tekil_people tekil_audit)
 tekil_room(tekil_sandbox core/sandbox tekil_http tekil_ledger tekil_messages tekil_people tekil_payments)
-tekil_room(tekil_bench core/bench tekil_workspace tekil_ledger tekil_payments tekil_people)
+tekil_room(tekil_bench core/bench tekil_workspace tekil_ledger tekil_payments tekil_setup)
 tekil_embed_sql(tekil_bench bench)
 target_compile_definitions(tekil_bench PRIVATE "TEKIL_BUILD=\"${CMAKE_BUILD_TYPE} ${TEKIL_SANITIZE}\"")
 

@@ -12,6 +12,8 @@
 
 namespace tekil::daemon {
 
+inline constexpr std::size_t kMostStepWorkers = 8;
+
 struct RunOptions {
     std::string listen = "127.0.0.1:8080";
     std::string adminListen = "127.0.0.1:9090";
@@ -23,6 +25,7 @@ struct RunOptions {
     std::size_t maxConnections = 12'000;
     std::size_t maxConnectionsPerAddress = 0; // 0: no limit
     std::size_t maxInFlight = 16'000;
+    std::size_t stepWorkers = 1;
     std::chrono::milliseconds queueTarget{200};
     std::string broker = "postgres";
     std::string dispatch = "inline";

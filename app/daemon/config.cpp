@@ -79,6 +79,16 @@ bool readLimit(const std::string& name, const toml::node& node, RunOptions& run,
     return true;
 }
 
+bool readStepWorkers(const toml::node& node, std::size_t& target, bool keep)
+{
+    std::size_t workers = 0;
+    if (!readCount(node, 1, workers) || workers > kMostStepWorkers)
+        return false;
+    if (!keep)
+        target = workers;
+    return true;
+}
+
 // Shorter, it could run out between two renewals; longer, nobody would take over what a dead engine left.
 bool readLease(const toml::node& node, std::chrono::milliseconds& lease)
 {
@@ -144,6 +154,8 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
             fits = readText(node, run.cache, given("--cache"));
         else if (name == "dispatch")
             fits = readText(node, run.dispatch, given("--dispatch"));
+        else if (name == "step_workers")
+            fits = readStepWorkers(node, run.stepWorkers, given("--step-workers"));
         else if (name == "lease")
             fits = readLease(node, run.lease);
         else if (name == "demo")

@@ -88,6 +88,10 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
                     "inline: this engine sends the payments that it accepts; queue: a worker sends them")
         ->check(CLI::IsMember({"inline", "queue"}))
         ->capture_default_str();
+    run->add_option("--step-workers", options.run.stepWorkers,
+                    "Database connections for each of the four payment steps; raise it for a server with many cores")
+        ->check(CLI::Range(std::size_t{1}, kMostStepWorkers))
+        ->capture_default_str();
     run->add_flag("--demo", options.run.demo,
                   "Adds a simulated bank with faults, merchants, operators and live traffic");
     run->callback([run, &options, &chosen] {
@@ -422,12 +426,13 @@ int main(int argc, char** argv)
     addWorkspace(app, options, chosen);
     addServer(app, options, chosen);
     addSettlement(app, options, chosen);
-    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits and "
-                                                  "webhooks, in an existing workspace or database.");
+    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits, "
+                                                  "webhooks and storage, in an existing workspace or database.");
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
     addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
+    addStorageCommand(*admin, {options.target, options.json, chosen});
     const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
         command->fallthrough();
         for (CLI::App* child : command->get_subcommands({}))

@@ -52,6 +52,7 @@ engine::EngineOptions engineOptions(const RunOptions& options, std::string dsn)
     made.connections = options.maxConnections;
     made.connectionsPerAddress = options.maxConnectionsPerAddress;
     made.maxInFlight = options.maxInFlight;
+    made.stepWorkers = options.stepWorkers;
     made.queueTarget = options.queueTarget;
     made.lease = options.lease;
     made.broker = options.broker;

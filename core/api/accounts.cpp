@@ -90,6 +90,8 @@ Result<Answer> openWallet(db::Connection& connection, std::int64_t merchantId, c
     if (!rows)
         return rows.error();
     const std::string_view outcome = rows->text(0, 0);
+    if (outcome == "key_refused")
+        return Answer{.kind = Answer::Kind::Refused, .error = {ErrorCode::KeyInvalid, std::string(rows->text(0, 1))}};
     if (outcome == "mismatch" || outcome == "expired")
         return Answer{.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch};
     return Answer{.kind = Answer::Kind::Ended,

@@ -17,7 +17,9 @@ std::string_view explanationOf(http::ProblemType type)
                "it, and send it with every retry.";
     case KeyInvalid:
         return "A key is 1 to 255 printable ASCII characters in one header line. Put it in double quotes if it has a "
-               "comma, a semicolon or a quotation mark.";
+               "comma, a semicolon or a quotation mark. A server with the time storage profile takes only recent "
+               "UUIDv7 "
+               "and ULID keys.";
     case RequestInvalid:
         return "The body, the query or a header is malformed, or a member is unknown, repeated, missing or of the "
                "wrong type. The response names it. Nothing was stored, so correct the request.";

@@ -164,6 +164,11 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
                                    .lease = options.lease,
                                    .admission = {}};
     made.queuesPayments = options.queuesPayments;
+    made.announcesRequests = [this,
+                              discards = options.broker == messages::kPostgresBroker && hasRole(options, "relay")] {
+        return !discards || bootTime() < relayPausedUntil.load();
+    };
+    made.stepWorkers = options.stepWorkers;
     made.checkServer = [this](db::Connection& connection) {
         const auto durable = db::asUnavailable(db::checkDurability(connection));
         return durable ? restores.check(connection) : durable;

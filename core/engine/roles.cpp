@@ -111,13 +111,17 @@ void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    tasks.add(every(5s, "retention", context, [](db::Connection& connection) {
-        auto keys = payments::expireKeys(connection);
-        if (!keys)
-            return keys;
-        auto inbox = messages::purgeInbox(connection);
-        return inbox && *keys ? keys : inbox;
+    tasks.add(every(5s, "retention", context, [](db::Connection& connection) -> Result<jobs::NextRun> {
+        jobs::NextRun next;
+        for (const auto purge : {payments::expireKeys, payments::purgeBodies, messages::purgeInbox}) {
+            auto again = purge(connection);
+            if (!again)
+                return again;
+            next = std::max(next, *again);
+        }
+        return next;
     }));
+    tasks.add(every(1min, "key partitions", context, payments::rotateKeyDays));
 }
 
 struct Role {

@@ -162,6 +162,7 @@ struct ClientState : std::enable_shared_from_this<ClientState> {
     }
 
     void acquire(OnLease onLease);
+    std::optional<Lease> takeReady();
     void open(OnLease onLease); // in a slot that is taken already
     void deliver(const std::shared_ptr<ClientConnection>& connection, const OnLease& onLease);
     void release(std::shared_ptr<ClientConnection> reusable);
@@ -261,6 +262,19 @@ void ClientState::acquire(OnLease onLease)
         ++used;
     }
     open(std::move(onLease));
+}
+
+// A connection in the pool has no operation pending, and its timer closes it only after forget(). So it can be
+// examined here, off its strand. One that the peer has closed is left to open().
+std::optional<Lease> ClientState::takeReady()
+{
+    const std::lock_guard lock(mutex);
+    if (used >= options.maxConnections || idle.empty() || !idle.back()->peerIsQuiet())
+        return std::nullopt;
+    ++used;
+    Lease lease(std::move(idle.back()));
+    idle.pop_back();
+    return lease;
 }
 
 void ClientState::open(OnLease onLease)
@@ -478,6 +492,7 @@ bool ClientConnection::peerIsQuiet()
 
 void ClientConnection::send(std::string bytes, bool head, std::chrono::nanoseconds sendBefore, OnOutcome callback)
 {
+    isIdle = false;
     onOutcome = std::move(callback);
     headOnly = head;
     out = std::move(bytes);
@@ -752,6 +767,11 @@ Result<std::unique_ptr<Client>> Client::create(Loop& loop, ClientOptions options
 Client::~Client()
 {
     m_state->shut();
+}
+
+std::optional<Lease> Client::takeReady()
+{
+    return m_state->takeReady();
 }
 
 void Client::acquire(OnLease onLease)

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -91,6 +92,8 @@ public:
     // Takes a slot, in the order of the calls, and a connection in it: a kept one that the peer has neither closed nor
     // written to, else a fresh one. Errors: NotSent (refused, name, TLS, time-out), Overloaded (the queue is full).
     void acquire(OnLease onLease);
+    // The same without any wait: nothing unless a slot is free and a kept connection is ready.
+    std::optional<Lease> takeReady();
 
     // acquire and send in one, without a deadline: for GET and other requests that may be repeated.
     void request(OutRequest request, OnOutcome onOutcome);

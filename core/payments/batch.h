@@ -10,6 +10,8 @@
 
 namespace tekil::payments {
 
+inline constexpr int kMaxTries = 8; // of a step that must be done again because somebody else was in the way
+
 inline std::string milliseconds(std::chrono::milliseconds time) // an interval's text
 {
     return std::to_string(time.count()) + " ms";

@@ -61,6 +61,13 @@ public:
     const Submission& submission() const { return m_submission; }
     const PaymentRequest& request() const { return m_submission.request; }
     const Sha256& hash() const { return m_hash; }
+    // Picks the worker of each step. Requests that name the same payer share one, and are accepted in arrival order.
+    std::size_t route() const
+    {
+        if (!request().method.empty() || recovered)
+            return std::hash<std::string>()(m_submission.key);
+        return static_cast<std::size_t>(request().accountId.value_or(m_submission.merchantId));
+    }
     providers::Subject subject() const
     {
         return {.operationId = id,
@@ -81,13 +88,13 @@ public:
 
     // From here on the client may be told "accepted, being worked on".
     std::atomic<bool> accepted = false;
-    std::atomic<bool> due = false;  // the client's wait is over
-    bool recovered = false;         // taken over: nobody waits for it here
-    bool afterEnd = false;          // it has failed: it is asked for what may contradict that
-    bool counted = false;           // among its provider's; guarded by the pipeline's mutex
-    bool asked = false;             // the proof comes from an inquiry
-    bool sendIfNotFound = false;    // an inquiry that finds nothing is followed by the same request again
-    bool graceOver = false;         // what is asked for from now on and not found was never charged
+    std::atomic<bool> due = false; // the client's wait is over
+    bool recovered = false; // taken over: nobody waits for it here
+    bool afterEnd = false; // it has failed: it is asked for what may contradict that
+    bool counted = false; // among its provider's; guarded by the pipeline's mutex
+    bool asked = false; // the proof comes from an inquiry
+    bool sendIfNotFound = false; // an inquiry that finds nothing is followed by the same request again
+    bool graceOver = false; // what is asked for from now on and not found was never charged
     std::atomic<bool> wasSent = false; // an attempt of it was committed here
     std::atomic<bool> lost = false; // another engine has gone on with it: no side effect any more
 
@@ -99,13 +106,13 @@ public:
     std::string reference; // the provider's id of the charge, once known
     std::int64_t epoch = 1;
     int tries = 0; // of the present step
-    std::chrono::nanoseconds started{};  // bootTime() when it came or was taken over
-    std::chrono::nanoseconds renewed{};  // bootTime() before the last renewal; guarded by the pipeline's mutex
+    std::chrono::nanoseconds started{}; // bootTime() when it came or was taken over
+    std::chrono::nanoseconds renewed{}; // bootTime() before the last renewal; guarded by the pipeline's mutex
     std::string chargeBody;
     std::unique_ptr<providers::Slot> slot;
     int attempt = 0; // 0: none is open
     std::chrono::nanoseconds attemptBegan{}; // bootTime() before it was committed
-    std::chrono::nanoseconds sendBefore{};   // bootTime() from which on its first byte is late
+    std::chrono::nanoseconds sendBefore{}; // bootTime() from which on its first byte is late
     std::string proof;
     providers::ChargeOutcome outcome;
 

@@ -68,6 +68,15 @@ jobs::LaneOptions Pipeline::replayLane()
     return options;
 }
 
+std::vector<jobs::Lane<OperationPtr>*> Pipeline::stepLanes() const
+{
+    std::vector<jobs::Lane<OperationPtr>*> lanes;
+    for (const auto* step : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
+        for (const auto& lane : step->lanes())
+            lanes.push_back(lane.get());
+    return lanes;
+}
+
 Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, PipelineOptions options)
     : m_loop(loop), m_providers(providers), m_options(std::move(options)), m_watch(m_options.instance),
       m_admission(m_options.admission), m_chores(lane("chores", kClaimPatience)),
@@ -86,18 +95,19 @@ Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, Pip
                   operation->answer({.kind = Answer::Kind::Refused, .error = error});
           }),
       m_finishes(
-          finishLane(), [this](db::Connection& connection, Batch& batch) { return finish(connection, batch); },
+          finishLane(), m_options.stepWorkers,
+          [this](db::Connection& connection, Batch& batch) { return finish(connection, batch); },
           [this](Batch& batch, const Error& error) { refuseFinishes(batch, error); }),
       m_attempts(
-          stepLane("attempt", 0ms),
+          stepLane("attempt", 0ms), m_options.stepWorkers,
           [this](db::Connection& connection, Batch& batch) { return openAttempts(connection, batch); },
           [this](Batch& batch, const Error& error) { refuseAttempts(batch, error); }),
       m_accepts(
-          stepLane("accept", 0ms),
+          stepLane("accept", 0ms), m_options.stepWorkers,
           [this](db::Connection& connection, Batch& batch) { return accept(connection, batch); },
           [this](Batch& batch, const Error& error) { refuseAccepts(batch, error); }),
       m_claims(
-          stepLane("claim", kClaimPatience),
+          stepLane("claim", kClaimPatience), m_options.stepWorkers,
           [this](db::Connection& connection, Batch& batch) { return claim(connection, batch); },
           [this](Batch& batch, const Error& error) { refuseClaims(batch, error); })
 {
@@ -152,9 +162,10 @@ bool Pipeline::drain(std::chrono::milliseconds within)
     return inFlight() == 0;
 }
 
-// The lane that opens attempts has ended before, so what has none now has none.
+// The lanes that open attempts end first, so what has none now has none.
 void Pipeline::releaseLeft(Batch left)
 {
+    m_accepts.stop();
     m_attempts.stop();
     const auto release = [this, left = std::move(left)](db::Connection& connection) -> Result<void> {
         const auto done = connection.run(sql::payments::releaseLeases,
@@ -268,8 +279,10 @@ Result<void> Pipeline::flushEvents(db::Connection& connection)
 
 std::uint64_t Pipeline::conflicts() const
 {
-    return m_claims.conflicts() + m_accepts.conflicts() + m_attempts.conflicts() + m_finishes.conflicts()
-           + m_views.conflicts() + m_doors.conflicts() + m_chores.conflicts();
+    std::uint64_t sum = m_views.conflicts() + m_doors.conflicts() + m_chores.conflicts();
+    for (const auto* lane : stepLanes())
+        sum += lane->conflicts();
+    return sum;
 }
 
 void Pipeline::enter(const OperationPtr& operation, std::int64_t providerId)
@@ -370,14 +383,15 @@ std::vector<Uuid> Pipeline::withOldLease() const
 void Pipeline::checkConnections()
 {
     m_doors.checkConnection();
-    for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
+    for (jobs::Lane<OperationPtr>* lane : stepLanes())
         lane->checkConnection();
 }
 
 std::optional<std::string> Pipeline::connectionProblem() const
 {
-    for (const jobs::LaneCore* lane :
-         std::initializer_list<const jobs::LaneCore*>{&m_doors, &m_claims, &m_accepts, &m_attempts, &m_finishes})
+    if (auto problem = m_doors.connectionProblem())
+        return problem;
+    for (const auto* lane : stepLanes())
         if (auto problem = lane->connectionProblem())
             return problem;
     return std::nullopt;
@@ -386,7 +400,7 @@ std::optional<std::string> Pipeline::connectionProblem() const
 void Pipeline::tick()
 {
     const int rest = restPercent(processorPressure());
-    for (jobs::Lane<OperationPtr>* lane : {&m_claims, &m_accepts, &m_attempts, &m_finishes})
+    for (jobs::Lane<OperationPtr>* lane : stepLanes())
         lane->setRest(rest);
     renewLeases();
     const auto failed = [](const Error& error) {

@@ -1,9 +1,11 @@
 // claim → accept → send → finish: the steps of a payment, each a lane of set-based statements that commits before the
-// next one starts. No transaction is open while a provider is spoken to.
+// next one starts. Accept also opens the first attempt if a provider connection is ready. No transaction is open while
+// a provider is spoken to.
 #pragma once
 
 #include "core/http/loop.h"
 #include "core/jobs/chore_lane.h"
+#include "core/jobs/lane_group.h"
 #include "core/metrics/recorder.h"
 #include "core/payments/admission.h"
 #include "core/payments/commit_watch.h"
@@ -29,6 +31,9 @@ struct PipelineOptions {
     AdmissionLimits admission = {};
     std::size_t maxOfOneProvider = 10'000; // of them: what is left stays free for the other providers
     bool queuesPayments = false; // a worker sends what this engine accepts
+    // Whether to write PaymentRequested for a payment that it sends itself. Not if its own relay would only discard it.
+    std::function<bool()> announcesRequests = [] { return true; };
+    std::size_t stepWorkers = 1; // lanes for each of the four steps
     // Runs on every new connection before any work, and with every heartbeat: the server may have been restored or
     // reconfigured.
     std::function<Result<void>(db::Connection&)> checkServer = {};
@@ -62,7 +67,7 @@ struct Resumed {
     bool invoiceIsNumber = false;
     Money amount;
     std::string chargeBody; // of its first attempt; empty where there was none
-    int openAttempt = 0;    // 0: none
+    int openAttempt = 0; // 0: none
     bool graceOver = false; // "not found" counts from here on: no attempt can still arrive
     std::string proof = {}; // of ResumeAt::Book, with its outcome
     providers::ChargeOutcome outcome = {};
@@ -75,15 +80,15 @@ struct Resumed {
 // Where a resumed operation goes on.
 enum class ResumeAt : std::uint8_t {
     Accept,
-    Send,         // no attempt is recorded; a provider with inquiry is asked first
-    SendQueued,   // it has just left the queue, so it cannot have been sent
-    SendAgain,    // the same bytes, the same key
+    Send, // no attempt is recorded; a provider with inquiry is asked first
+    SendQueued, // it has just left the queue, so it cannot have been sent
+    SendAgain, // the same bytes, the same key
     CloseAttempt, // its open attempt ends without an answer
     Ask,
-    AskThenSend,  // sends again where the provider does not find it
-    AskEnded,     // it has failed: only what contradicts that is of interest
-    GiveBack,     // nothing an engine may do
-    Book,         // its proof is known: it is booked
+    AskThenSend, // sends again where the provider does not find it
+    AskEnded, // it has failed: only what contradicts that is of interest
+    GiveBack, // nothing an engine may do
+    Book, // its proof is known: it is booked
 };
 
 // How this engine stands with one provider.
@@ -175,6 +180,11 @@ private:
     jobs::LaneOptions stepLane(std::string name, std::chrono::milliseconds patience);
     jobs::LaneOptions finishLane();
     jobs::LaneOptions replayLane();
+    std::vector<jobs::Lane<OperationPtr>*> stepLanes() const;
+    [[nodiscard]] static bool push(const jobs::LaneGroup<OperationPtr>& step, const OperationPtr& operation)
+    {
+        return step.at(operation->route()).push(operation);
+    }
 
     Result<void> claim(db::Connection& connection, Batch& batch);
     Result<void> readBack(db::Connection& connection, const Batch& losers);
@@ -191,10 +201,21 @@ private:
     Result<void> view(db::Connection& connection, std::vector<PaymentQuery>& queries);
 
     void toAccept(const OperationPtr& operation);
+    void afterAccept(const OperationPtr& operation, const db::Rows& rows, int row, std::chrono::nanoseconds began);
+    void afterRefusedAccept(const OperationPtr& operation, const db::Rows& rows, int row);
     void toSend(const OperationPtr& operation);
     void sendWith(const OperationPtr& operation, const providers::Sender& sender);
     void prepare(const OperationPtr& operation, const providers::Sender& sender);
     void useSlot(const OperationPtr& operation, std::unique_ptr<providers::Slot> slot);
+    // Gives a new payment a slot and its request body, if that takes no wait.
+    void takeReadySlot(Operation& operation) const;
+    // A committed attempt. `began` is bootTime() before its statement, and `remaining` counts from there.
+    struct OpenAttempt {
+        int number = 1;
+        std::string_view sendBefore;
+        std::chrono::nanoseconds began{}, remaining{};
+    };
+    void send(const OperationPtr& operation, const OpenAttempt& attempt);
     // Calls `use` with the provider, now or once its row is read.
     using UseProvider = std::function<void(const providers::Sender&)>;
     void withProvider(const OperationPtr& operation, const UseProvider& use);
@@ -261,10 +282,10 @@ private:
     jobs::ChoreLane m_doors;
     jobs::Lane<PaymentQuery> m_views;
     jobs::Lane<OperationPtr> m_replays; // retries of what is known, while the engine is too busy for anything new
-    jobs::Lane<OperationPtr> m_finishes;
-    jobs::Lane<OperationPtr> m_attempts;
-    jobs::Lane<OperationPtr> m_accepts;
-    jobs::Lane<OperationPtr> m_claims;
+    jobs::LaneGroup<OperationPtr> m_finishes;
+    jobs::LaneGroup<OperationPtr> m_attempts;
+    jobs::LaneGroup<OperationPtr> m_accepts;
+    jobs::LaneGroup<OperationPtr> m_claims;
 };
 
 } // namespace tekil::payments

@@ -1,4 +1,4 @@
-// The steps before anything is sent: the key is claimed, the money reserved.
+// The first step: the key is claimed, or the request is answered from the key's record.
 #include "core/payments/pipeline.h"
 
 #include "core/base/clock.h"
@@ -12,12 +12,6 @@
 #include <algorithm>
 
 namespace tekil::payments {
-
-namespace {
-
-constexpr int kMaxTries = 8; // of a step that must be done again because somebody else was in the way
-
-} // namespace
 
 db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& options,
                                  const std::vector<std::int64_t>& closed)
@@ -80,7 +74,7 @@ void Pipeline::submit(Submission submission)
         // Nothing new is taken, but who asks for what has its answer already is told.
         if (!m_replays.push(operation))
             refuseAsOverloaded(operation);
-    } else if (!m_claims.push(operation)) {
+    } else if (!push(m_claims, operation)) {
         leave(operation);
         refuseAsOverloaded(operation);
     }
@@ -180,7 +174,8 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
 
 // Columns of payments.read_back: ord, operation, hash, status, response status and body, expired, hash version, lease
 // left in ms, merchant known, account usable, provider known, account's currency, above the limit, provider id, age in
-// ms, held, shrunk to a tombstone, provider disabled, provider's kind, the account is a wallet.
+// ms, held, shrunk to a tombstone, provider disabled, provider's kind, the account is a wallet, why the storage profile
+// refuses the key, and whether a refused key has a payment.
 void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     const auto first = rows.optionalUuid(row, 1);
@@ -196,7 +191,7 @@ void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, 
         answerByRecord(operation, rows, row);
     } else if (auto answer = refusalOf(*operation, rows, row)) {
         operation->answer(*std::move(answer));
-    } else if (++operation->tries < kMaxTries && m_claims.push(operation)) {
+    } else if (++operation->tries < kMaxTries && push(m_claims, operation)) {
         return; // what stood in the way has gone meanwhile
     } else {
         operation->answer(refused(ErrorCode::Overloaded, "a request with this key is being processed; retry"));
@@ -211,6 +206,10 @@ std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::
     const bool isToken = !request.method.empty();
     if (!rows.boolean(row, 9))
         return refused(ErrorCode::Forbidden, "this merchant is disabled");
+    if (rows.boolean(row, 22))
+        return Answer{.kind = Answer::Kind::Expired};
+    if (const auto refusal = rows.optionalText(row, 21))
+        return refused(ErrorCode::KeyInvalid, std::string(*refusal));
     if (!isToken || request.creditAccountId) {
         if (!rows.boolean(row, 10))
             return refused(ErrorCode::NotFound, std::string(isToken ? "creditAccountId" : "accountId")
@@ -281,103 +280,6 @@ void Pipeline::refuseClaims(const Batch& batch, const Error& error)
         }
         leave(operation);
     }
-}
-
-void Pipeline::toAccept(const OperationPtr& operation)
-{
-    operation->tries = 0;
-    if (!m_accepts.push(operation)) {
-        operation->answer(refused(ErrorCode::Draining, "this engine is shutting down; retry"));
-        leave(operation);
-    }
-}
-
-Result<void> Pipeline::accept(db::Connection& connection, Batch& batch)
-{
-    if (fault::at(fault::AcceptBefore))
-        return fault::away();
-    const auto rows = runAccept(connection, batch);
-    if (!rows)
-        return rows.error();
-    if (fault::at(fault::AcceptAfter))
-        return fault::inDoubt();
-    ByOperation waiting(batch);
-    for (int row = 0; row < rows->count(); ++row) {
-        const OperationPtr operation = waiting.take(rows->uuid(row, 0));
-        const std::string_view outcome = rows->text(row, 1);
-        if (outcome == "accepted" || outcome == "declined")
-            m_recorder.accepted(operation->submission().merchantId, operation->providerId);
-        if (outcome == "accepted") {
-            m_changed = true;
-            if (m_options.queuesPayments && !operation->recovered) {
-                leaveToWorker(operation);
-                continue;
-            }
-            operation->accepted = true;
-            if (operation->due)
-                answerPending(operation);
-            toSend(operation);
-            continue;
-        }
-        if (outcome == "again" && ++operation->tries < kMaxTries && m_accepts.push(operation))
-            continue;
-        if (outcome == "declined") {
-            m_changed = true;
-            ++m_ended;
-            operation->answer({.kind = Answer::Kind::Ended,
-                               .status = static_cast<int>(rows->int64(row, 3)),
-                               .body = std::string(rows->text(row, 4)),
-                               .operationId = operation->id});
-        } else if (outcome == "duplicate") {
-            m_recorder.conflicted(operation->submission().merchantId);
-            operation->answer({.kind = Answer::Kind::Duplicate, .operationId = rows->uuid(row, 2)});
-        } else if (outcome == "again") {
-            dropClaim(operation, "too_busy",
-                      refused(ErrorCode::Overloaded, "a request for this invoice is being processed; retry"));
-        } else {
-            operation->answer(refused(ErrorCode::Overloaded, "another engine is processing this request; retry"));
-        }
-        leave(operation);
-    }
-    return {};
-}
-
-void Pipeline::refuseAccepts(const Batch& batch, const Error& error)
-{
-    spdlog::error("claims could not be accepted: {}", error.detail);
-    for (const OperationPtr& operation : batch) {
-        if (error.code == ErrorCode::ConstraintViolated) {
-            dropClaim(operation, "cannot_be_booked",
-                      refused(ErrorCode::RequestInvalid, "the ledger refused the payment"));
-        } else if (error.code == ErrorCode::SerializationFailed && !operation->recovered) {
-            // Nothing of it happened, and its client is told to come again: the key is free for that.
-            dropClaim(operation, "too_busy", {.kind = Answer::Kind::Refused, .error = error});
-        } else {
-            operation->answer({.kind = Answer::Kind::Refused, .error = error});
-        }
-        leave(operation);
-    }
-}
-
-void Pipeline::dropClaim(const OperationPtr& operation, std::string_view why, Answer answer)
-{
-    const auto stays = [operation](const Error& error) {
-        spdlog::warn("claim {} remains until its lease expires: {}", operation->id.text(), error.detail);
-        operation->answer(refused(ErrorCode::Overloaded, "the request is being processed; retry"));
-    };
-    jobs::Chore chore{
-        .run = [this, operation, why, answer = std::move(answer)](db::Connection& connection) -> Result<void> {
-            db::Params params;
-            params.add(operation->id).add(operation->epoch).add(m_options.instance).add(why);
-            const auto dropped = connection.run(sql::payments::dropClaim, params);
-            if (!dropped)
-                return dropped.error();
-            operation->answer(answer);
-            return {};
-        },
-        .failed = stays};
-    if (!m_chores.push(std::move(chore)))
-        stays(Error{ErrorCode::Overloaded, "the queue is full"});
 }
 
 } // namespace tekil::payments

@@ -19,7 +19,7 @@ void Pipeline::toFinish(const OperationPtr& operation, std::string proof, provid
 {
     operation->proof = std::move(proof);
     operation->outcome = std::move(outcome);
-    if (!m_finishes.push(operation)) {
+    if (!push(m_finishes, operation)) {
         answerPending(operation);
         leave(operation);
     }
@@ -95,7 +95,7 @@ void Pipeline::refuseFinishes(const Batch& batch, const Error& error)
             toFinish(operation, "unknown", operation->outcome);
             continue;
         }
-        if (error.code == ErrorCode::SerializationFailed && m_finishes.connected()) {
+        if (error.code == ErrorCode::SerializationFailed && m_finishes.at(operation->route()).connected()) {
             // Somebody else is in the way for long. The answer is kept, and the lease with it, until it can be booked.
             answerPending(operation);
             m_loop.after(kFinishPause,

@@ -17,20 +17,6 @@ constexpr std::size_t kMaxFollowed = 10'000;
 
 } // namespace
 
-// Recovered payments are not queued, because their provider must be asked before they are sent.
-Result<db::Rows> Pipeline::runAccept(db::Connection& connection, const Batch& batch) const
-{
-    db::Params params;
-    params.add(idsOf(batch)).add(epochsOf(batch)).add(m_options.instance);
-    if (!m_options.queuesPayments)
-        return connection.run(sql::payments::accept, params);
-    std::vector<Uuid> queued;
-    for (const OperationPtr& operation : batch)
-        if (!operation->recovered)
-            queued.push_back(operation->id);
-    return connection.run(sql::payments::acceptQueued, params.add(queued).add(milliseconds(m_options.lease)));
-}
-
 // This engine cannot see the worker's attempt, so after lost commits the payment counts as possibly sent. It is
 // followed to its outcome even when no client waits, so that the outcome can be written again too.
 void Pipeline::leaveToWorker(const OperationPtr& operation)

@@ -124,7 +124,7 @@ void Pipeline::prepare(const OperationPtr& operation, const providers::Sender& s
 void Pipeline::useSlot(const OperationPtr& operation, std::unique_ptr<providers::Slot> slot)
 {
     operation->slot = std::move(slot);
-    if (!m_attempts.push(operation)) {
+    if (!push(m_attempts, operation)) {
         operation->slot.reset();
         answerPending(operation);
         leave(operation);
@@ -163,37 +163,20 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
     ByOperation waiting(batch);
     for (int row = 0; row < rows->count(); ++row) {
         const OperationPtr operation = waiting.take(rows->uuid(row, 0));
-        auto slot = std::move(operation->slot);
-        if (rows->optionalText(row, 4) == "provider_changed") {
+        if (rows->isNull(row, 4)) {
+            send(operation, {.number = static_cast<int>(rows->int64(row, 1)),
+                             .sendBefore = rows->text(row, 2),
+                             .began = before,
+                             .remaining = std::chrono::microseconds(rows->int64(row, 3))});
+            continue;
+        }
+        operation->slot.reset();
+        if (rows->text(row, 4) == "provider_changed") {
             operation->leastProviderVersion = std::numeric_limits<std::int32_t>::max();
             toSend(operation);
-            continue;
-        }
-        if (!rows->isNull(row, 4)) {
+        } else {
             toFinish(operation, "expired", nothingSent());
-            continue;
         }
-        operation->attempt = static_cast<int>(rows->int64(row, 1));
-        operation->wasSent = true;
-        operation->attemptBegan = before;
-        operation->sendBefore = before + std::chrono::microseconds(rows->int64(row, 3));
-        providers::Charge charge{.subject = operation->subject(),
-                                 .body = operation->chargeBody,
-                                 .sendBefore = std::string(rows->text(row, 2)),
-                                 .sendBeforeBoot = operation->sendBefore,
-                                 .firstAttempt = operation->attempt == 1};
-        const providers::Sender sender = m_providers.find(operation->providerId);
-        if (operation->lost || halted() || !sender) { // found out since: the lease, or what the database had confirmed
-            slot.reset();
-            toFinish(operation, "not_sent", nothingSent());
-            continue;
-        }
-        sender.send(std::move(slot), std::move(charge), [this, operation, sender](providers::ChargeOutcome outcome) {
-            if (outcome.proof != Proof::NotSent)
-                m_recorder.providerResponded(operation->providerId, sender.row().name, bootTime() - outcome.sentAt);
-            std::string proof(nameOf(outcome.proof));
-            toFinish(operation, std::move(proof), std::move(outcome));
-        });
     }
     for (const OperationPtr& operation : waiting.rest()) {
         operation->slot.reset();
@@ -204,12 +187,38 @@ Result<void> Pipeline::openAttempts(db::Connection& connection, Batch& batch)
     return {};
 }
 
+void Pipeline::send(const OperationPtr& operation, const OpenAttempt& attempt)
+{
+    auto slot = std::move(operation->slot);
+    operation->attempt = attempt.number;
+    operation->wasSent = true;
+    operation->attemptBegan = attempt.began;
+    operation->sendBefore = attempt.began + attempt.remaining;
+    providers::Charge charge{.subject = operation->subject(),
+                             .body = operation->chargeBody,
+                             .sendBefore = std::string(attempt.sendBefore),
+                             .sendBeforeBoot = operation->sendBefore,
+                             .firstAttempt = operation->attempt == 1};
+    const providers::Sender sender = m_providers.find(operation->providerId);
+    if (operation->lost || halted() || !sender) { // found out since: the lease, or what the database had confirmed
+        slot.reset();
+        toFinish(operation, "not_sent", nothingSent());
+        return;
+    }
+    sender.send(std::move(slot), std::move(charge), [this, operation, sender](providers::ChargeOutcome outcome) {
+        if (outcome.proof != Proof::NotSent)
+            m_recorder.providerResponded(operation->providerId, sender.row().name, bootTime() - outcome.sentAt);
+        std::string proof(nameOf(outcome.proof));
+        toFinish(operation, std::move(proof), std::move(outcome));
+    });
+}
+
 void Pipeline::refuseAttempts(const Batch& batch, const Error& error)
 {
     spdlog::error("attempts could not be opened: {}", error.detail);
     for (const OperationPtr& operation : batch) {
         operation->slot.reset(); // nothing was sent over it, and others may use it
-        if (m_attempts.connected() || error.code == ErrorCode::ConstraintViolated) {
+        if (m_attempts.at(operation->route()).connected() || error.code == ErrorCode::ConstraintViolated) {
             sendAgainLater(operation);
             continue;
         }

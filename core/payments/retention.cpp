@@ -18,6 +18,12 @@ using namespace std::chrono_literals;
 constexpr auto kPause = 20ms;
 constexpr std::int64_t kBatch = 500;
 
+jobs::NextRun nextBatch(std::int64_t rows, std::chrono::steady_clock::time_point began)
+{
+    const auto pause = std::max<std::chrono::nanoseconds>(kPause, 2 * (std::chrono::steady_clock::now() - began));
+    return rows >= kBatch ? jobs::NextRun(pause) : std::nullopt;
+}
+
 } // namespace
 
 Result<jobs::NextRun> expireKeys(db::Connection& connection)
@@ -29,9 +35,30 @@ Result<jobs::NextRun> expireKeys(db::Connection& connection)
     const std::int64_t shrunk = rows->int64(0, 0), deleted = rows->int64(0, 1);
     if (shrunk + deleted > 0)
         spdlog::info("retention: {} keys expired to tombstones, {} tombstones were deleted", shrunk, deleted);
-    const std::chrono::nanoseconds pause = std::max<std::chrono::nanoseconds>(
-        kPause, 2 * (std::chrono::steady_clock::now() - began));
-    return shrunk + deleted >= kBatch ? jobs::NextRun(pause) : std::nullopt;
+    return nextBatch(shrunk + deleted, began);
+}
+
+Result<jobs::NextRun> purgeBodies(db::Connection& connection)
+{
+    const auto began = std::chrono::steady_clock::now();
+    const auto rows = connection.run(sql::storage::purgeBodies, db::Params().add(kBatch));
+    if (!rows)
+        return rows.error();
+    return nextBatch(rows->int64(0, 0), began);
+}
+
+Result<jobs::NextRun> rotateKeyDays(db::Connection& connection)
+{
+    const auto rows = connection.run(sql::storage::rotateKeyDays);
+    if (!rows)
+        return rows.error();
+    const std::int64_t added = rows->int64(0, 0), dropped = rows->int64(0, 1);
+    if (rows->boolean(0, 2))
+        spdlog::warn("retention: the key partitions are locked, for example by a backup; trying again later");
+    if (added + dropped == 0)
+        return jobs::NextRun();
+    spdlog::info("retention: {} key partitions were added, {} dropped", added, dropped);
+    return jobs::NextRun(1s);
 }
 
 } // namespace tekil::payments

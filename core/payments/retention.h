@@ -1,4 +1,4 @@
-// Expires idempotency keys: records past their retention shrink to tombstones, and old tombstones are deleted.
+// Expires idempotency keys and provider bodies (docs/storage.md).
 #pragma once
 
 #include "core/jobs/database_task.h"
@@ -7,5 +7,8 @@ namespace tekil::payments {
 
 // One small batch. Several engines share the work.
 Result<jobs::NextRun> expireKeys(db::Connection& connection);
+Result<jobs::NextRun> purgeBodies(db::Connection& connection);
+// Adds and drops the day partitions of the time profile.
+Result<jobs::NextRun> rotateKeyDays(db::Connection& connection);
 
 } // namespace tekil::payments

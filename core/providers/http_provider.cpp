@@ -85,6 +85,14 @@ public:
         });
     }
 
+    std::unique_ptr<Slot> takeReady() override
+    {
+        auto lease = m_client->takeReady();
+        if (!lease || fault::at(fault::SlotAcquired))
+            return nullptr;
+        return std::make_unique<HttpSlot>(*std::move(lease), m_adapter, m_row);
+    }
+
     void call(http::OutRequest request, http::OnOutcome onOutcome) override
     {
         m_client->request(authorized(std::move(request), m_adapter, *m_row),

@@ -116,6 +116,8 @@ public:
     virtual ~Provider() = default;
     // Errors: NotSent (it cannot be reached: nothing was sent), Overloaded (too many wait).
     virtual void acquire(OnSlot onSlot) = 0;
+    // The same without any wait; null if no connection is ready.
+    virtual std::unique_ptr<Slot> takeReady() = 0;
     // Sends a request that moves no money, with the credentials. The callback runs on a thread of the provider's own.
     virtual void call(http::OutRequest request, http::OnOutcome onOutcome) = 0;
 };

@@ -94,6 +94,11 @@ void Sender::acquire(OnSlot onSlot) const
         onSlot(breakerOpen());
 }
 
+std::unique_ptr<Slot> Sender::takeReady() const
+{
+    return m_gate->state() == BreakerState::Closed && m_row->rates == Rates() ? m_provider->takeReady() : nullptr;
+}
+
 void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const
 {
     std::move(*slot).charge(std::move(charge), [self = *this, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {

@@ -30,6 +30,8 @@ public:
     // Takes a slot with a ready connection. Errors: ProviderUnavailable (the breaker is open, or the rate
     // limit is used up), NotSent, Overloaded.
     void acquire(OnSlot onSlot) const;
+    // The same without any wait. Null if no connection is ready, the breaker is not closed or there is a rate limit.
+    std::unique_ptr<Slot> takeReady() const;
     // Sends an attempt that was committed while holding the slot.
     void send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const;
 

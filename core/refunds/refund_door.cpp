@@ -151,6 +151,12 @@ Result<void> RefundDoor::start(db::Connection& connection, const AskedPtr& asked
         return answerKnown(connection, asked);
     } else if (outcome == "expired" || outcome == "mismatch") {
         finish(asked, {.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch});
+    } else if (outcome == "key_refused") {
+        const auto why = connection.run(sql::storage::keyRefusal, db::Params().add(submission.key), db::Mode::Reads);
+        if (!why)
+            return why.error();
+        refuse(asked, {ErrorCode::KeyInvalid,
+                       std::string(why->optionalText(0, 0).value_or("the key's time is out of range"))});
     } else if (outcome == "forbidden") {
         refuse(asked,
                {ErrorCode::Forbidden, "API refunds are off for this merchant; operators request them in the console"});

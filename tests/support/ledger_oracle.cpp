@@ -322,8 +322,9 @@ void Bookkeeper::judgeRecords()
 {
     std::set<std::string> recorded;
     for (const Row& row :
-         m_reader.read("select operation_id, status, response_status, response_body, amount_minor, account_id, "
-                       "merchant_id, currency, shrunk_at is not null, kind from tekil.idempotency_record")) {
+         m_reader.read("select operation_id, r.status, r.response_status, k.response_body, amount_minor, account_id, "
+                       "r.merchant_id, currency, r.shrunk_at is not null, kind from tekil.idempotency_record r "
+                       "join tekil.key_response k using (operation_id)")) {
         if (row[9] == "account")
             continue;
         if (row[9] == "refund") {
@@ -374,14 +375,18 @@ void Bookkeeper::judgeMessages()
     for (const Row& row : m_reader.read(
              ("select operation_id, sequence, kind from " + table + " order by operation_id, sequence").c_str())) {
         auto& [sequence, kind] = last[row[0]];
-        expect(number(row[1]) == sequence + 1, "payment " + row[0] + " misses a message before " + row[1]);
+        // PaymentRequested is left out where nobody would receive it.
+        const bool skipsRequest = sequence == 0 && number(row[1]) == 2;
+        expect(number(row[1]) == sequence + 1 || skipsRequest,
+               "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
         if (!row[2].starts_with("Refund"))
             kind = row[2];
     }
     for (const auto& [id, payment] : m_payments) {
         const std::string wanted = payment.status == "Processing" ? "PaymentRequested" : "Payment" + payment.status;
-        expect(last.contains(id) && last[id].second == wanted, "payment " + id + " was not told as " + wanted);
+        expect(last.contains(id) ? last[id].second == wanted : payment.status == "Processing",
+               "payment " + id + " was not told as " + wanted);
     }
 }
 

@@ -6,8 +6,9 @@ with sent as (
      where m.ctid = r.ctid
     returning m.operation_id, m.sequence, m.kind, m.body, m.created_at)
 insert into tekil.webhook_delivery (operation_id, sequence, merchant_id, kind, body, next_at, created_at)
-select s.operation_id, s.sequence, e.merchant_id, s.kind, tekil.message_json(s.kind, s.created_at, s.sequence, s.body), now(),
-       s.created_at
+select s.operation_id, s.sequence, e.merchant_id, s.kind,
+       tekil.message_json(s.kind, s.created_at, s.sequence,
+           coalesce(s.body, (select t.response from tekil.payment_text t where t.operation_id = s.operation_id))), now(), s.created_at
   from sent s
  cross join lateral (select w.merchant_id from tekil.payment p join tekil.webhook_endpoint w on w.merchant_id = p.merchant_id
                       where p.operation_id = s.operation_id and w.created_at <= s.created_at offset 0) e

@@ -51,4 +51,4 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
               count(*) filter (where x.state <> 'not_sent') as sent, min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
               max(x.send_before) as last_before,
               bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
-         from tekil.provider_attempt x where x.operation_id = t.operation_id) a on true
+         from tekil.attempt_request x where x.operation_id = t.operation_id) a on true

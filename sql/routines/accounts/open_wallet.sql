@@ -1,6 +1,7 @@
--- needs: accounts/account_json
+-- needs: accounts/account_json storage/key_refusal
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
--- because an engine may grant no other account. Outcomes: opened | replayed | mismatch | expired.
+-- because an engine may grant no other account. Outcomes: opened | replayed | mismatch | expired | key_refused,
+-- whose body is the reason.
 create or replace function tekil.open_wallet(merchant bigint, key text, id uuid, version smallint, hash bytea, wanted_currency text,
     customer text, instance uuid, out outcome text, out body text, out wallet bigint)
     language plpgsql security definer
@@ -8,16 +9,22 @@ create or replace function tekil.open_wallet(merchant bigint, key text, id uuid,
 as $$
 declare
     moment constant timestamptz := clock_timestamp();
+    refusal constant text := tekil.key_refusal(key);
     known tekil.idempotency_record;
 begin
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, kind, hash_version, request_hash, status,
         invoice_is_number, currency, lease_epoch, created_at, expires_at)
     select merchant, key, id, 'account', version, hash, 'Processing', false, wanted_currency, 1, moment, moment + m.key_retention
-      from tekil.merchant m where m.merchant_id = merchant
-    on conflict (merchant_id, idempotency_key) do nothing;
+      from tekil.merchant m where m.merchant_id = merchant and refusal is null
+    on conflict do nothing;
     if not found then
         select * into known from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key;
-        if not found then
+        if not found and refusal is not null then
+            outcome := case when exists (select from tekil.key_event e where e.merchant_id = merchant and e.idempotency_key = key
+                                            and e.kind = 'claimed' and e.facts ? 'accountId') then 'expired' else 'key_refused' end;
+            body := refusal;
+            return;
+        elsif not found then
             raise exception 'the key was released meanwhile' using errcode = '40001';
         end if;
         outcome := case when (known.hash_version, known.request_hash) <> (version, hash) then 'mismatch'

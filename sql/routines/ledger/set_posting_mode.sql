@@ -1,4 +1,4 @@
--- needs: ledger/begin_command ledger/gather_account audit/write_audit
+-- needs: ledger/active_reservation ledger/begin_command ledger/gather_account audit/write_audit
 -- Switches how an account is posted to, once for each client id, while it is used: nobody posts to it meanwhile, and not a
 -- cent moves. Sharded: what is available is spread evenly, what is reserved stands on the first shard.
 -- Outcomes: done | repeated | other | no_account (unknown, or a system account) | closed.
@@ -33,8 +33,7 @@ begin
                case s when 0 then held.reserved_minor else 0 end
           from generate_series(0, shards - 1) s;
         insert into tekil.reservation_leg (operation_id, shard, amount_minor)
-        select r.operation_id, 0, r.amount_minor from tekil.balance_reservation r
-         where r.account_id = account and r.status = 'Active';
+        select r.operation_id, 0, r.amount_minor from tekil.active_reservation r where r.account_id = account;
         update tekil.account a set posting_mode = 'sharded', shards = set_posting_mode.shards, available_minor = 0,
                reserved_minor = 0 where a.account_id = account;
     else

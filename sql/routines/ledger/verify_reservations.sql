@@ -16,6 +16,11 @@ as $$
                 when p.status = 'Failed' then array['Released', 'none'] else array['Active'] end)
         or r.amount_minor <> p.amount_minor or r.account_id <> p.account_id
     union all
+    select 'reservation ' || r.operation_id, 'is active, and missing from tekil.active_reservation'
+      from tekil.balance_reservation r
+     where r.status = 'Active' and not r.is_indexed
+       and not exists (select from tekil.idempotency_record k where k.operation_id = r.operation_id and k.status = 'Processing')
+    union all
     select 'reservation ' || r.operation_id, 'is held for no ' || r.holder
       from tekil.balance_reservation r
      where case r.holder when 'payment' then not exists (select from tekil.payment p where p.operation_id = r.operation_id)

@@ -9,7 +9,8 @@ create or replace function tekil.accept_and_queue(operation_ids uuid[], lease_ep
 as $$
 #variable_conflict use_column
 begin
-    return query select * from tekil.accept_payments(operation_ids, lease_epochs, instance);
+    return query select a.operation_id, a.outcome, a.first_operation_id, a.response_status, a.response_body
+                   from tekil.accept_payments(operation_ids, lease_epochs, instance) a;
     with released as (
         update tekil.idempotency_record r set lease_holder = null, locked_until = clock_timestamp() + grace
           from unnest(queued) as q (operation_id)

@@ -1,5 +1,5 @@
 -- needs: metrics/claim_metric_task
--- Records table and index sizes from the sizes of their files.
+-- Records table and index sizes from the sizes of their files. Partitions count as their table.
 create or replace function tekil.sample_sizes(moment timestamptz) returns void
     language plpgsql security definer
     set search_path = pg_catalog
@@ -9,8 +9,10 @@ begin
         return;
     end if;
     insert into tekil.table_size (table_name, table_bytes, index_bytes)
-    select c.relname::text collate "default", pg_table_size(c.oid), pg_indexes_size(c.oid)
-      from pg_class c where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r'
+    select t.relname::text collate "default", sum(pg_table_size(c.oid))::bigint, sum(pg_indexes_size(c.oid))::bigint
+      from pg_class c
+      join pg_class t on t.oid = case when c.relispartition then pg_partition_root(c.oid)::oid else c.oid end
+     where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r' group by t.relname
     except select z.table_name, z.table_bytes, z.index_bytes from tekil.table_size z
     on conflict (table_name) do update set table_bytes = excluded.table_bytes, index_bytes = excluded.index_bytes;
     if not exists (select from tekil.table_size_history h where h.at > moment - interval '1 hour') then

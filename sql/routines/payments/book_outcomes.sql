@@ -16,10 +16,11 @@ declare
     statuses text[];
     response_statuses smallint[];
     bodies text[];
+    any_overtaken boolean;
 begin
     select array_agg(f.operation_id), array_agg(f.outcome), array_agg(f.status), array_agg(f.response_status),
-           array_agg(f.response_body)
-      into booked_ids, booked, statuses, response_statuses, bodies
+           array_agg(f.response_body), bool_or(f.overtaken)
+      into booked_ids, booked, statuses, response_statuses, bodies, any_overtaken
       from tekil.finish_payments(operation_ids, lease_epochs, attempts, proofs, references_, codes, http_statuses, answers,
                instance, asked) f;
 
@@ -31,12 +32,8 @@ begin
             array(select i.id from unnest(operation_ids, proofs) i (id, proof) where i.proof = 'not_found'), instance);
         perform tekil.close_contradictions(operation_ids);
     end if;
-    -- Most batches have nothing to tell. Who ended a payment without its lease stands two epochs back: somebody had taken
-    -- it over, and the end itself raised the epoch once more.
-    if 'lost' = any (booked) or true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed']
-       or exists (select from unnest(operation_ids, lease_epochs) as i (operation_id, lease_epoch)
-                    join tekil.idempotency_record r on r.operation_id = i.operation_id
-                   where r.lease_epoch > i.lease_epoch + 1) then
+    -- Most batches open no case.
+    if 'lost' = any (booked) or true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed'] or any_overtaken then
         perform tekil.tell_cases(operation_ids, attempts, proofs, references_, codes, http_statuses, answers, instance, asked,
                     sent_after_us, sent_late, booked_ids, booked);
     end if;

@@ -4,9 +4,9 @@ do $$
 begin
     if to_regtype('tekil.finish_row') is null then
         create type tekil.finish_row as (arrival bigint, operation_id uuid, merchant_id bigint, idempotency_key text,
-            attempt int, proof text, reference text, code text, http_status int, asked boolean, payment_type text,
-            invoice_id text, was text, becomes text, version bigint, sequence int, decline_code text, failure_code text,
-            completed_at timestamptz, can_ask boolean, body text);
+            attempt int, proof text, reference text, code text, http_status int, asked boolean, overtaken boolean,
+            was text, becomes text, version bigint, sequence int, decline_code text, failure_code text,
+            completed_at timestamptz, payment_reference text, amount_minor bigint, currency text, body text);
     end if;
 end
 $$;

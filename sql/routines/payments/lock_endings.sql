@@ -11,11 +11,10 @@ declare
     held tekil.finish_row[];
 begin
     select array_agg(row (l.arrival, l.operation_id, l.merchant_id, l.idempotency_key, l.attempt, l.proof, l.reference,
-               l.code, l.http_status, l.asked, l.payment_type, l.invoice_id, null, null, null, null, null, null, null,
-               null, null)::tekil.finish_row)
+               l.code, l.http_status, l.asked, l.current_epoch <> l.lease_epoch, null, null, null, null, null, null, null,
+               null, null, null, null)::tekil.finish_row)
       into held
-      from (select i.*, r.merchant_id, r.idempotency_key, r.payment_type, r.invoice_id, r.completed_at,
-                   r.lease_epoch as current_epoch
+      from (select i.*, r.merchant_id, r.idempotency_key, r.completed_at, r.lease_epoch as current_epoch
               from unnest(operation_ids, lease_epochs, attempts, proofs, references_, codes, http_statuses, asked)
                    with ordinality as i (operation_id, lease_epoch, attempt, proof, reference, code, http_status, asked,
                                          arrival)

@@ -1,4 +1,4 @@
--- needs: payments/utc_text payments/attempt_row payments/of_earlier_account payments/keep_prepared
+-- needs: payments/utc_text payments/attempt_row payments/of_earlier_account payments/keep_prepared payments/charge_json
 -- Commits, before its first byte, each request to a provider that is about to be sent, under the lease.
 -- remaining_us counts from now to send_before: the lease's end, the key window's or the send deadline's, less a margin.
 -- A row that does not come back has lost its lease or has ended; refusal says why one may not be sent any more.
@@ -44,7 +44,8 @@ begin
 
     return query
     with input as (
-        select h.operation_id, h.lease_epoch, h.request_body, p.provider_id, h.merchant_id, h.idempotency_key,
+        select h.operation_id, h.lease_epoch, p.provider_id,
+               nullif(h.request_body, tekil.charge_json(p.operation_id, p.invoice_id, p.amount_minor, p.currency, u.exponent)) as request_body,
                least(case when h.locked_until < moment + lease * 0.5 then moment + lease else h.locked_until end,
                      case when v.can_idempotent and a.first_at is not null then a.first_at + v.key_window end,
                      case when a.is_earlier or h.provider_version <> v.version then moment end,
@@ -54,6 +55,7 @@ begin
           from unnest(held) h
           join tekil.payment p on p.operation_id = h.operation_id
           join tekil.provider v on v.provider_id = p.provider_id
+          join tekil.currency u on u.code = p.currency
           cross join lateral (select max(x.attempt) as last,
                                      min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
                                      bool_or(x.state = 'open') as any_open,
@@ -62,13 +64,9 @@ begin
                                 from tekil.provider_attempt x where x.operation_id = h.operation_id) a),
     opened as (
         insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
-            send_before, state, started_at, provider_version)
-        select i.operation_id, i.attempt, i.provider_id, i.lease_epoch, instance, i.request_body, i.send_before, 'open', moment, i.version
-          from input i where i.send_before > moment and not i.already),
-    told as (
-        insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
-        select i.merchant_id, i.idempotency_key, i.operation_id, 'attempt', instance,
-               jsonb_build_object('attempt', i.attempt), moment
+            send_before, state, started_at, provider_version, start_event)
+        select i.operation_id, i.attempt, i.provider_id, i.lease_epoch, instance, i.request_body, i.send_before, 'open', moment,
+               i.version, nextval('tekil.key_event_event_id_seq')
           from input i where i.send_before > moment and not i.already)
     select i.operation_id, x.attempt, tekil.utc_text(x.send_before),
            (extract(epoch from x.send_before - clock_timestamp()) * 1000000)::bigint,

@@ -1,6 +1,7 @@
 -- needs: payments/utc_text payments/amount_text
 -- tekil.payment_body for those who have the currency's exponent at hand. One expression without a sub-select or a
 -- setting of its own, so that a statement over a batch takes it in: called a row, it would cost more than the row.
+-- Replays and messages are rebuilt with it, so its output for an existing payment must never change.
 create or replace function tekil.payment_json(operation_id uuid, status text, invoice_id text, invoice_is_number boolean,
     amount_minor bigint, currency text, exponent int, provider_reference text, decline_code text, failure_code text,
     created_at timestamptz, completed_at timestamptz) returns text

@@ -1,5 +1,5 @@
--- needs: payments/accept_row
--- Ends the payments that accept has declined: their history, their record with the stored answer, their invoice free.
+-- needs: payments/accept_row overview/count_transitions
+-- Ends the payments that accept has declined: their history, message and record. Their invoice is free again.
 create or replace function tekil.write_declines(declined tekil.accept_row[], instance uuid, moment timestamptz)
     returns void
     language plpgsql
@@ -13,12 +13,18 @@ begin
      where b.merchant_id = d.merchant_id and b.invoice_id = d.invoice_id and b.payment_type = d.payment_type
        and b.operation_id = d.operation_id;
 
+    insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
+    select d.merchant_id, d.idempotency_key, d.operation_id, 'declined', instance, jsonb_build_object('code', d.decline_code), moment
+      from unnest(declined) d;
+    insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
+    select d.operation_id, 1, 'PaymentFailed', moment, moment from unnest(declined) d;
+
     update tekil.idempotency_record r
        set status = 'Failed', response_status = 402, completed_at = moment, locked_until = null, lease_holder = null,
-           lease_epoch = r.lease_epoch + 1, response_body = m.body
+           lease_epoch = r.lease_epoch + 1, claim_event = null, claimed_by = null
       from unnest(declined) d
-      join tekil.outbox_message m on m.operation_id = d.operation_id and m.sequence = 1
-     where r.operation_id = d.operation_id;
+     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key;
+    perform tekil.count_transitions('accept', '{}', array(select d.operation_id from unnest(declined) d), instance, moment);
 end
 $$;
 revoke all on function tekil.write_declines(tekil.accept_row[], uuid, timestamptz) from public;

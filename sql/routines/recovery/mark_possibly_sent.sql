@@ -1,4 +1,4 @@
--- needs: recovery/restore_claim recovery/restore_requests recovery/server_identity refunds/restore_refunds
+-- needs: payments/attempt_request recovery/restore_claim recovery/restore_requests recovery/server_identity refunds/restore_refunds
 -- Anything open at the restore point may have been sent afterwards. So each open payment and refund gets an attempt without
 -- a response, from its creation until now. Recovery then inquires, re-sends within the key window, or leaves it Unknown.
 -- Returns counts of payments. Refuses a clock that is behind the data, because key windows depend on it.
@@ -9,7 +9,9 @@ create or replace function tekil.mark_possibly_sent(instance uuid)
 as $$
 declare
     moment timestamptz := clock_timestamp();
-    newest constant timestamptz := (select max(e.at) from (select x.at from tekil.key_event x order by x.event_id desc limit 1000) e);
+    newest constant timestamptz := greatest(
+        (select max(e.at) from (select x.at from tekil.key_event x order by x.event_id desc limit 1000) e),
+        (select max(p.updated_at) from (select x.updated_at from tekil.payment x order by x.created_at desc limit 1000) p));
     claim tekil.idempotency_record;
     open_ids uuid[];
 begin
@@ -43,7 +45,7 @@ begin
       from tekil.payment p
       join tekil.idempotency_record r on r.operation_id = p.operation_id
      cross join lateral (select max(x.attempt) as last, min(x.request_body) as request_body
-                           from tekil.provider_attempt x where x.operation_id = p.operation_id) a
+                           from tekil.attempt_request x where x.operation_id = p.operation_id) a
      where p.operation_id = any (open_ids);
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
     select r.merchant_id, r.idempotency_key, r.operation_id, 'takeover', instance, '{"from":"restore"}', moment

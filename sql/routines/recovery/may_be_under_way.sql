@@ -9,7 +9,7 @@ as $$
         select from tekil.provider_attempt a join tekil.payment p on p.operation_id = a.operation_id
          where a.operation_id = may_be_under_way.operation_id
            and (a.state = 'open'
-                or not_charged and a.send_before > clock_timestamp()
+                or not_charged and a.send_before > clock_timestamp() and a.end_event is null
                    and not exists (select from tekil.key_event k
                                     where k.merchant_id = p.merchant_id and k.idempotency_key = p.idempotency_key
                                       and k.kind in ('answer', 'no_answer', 'not_sent') and k.instance_id = a.instance_id

@@ -1,8 +1,9 @@
--- needs: refunds/start_refund refunds/decline_refund
+-- needs: refunds/start_refund refunds/decline_refund storage/key_refusal
 -- A merchant's own refund: its key is claimed and the refund started in one transaction, so that a key never stands for
 -- nothing. What refuses it otherwise than for too little money leaves an event and burns no key.
 -- Outcomes: started | declined (too little: stored under the key) | known (the key's record says more) | forbidden |
--- no_payment | not_completed | exceeds | other | expired or mismatch (the key's record is gone, but a refund has the key).
+-- no_payment | not_completed | exceeds | other | expired or mismatch (the key's record is gone, but a refund has the key) |
+-- key_refused (by the storage profile).
 create or replace function tekil.start_merchant_refund(merchant_id bigint, idempotency_key text, refund_id uuid,
     operation_id uuid, amount_minor bigint, reason text, hash_version smallint, request_hash bytea, instance uuid)
     returns text
@@ -31,6 +32,9 @@ begin
     if not exists (select from tekil.merchant m where m.merchant_id = merchant and m.refunds_allowed and not m.disabled) then
         return 'forbidden';
     end if;
+    if tekil.key_refusal(key) is not null then
+        return 'key_refused';
+    end if;
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, kind, hash_version, request_hash,
         status, account_id, provider_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency, description,
         lease_epoch, created_at, expires_at)
@@ -39,7 +43,7 @@ begin
            start_merchant_refund.amount_minor, p.currency, start_merchant_refund.reason, 1, moment, moment + m.key_retention
       from tekil.payment p join tekil.merchant m on m.merchant_id = p.merchant_id
      where p.operation_id = start_merchant_refund.operation_id and p.merchant_id = merchant
-    on conflict (merchant_id, idempotency_key) do nothing;
+    on conflict do nothing;
     get diagnostics fresh = row_count;
     if fresh = 0 then
         return case when exists (select from tekil.payment p where p.operation_id = start_merchant_refund.operation_id

@@ -52,6 +52,7 @@ private Q_SLOTS:
         QCOMPARE(database.sql("select string_agg(login, ' ') from tekil.bound_operator"), "released_new"s);
         QCOMPARE(database.sql("select array_agg(key_reused order by created_at) from tekil.refund"), "{f,t}"s);
         QCOMPARE(database.sql("select code from tekil.provider_report"), "pending"s);
+        QCOMPARE(database.sql("select num_nulls(provider_bodies, uploads) from tekil.storage"), "2"s); // kept for ever
     }
 };
 

@@ -75,7 +75,7 @@ private Q_SLOTS:
     {
         Outbox outbox;
         const Uuid id = outbox.complete();
-        const std::string response = outbox.sql("select response_body from tekil.idempotency_record");
+        const std::string response = outbox.sql("select response_body from tekil.key_response");
         Received received;
         TestRelay relay(outbox, received);
         QVERIFY(relay.runUntil([&] { return outbox.count("outbox_message") == "0"; }));
@@ -200,7 +200,6 @@ private Q_SLOTS:
         const Uuid poisoned = outbox.complete();
         const Uuid other = outbox.complete();
         const std::string first = of(poisoned) + " and sequence = 1";
-        const std::string original = outbox.sql("select body from tekil.outbox_message" + first);
         outbox.sql("update tekil.outbox_message set body = " + body.toStdString() + first);
         Received received;
         TestRelay relay(outbox, received);
@@ -214,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(
             QString::fromStdString(outbox.sql("select last_error from tekil.outbox_message" + first)).contains(cause));
         QCOMPARE(received.typesOf(poisoned), "");
-        outbox.sql("update tekil.outbox_message set state = 'pending', body = '" + original + "'" + first);
+        outbox.sql("update tekil.outbox_message set state = 'pending', body = null" + first);
         QVERIFY(relay.runUntil([&] { return received.typesOf(poisoned) == kBoth; }));
     }
 

@@ -190,6 +190,10 @@ private Q_SLOTS:
         workers.sql(
             "update tekil.processed_message set processed_at = now() - interval '8 days' where message_id like '"
             + old.text() + "%'");
+        workers.sql("update tekil.storage set inbox = '9 days'");
+        must(messages::purgeInbox(workers.engine));
+        QCOMPARE(workers.count("processed_message"), "2");
+        workers.sql("update tekil.storage set inbox = default");
         must(messages::purgeInbox(workers.engine));
         QCOMPARE(workers.count("processed_message"), "1");
         workers.deliver(Workers::request(old));

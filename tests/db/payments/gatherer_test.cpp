@@ -109,7 +109,7 @@ void GathererTest::whatGathersWhileABatchRunsIsTheNextBatch()
     std::vector<std::future<Answer>> rest;
     for (const Order& order : orders(60, "rest"))
         rest.push_back(desk.till->submit(order));
-    QVERIFY(desk.becomes("select count(*) from tekil.key_event where kind = 'claimed'", "61"));
+    QVERIFY(desk.becomes("select count(*) from tekil.key_history where kind = 'claimed'", "61"));
     held.letGo();
     QCOMPARE(first.get().status, 201);
     for (auto& one : rest)
@@ -252,7 +252,7 @@ void GathererTest::aBadRowAloneIsRefusedBeforeAccept()
     auto bad = desk.till->submit({.invoice = "bad"});
     for (const Order& order : orders(20, "late"))
         rest.push_back(desk.till->submit(order));
-    QVERIFY(desk.becomes("select count(*) from tekil.key_event where kind = 'claimed'", "42"));
+    QVERIFY(desk.becomes("select count(*) from tekil.key_history where kind = 'claimed'", "42"));
     held.letGo();
     QCOMPARE(first.get().status, 201);
     for (auto& one : rest)
@@ -408,7 +408,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce_data()
 {
     QTest::addColumn<QString>("statement");
     for (const auto& statement :
-         {sql::payments::claim, sql::payments::accept, sql::payments::openAttempts, sql::payments::finish})
+         {sql::payments::claim, sql::payments::acceptAndSend, sql::payments::openAttempts, sql::payments::finish})
         QTest::newRow(std::string(statement.name).c_str()) << QString::fromStdString(std::string(statement.name));
 }
 
@@ -425,7 +425,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce()
     QCOMPARE(answer.status, 201);
     QVERIFY(!answer.replayed);
     QCOMPARE(desk.bank->counts().requests, std::uint64_t(1));
-    QCOMPARE(desk.books.sql("select string_agg(kind, ' ' order by event_id) from tekil.key_event"),
+    QCOMPARE(desk.books.sql("select string_agg(kind, ' ' order by event_id) from tekil.key_history"),
              std::string("claimed accepted attempt answer"));
     QCOMPARE(desk.books.sql("select count(*) from tekil.outbox_message"), std::string("2"));
     QCOMPARE(desk.books.balance(), std::string("99900/0"));

@@ -114,7 +114,7 @@ void LifeTest::aKeyIsClaimedOnceInABatchAndAcrossBatches()
                           {.key = "K", .invoice = "3", .amountMinor = 1}}),
              2);
     QCOMPARE(books.claim({{.key = "K", .invoice = "1", .amountMinor = 1}}), 0);
-    QCOMPARE(books.sql("select count(*) from tekil.key_event where kind = 'claimed'"), std::string("2"));
+    QCOMPARE(books.sql("select count(*) from tekil.key_history where kind = 'claimed'"), std::string("2"));
 }
 
 // The keys stand in the opposite order, so that the locks' order is not the order of arrival.

@@ -25,10 +25,12 @@ struct Order {
 // One engine's pipeline on somebody's books.
 class Till {
 public:
-    Till(const Books& books, std::string dsn, std::size_t maxInFlight = 10'000)
-        : m_merchant(books.merchant),
-          m_pipeline(m_loop, m_providers,
-                     {.dsn = std::move(dsn), .instance = Uuid::next(), .admission = {.maxInFlight = maxInFlight}})
+    Till(const Books& books, std::string dsn, std::size_t maxInFlight = 10'000, std::size_t stepWorkers = 1)
+        : m_merchant(books.merchant), m_pipeline(m_loop, m_providers,
+                                                 {.dsn = std::move(dsn),
+                                                  .instance = Uuid::next(),
+                                                  .admission = {.maxInFlight = maxInFlight},
+                                                  .stepWorkers = stepWorkers})
     {
     }
     ~Till() { stop(); }
@@ -103,7 +105,7 @@ public:
     // How many batches wrote this kind of event: the rows of one have one instant.
     std::int64_t batches(const std::string& kind) const
     {
-        return std::stoll(books.sql("select count(distinct at) from tekil.key_event where kind = '" + kind + "'"));
+        return std::stoll(books.sql("select count(distinct at) from tekil.key_history where kind = '" + kind + "'"));
     }
     std::int64_t account(std::int64_t balanceMinor)
     {

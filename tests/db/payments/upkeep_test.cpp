@@ -86,7 +86,7 @@ void UpkeepTest::anExpiredKeyShrinksToATombstoneAndThenGoes()
     age();
     QCOMPARE(sweep(), Pair(2, 0));
     QCOMPARE(
-        m_books->sql("select count(*) from tekil.idempotency_record where shrunk_at is not null and response_body is "
+        m_books->sql("select count(*) from tekil.idempotency_record where shrunk_at is not null and response_status is "
                      "null and length(request_hash) = 32 and expires_at > clock_timestamp() + interval '29 days'"),
         std::string("2"));
     QCOMPARE(sweep(), Pair(0, 0));
@@ -94,7 +94,7 @@ void UpkeepTest::anExpiredKeyShrinksToATombstoneAndThenGoes()
     age();
     QCOMPARE(sweep(), Pair(0, 2));
     QCOMPARE(m_books->sql("select (select count(*) from tekil.idempotency_record) || ' ' || (select count(*) from "
-                          "tekil.payment) || ' ' || (select count(*) > 5 from tekil.key_event)"),
+                          "tekil.payment) || ' ' || (select count(*) > 5 from tekil.key_history)"),
              std::string("0 2 true"));
     const Wanted again{.key = "key-1", .invoice = "1", .amountMinor = 1'000};
     QCOMPARE(m_books->claim({again}), 1); // the key is free, and its invoice is paid all the same

@@ -22,7 +22,7 @@ public:
               "insert into tekil.queue_message select 'a \"b\", c:d', null, 'garbage', state, tries, next_at, 'bad', "
               "now()"
               " from tekil.outbox_message where sequence = 2;"
-              "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind, body, state, tries,"
+              "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind, '{}', state, tries,"
               " next_at, now() + '2 h', 'HTTP 500', now() from tekil.outbox_message join tekil.payment using"
               " (operation_id) where sequence = 2");
     }

@@ -84,7 +84,7 @@ void ConsequencesTest::anUnknownPaymentIsCompletedByItsLineOnce()
                           + " and kind = 'settlement'"),
              std::string("day.csv 2"));
     QCOMPARE(m_books->sql("select response_status || ' ' || (response_body::jsonb ->> 'providerReference') from "
-                          "tekil.idempotency_record"
+                          "tekil.key_response"
                           + of),
              std::string("201 B-7"));
 }

@@ -507,6 +507,13 @@ void UploadsTest::anUploadThatNobodyGoesOnWithIsLetGo()
     QCOMPARE(desk.sql("select string_agg(distinct upload_id::text, '') from tekil.settlement_piece"), imported);
     QCOMPARE(desk.of(preview, "result"), std::string());
     QCOMPARE(desk.startJob("ops1", "preview", seen).code, std::string("object_state"));
+    desk.sql("update tekil.storage set uploads = null");
+    QCOMPARE(after("20 years"), std::string("whole gone gone"));
+    desk.sql("update tekil.storage set uploads = '30 days'");
+    QCOMPARE(after("29 days"), std::string("whole gone gone"));
+    QCOMPARE(after("31 days"), std::string("gone gone gone"));
+    QCOMPARE(desk.sql("select result ->> 'lines' from tekil.settlement_job where file_id is not null"),
+             std::string("1"));
 }
 
 void UploadsTest::aProfileIsAnEntryThatTheReaderJudges()

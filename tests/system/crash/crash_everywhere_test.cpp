@@ -57,6 +57,7 @@ struct Scenario {
     std::size_t behaviour;
     std::string first;       // where the engine that the client asked errs: "send.after:crash"
     std::string second = {}; // where the engine that takes over errs; then a third one is started
+    bool isWarm = false; // an earlier payment has left a provider connection, so accept also opens the attempt
 
     bool crashes() const { return first.ends_with(":crash"); }
     bool pauses() const { return first.ends_with(":pause"); }
@@ -64,7 +65,7 @@ struct Scenario {
     std::string name() const
     {
         return std::string(providerClass(provider).name) + " / " + kBehaviours[behaviour].name + " / " + first
-               + (second.empty() ? "" : ", then " + second);
+               + (second.empty() ? "" : ", then " + second) + (isWarm ? ", warm" : "");
     }
 };
 
@@ -143,6 +144,18 @@ std::vector<Scenario> pauses()
     return all;
 }
 
+// Around the commit that accepts a payment and opens its attempt.
+std::vector<Scenario> warmOnes()
+{
+    std::vector<Scenario> all;
+    for (const char* fault : {"accept.before:crash", "accept.after:crash", "accept.after:fail", "accept.after:pause"})
+        forEachPair([&](std::size_t provider, std::size_t behaviour) {
+            if (provider != kStripeClass)
+                all.push_back({.provider = provider, .behaviour = behaviour, .first = fault, .isWarm = true});
+        });
+    return all;
+}
+
 // What the database knows of one payment in the end.
 struct Outcome {
     std::string operation, status;
@@ -156,7 +169,7 @@ Outcome outcomeOf(const Site& site, const std::string& key)
         "select concat_ws(' ', r.operation_id, r.status, (select count(*) from tekil.provider_attempt a where "
         "a.operation_id = r.operation_id and a.state <> 'not_sent'), count(*) filter (where e.kind = 'takeover'), "
         "count(*) filter (where e.kind = 'claimed'), count(*) filter (where e.kind = 'inquiry'), "
-        "(array_agg(e.kind order by e.at))[1] = 'claimed') from tekil.idempotency_record r join tekil.key_event e "
+        "(array_agg(e.kind order by e.at))[1] = 'claimed') from tekil.idempotency_record r join tekil.key_history e "
         "using "
         "(merchant_id, idempotency_key) where r.idempotency_key = '"
         + key + "' group by r.operation_id, r.status");
@@ -219,9 +232,14 @@ bool Run::waitFor(const std::string& query) const
 
 std::string Run::firstEngine()
 {
-    m_first = m_site.start("api", m_scenario.first);
+    m_first = m_site.start("api", m_scenario.first + (m_scenario.isWarm ? ":2" : ""));
     if (!m_first)
         return "the engine does not start";
+    if (m_scenario.isWarm
+        && Site::post(m_first->port(), m_scenario.provider, paymentFor(m_provider, kBehaviours[0].amount), freshKey())
+                   .status
+               != 201)
+        return "the payment before it did not complete";
     m_asked = std::async(std::launch::async, [this] { return post(m_first->port()); });
     if (m_scenario.place() == "drain") {
         if (!waitFor("select exists (select from tekil.provider_attempt a join tekil.idempotency_record r using "
@@ -395,6 +413,7 @@ private Q_SLOTS:
     void noEffectIsDoubledWhereTheOneThatTookOverIsKilledToo() { play(secondLife(), false); }
     void noEffectIsDoubledWhereAStepFails() { play(failures(), true); }
     void noEffectIsDoubledWhereAHolderStandsStill() { play(pauses(), true); }
+    void noEffectIsDoubledWhereAcceptOpensTheAttempt() { play(warmOnes(), true); }
     void whatIsDrainedWithAnOpenAttemptKeepsItsLease();
 
 private:

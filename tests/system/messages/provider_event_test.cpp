@@ -86,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(lab.sql("select state from tekil.provider_event"), "applied");
         QCOMPARE(lab.sql("select refunded_minor from tekil.payment"), "1000");
         QCOMPARE(lab.count("ledger_entry"), entries);
-        QCOMPARE(lab.messages("%"), "4");
+        QCOMPARE(lab.messages("%"), "3"); // the payment completed; the refund was requested and completed
         QCOMPARE(lab.judge(), "");
     }
 

@@ -30,12 +30,12 @@ private:
     // Everything that a request could leave behind.
     std::string traces() const
     {
-        return m_lab->sql(
-                   "select (select count(*) from tekil.idempotency_record) || ' ' || (select count(*) from "
-                   "tekil.payment) || ' ' || "
-                   "(select count(*) from tekil.business_identity) || ' ' || (select count(*) from "
-                   "journal.outbox_message) || ' ' || "
-                   "(select count(*) from tekil.key_event) || ' ' || (select sum(available_minor) from tekil.account)")
+        return m_lab->sql("select (select count(*) from tekil.idempotency_record) || ' ' || (select count(*) from "
+                          "tekil.payment) || ' ' || "
+                          "(select count(*) from tekil.business_identity) || ' ' || (select count(*) from "
+                          "journal.outbox_message) || ' ' || "
+                          "(select count(*) from tekil.key_history) || ' ' || (select sum(available_minor) from "
+                          "tekil.account)")
                + " " + std::to_string(m_lab->bankCount("requests"));
     }
 

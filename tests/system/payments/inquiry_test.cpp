@@ -54,7 +54,7 @@ void InquiryTest::whatAnInquiryTellsMovesEverythingInOneCommit()
              std::string("1"));
     // The bank gave no id of its own before: it was asked for ours, the one that had been committed before the call.
     QCOMPARE(lab.chargesOf(id), charged);
-    QCOMPARE(lab.sql("select request_body::jsonb ->> 'operationId' from tekil.provider_attempt"), id);
+    QCOMPARE(lab.sql("select request_body::jsonb ->> 'operationId' from tekil.attempt_request"), id);
     QCOMPARE(lab.sql("select count(*) from tekil.provider_attempt"), std::string("1"));
     QCOMPARE(lab.judge(), std::string());
 }

@@ -75,7 +75,8 @@ private Q_SLOTS:
             " '<i>not JSON</i>', now());"
             "insert into tekil.webhook_endpoint select merchant_id, 'https://shop.example/hook?token=secret', false"
             " from tekil.payment;"
-            "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind, body, 'parked', 14,"
+            "insert into tekil.webhook_delivery select operation_id, sequence, merchant_id, kind,"
+            " (select response from tekil.payment_text), 'parked', 14,"
             " clock_timestamp(), now(), 'HTTP 500', now() from tekil.outbox_message join tekil.payment using"
             " (operation_id) where sequence = 2");
     }

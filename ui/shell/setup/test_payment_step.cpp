@@ -41,8 +41,9 @@ TestPaymentStep::TestPaymentStep(EmbeddedEngine* engine, const FirstRunResult& r
 // The button and the command use one idempotency key, so the second of them shows a replay.
 void TestPaymentStep::addPayment(EmbeddedEngine* engine, const FirstRunResult& result)
 {
-    const QString key = u"test-"_s + QString::fromStdString(Uuid::next().text()).right(8);
-    const QString body = uR"({"invoiceId": "%1", "amount": "10", "currency": "%2"})"_s.arg(key, result.currency);
+    const QString key = QString::fromStdString(Uuid::next().text()); // a UUIDv7 suits every storage profile
+    const QString body = uR"({"invoiceId": "test-%1", "amount": "10", "currency": "%2"})"_s.arg(key.right(8),
+                                                                                                result.currency);
     const QStringList command{
         u"curl -i %1/payments"_s.arg(engine->status().httpUrl), u"-H 'Authorization: Bearer %1'"_s.arg(result.apiKey),
         u"-H 'Content-Type: application/json' -H 'Idempotency-Key: %1'"_s.arg(key), u"-d '%1'"_s.arg(body)};

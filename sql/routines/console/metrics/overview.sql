@@ -20,8 +20,12 @@ as $$
            (select max(i.heartbeat_us) from console.engine_instance i),
            (extract(epoch from clock_timestamp()) * 1000000)::bigint
       from (select 1) one
-      left join lateral (select r.operation_id, r.created_at from tekil.idempotency_record r
-                          where r.kind = 'payment' and r.status = 'Processing' order by r.created_at, r.operation_id limit 1) p on true
+      -- In a backlog, the oldest payment is among those whose leases end first.
+      left join lateral (select o.operation_id, o.created_at from tekil.provider v
+                          cross join lateral (select r.operation_id, r.created_at from tekil.idempotency_record r
+                                               where r.kind = 'payment' and r.status = 'Processing' and r.provider_id = v.provider_id
+                                               order by r.locked_until limit 20000) o
+                          order by o.created_at, o.operation_id limit 1) p on true
       left join lateral (select r.operation_id, r.created_at from tekil.idempotency_record r
                           where r.kind = 'payment' and r.status = 'Unknown' order by r.created_at, r.operation_id limit 1) u on true
 $$;

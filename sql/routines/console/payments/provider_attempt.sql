@@ -1,8 +1,8 @@
--- needs: console/people/reads_customers
+-- needs: console/people/reads_customers console/payments/derived_body
 -- The requests sent to providers, and what came back.
 create view console.provider_attempt as
 select a.operation_id, a.attempt, a.state, a.http_status, a.why, v.name as provider, a.instance_id,
-       case when console.reads_customers() then a.request_body end as request_body,
+       case when console.reads_customers() then coalesce(a.request_body, console.derived_body(a.operation_id, 'charge')) end as request_body,
        case when console.reads_customers() then a.answer_body end as answer_body,
        (extract(epoch from a.started_at) * 1000000)::bigint as started_us,
        (extract(epoch from a.ended_at) * 1000000)::bigint as ended_us,

@@ -1,0 +1,42 @@
+-- needs: payments/finish_row
+-- Writes what only unusual outcomes need. Each gets a stored event; whoever applies a settlement file records its own.
+-- An Unknown payment's lease is released, and it is due again after a pause that grows with each try.
+create or replace function tekil.write_exceptions(unusual tekil.finish_row[], instance uuid, moment timestamptz) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+begin
+    -- What an Unknown one learns without a proof, such as a charge of other money, replaces what was known before.
+    update tekil.payment p
+       set unknown_reason = d.code, provider_reference = d.reference, version = d.version, updated_at = moment
+      from unnest(unusual) d
+     where p.operation_id = d.operation_id and d.was = 'Unknown' and d.becomes = 'Unknown' and d.proof = 'unknown'
+       and d.reference is not null
+       and (p.unknown_reason, p.provider_reference) is distinct from (d.code, d.reference);
+
+    update tekil.balance_reservation b set is_indexed = true
+      from unnest(unusual) d where b.operation_id = d.operation_id and d.becomes = 'Unknown' and d.was = 'Processing';
+
+    with events as (
+        insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
+        select d.merchant_id, d.idempotency_key, d.operation_id,
+               case when d.asked then 'inquiry' when d.proof in ('not_sent', 'expired') then 'not_sent'
+                    when d.http_status is null then 'no_answer' else 'answer' end, instance,
+               jsonb_strip_nulls(jsonb_build_object('attempt', d.attempt, 'proof', d.proof, 'httpStatus', d.http_status,
+                   'code', d.code, 'providerReference', d.reference)), moment
+          from unnest(unusual) d where d.proof <> 'left' and (d.proof, d.code) is distinct from ('captured', 'settlement'))
+    update tekil.idempotency_record r
+       set status = 'Unknown', lease_holder = null, lease_epoch = r.lease_epoch + 1,
+           (buyer, locked_until) = (
+               select case when v.can_idempotent then r.buyer end, moment + case
+                          when d.proof = 'left' or not (v.can_inquiry or v.can_idempotent) then interval '1 day'
+                          when r.status = 'Processing' then interval '1 second'
+                          else least(interval '1 second' * 2 ^ least(r.recovery_tries, 10), interval '10 minutes') end
+                 from tekil.provider v where v.provider_id = r.provider_id),
+           recovery_tries = case when r.status = 'Unknown' then r.recovery_tries + 1 else 0 end
+      from unnest(unusual) d
+     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key and coalesce(d.becomes, d.was) = 'Unknown';
+end
+$$;
+revoke all on function tekil.write_exceptions(tekil.finish_row[], uuid, timestamptz) from public;
+grant execute on function tekil.write_exceptions(tekil.finish_row[], uuid, timestamptz) to tekil_engine;

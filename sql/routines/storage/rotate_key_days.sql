@@ -1,0 +1,27 @@
+-- needs: storage/add_key_days storage/drop_key_day
+-- The upkeep of the time profile: adds partitions ahead and drops one that has expired. Payments wait behind its locks, so it
+-- gives up after 100 ms, for example during a backup, and reports that it was blocked.
+create or replace function tekil.rotate_key_days(out added int, out dropped int, out blocked boolean)
+    language plpgsql security definer
+    set search_path = pg_catalog
+    set lock_timeout = '100ms'
+as $$
+begin
+    added := 0;
+    dropped := 0;
+    blocked := false;
+    perform from tekil.storage s where s.key_profile = 'time' for no key update skip locked;
+    if not found then
+        return;
+    end if;
+    -- One change a transaction, so that neither holds its locks during the other's scan.
+    added := tekil.add_key_days(now());
+    if added = 0 then
+        dropped := tekil.drop_key_day()::int;
+    end if;
+exception when lock_not_available then
+    blocked := true;
+end
+$$;
+revoke all on function tekil.rotate_key_days() from public;
+grant execute on function tekil.rotate_key_days() to tekil_engine;
