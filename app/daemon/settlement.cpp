@@ -7,6 +7,7 @@
 #include "core/reconciliation/settlement_import.h"
 
 #include <fcntl.h>
+#include <spdlog/spdlog.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -197,6 +198,27 @@ int readOnly(int fd, const Profile* profile, const SettlementOptions& options, b
     return 0;
 }
 
+// Logs how far a long import is, every few seconds.
+std::function<bool(const ImportProgress&)> progressLog()
+{
+    using Clock = std::chrono::steady_clock;
+    static constexpr std::chrono::seconds kEvery{3};
+    return [next = Clock::now() + kEvery, isLong = false](const ImportProgress& progress) mutable {
+        const bool isMatching = progress.phase == ImportPhase::Matching; // reported only once
+        if (Clock::now() < next && !(isMatching && isLong))
+            return true;
+        next = Clock::now() + kEvery;
+        isLong = true;
+        if (isMatching)
+            spdlog::info("import: matching");
+        else if (progress.totalBytes > 0)
+            spdlog::info("import: {} {}%", nameOf(progress.phase), progress.doneBytes * 100 / *progress.totalBytes);
+        else
+            spdlog::info("import: {} {} MB", nameOf(progress.phase), progress.doneBytes / 1'000'000);
+        return true;
+    };
+}
+
 int import(db::Connection& connection, int fd, const Profile* profile, const SettlementOptions& options, bool json)
 {
     constexpr int kNicer = 10; // payments come first
@@ -209,6 +231,7 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
                                     .by = "tekild settlement, uid " + std::to_string(getuid()),
                                     .hold = options.hold,
                                     .preview = options.preview,
+                                    .goesOn = progressLog(),
                                     .sheet = options.sheet});
     if (!report)
         return fail(Error{report.error().code, options.file + ": " + report.error().detail});

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+#include <thread>
+
 using namespace tekil;
 using namespace tekil::test;
 
@@ -159,7 +161,17 @@ void ReleaseTest::aLargeFileIsTakenBackInPortions()
     QCOMPARE(desk.complaints(), std::string());
     must(reconciliation::applyConsequences(desk.engine, desk.instance));
     QCOMPARE(desk.sql(standing), std::string("withdrawn 0 0"));
+    // VACUUM and ANALYZE see none of the import's uncommitted lines, and record the tables as empty.
+    std::jthread maintenance([&desk](const std::stop_token& over) {
+        while (!over.stop_requested())
+            for (const char* table : {"settlement_line", "settlement_match", "settlement_consequence"}) {
+                desk.sql(std::string("vacuum tekil.") + table);
+                desk.sql(std::string("analyze tekil.") + table);
+            }
+    });
     QCOMPARE(bring(desk, lines).inserted, kLines);
+    maintenance.request_stop();
+    maintenance.join();
     QCOMPARE(desk.complaints(), std::string());
 }
 
