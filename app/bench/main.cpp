@@ -53,8 +53,7 @@ void addLoad(CLI::App& app, Options& options)
     app.add_option("--seconds", options.seconds, "Duration of each part")->check(CLI::Range(1, 3600));
     app.add_option("--connections", options.connections, "Connections of the load generator")
         ->check(CLI::Range(1, 15000));
-    app.add_option("--payments", options.payments,
-                   "Payments for idle, memory, leases, rows, settlement and seed; key lookups for console")
+    app.add_option("--payments", options.payments, "Payments to make or to seed; key lookups for console")
         ->check(CLI::Range(1, 50'000'000));
     app.add_option("--rounds", options.rounds, "Number of rounds")->check(CLI::Range(1, 100));
     app.add_option("--accounts", options.site.accounts, "Payer accounts to spread the load over")
@@ -65,6 +64,9 @@ void addLoad(CLI::App& app, Options& options)
         ->capture_default_str();
     app.add_option("--patience", options.site.patience, "Seconds that payments may take to finish after the load")
         ->check(CLI::Range(1, 3600))
+        ->capture_default_str();
+    app.add_option("--step-workers", options.site.stepWorkers, "The same option of tekild run")
+        ->check(CLI::Range(1, 8))
         ->capture_default_str();
     app.add_flag("--hot", options.hot, "Sends all payments from one account to one merchant");
 }
@@ -90,6 +92,12 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
         command
             .add_option("--spread", options.spread, "Payer and merchant accounts of the baseline load; default 10000")
             ->check(CLI::Range(1, 10'000));
+    if (name == "hot")
+        command.add_option("--engines", options.engines, "Engines that share the load")
+            ->check(CLI::Range(1, 2))
+            ->capture_default_str();
+    if (name == "settlement")
+        command.add_flag("--vacuum", options.vacuum, "Runs VACUUM and ANALYZE on its tables during the import");
     if (name == "seed")
         command.add_option("--workspace", options.site.keep, "The workspace to fill; created if missing")->required();
     if (name == "console" || name == "export")

@@ -17,6 +17,13 @@ constexpr std::array kMeasurements{
                 measureSustained, true},
     Measurement{"idle", "one request at a time on an idle engine, against its statements run one by one", measureIdle,
                 true},
+    Measurement{"latency", "p99 at half of the best throughput, against the p50 of a lone request", measureLatency,
+                true},
+    Measurement{"storage", "WAL per payment, and its stored bytes after its key has expired", measureStorage, false},
+    Measurement{"payday", "a burst of --payments payments from thousands of clients at once", measurePayday, true},
+    Measurement{"storm", "hundreds of clients that send each request with the same key at once", measureStorm, true},
+    Measurement{"profiles", "throughput under each storage profile while --payments keys are purged, and afterwards",
+                measureProfiles, false},
     Measurement{"saturation", "the engine's saturation rate, and its behavior at twice that rate", measureSaturation,
                 true},
     Measurement{"memory", "tekild's memory with 10,000 payments in flight, and with 10,000 idle connections",
@@ -59,9 +66,35 @@ Result<std::unique_ptr<Site>> openSite(const Options& options)
     return Site::open(site);
 }
 
+Result<std::unique_ptr<Site>> openRunningSite(const Options& options)
+{
+    auto site = openSite(options);
+    if (!site)
+        return site;
+    if (const auto started = (*site)->startEngine(); !started)
+        return started.error();
+    return site;
+}
+
+Result<void> conclude(Site& site, Report& report)
+{
+    const auto described = site.describe(report);
+    return described ? site.judge(report) : described;
+}
+
+Result<void> judgeOnly(Site& site, Report& report)
+{
+    Report own("");
+    const auto judged = site.judge(own);
+    if (judged && own.refused())
+        report.refuse(own.refusal());
+    return judged;
+}
+
 Result<LoadResult> pay(const Site& site, LoadPlan plan, PaymentWriter& writer)
 {
     plan.to = site.engine();
+    plan.second = site.secondEngine();
     plan.write = [&writer](std::uint64_t, std::string& out) { writer.write(out); };
     return runLoad(plan);
 }

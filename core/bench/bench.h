@@ -19,6 +19,8 @@ struct Options {
     int pgbenchClients = 32;
     std::string keys = "both";    // of `rows`: v7, v4, both
     bool hot = false;             // one account and one merchant
+    int engines = 1;              // of `hot`
+    bool vacuum = false;          // of `settlement`: VACUUM and ANALYZE run during the import
     std::size_t spread = 0;       // of `hot`: merchants' accounts of the load that it is compared with; 0: its own
 };
 
@@ -45,6 +47,11 @@ Result<void> measureSampling(const Options& options, Report& report);
 Result<void> measureRelay(const Options& options, Report& report);
 Result<void> measureBacklog(const Options& options, Report& report);
 Result<void> measureCache(const Options& options, Report& report);
+Result<void> measureLatency(const Options& options, Report& report);
+Result<void> measureStorage(const Options& options, Report& report);
+Result<void> measurePayday(const Options& options, Report& report);
+Result<void> measureStorm(const Options& options, Report& report);
+Result<void> measureProfiles(const Options& options, Report& report);
 Result<void> seedWorkspace(const Options& options, Report& report);
 
 class PaymentWriter;
@@ -52,6 +59,12 @@ class PaymentWriter;
 // What they share.
 std::chrono::seconds secondsOr(const Options& options, std::int64_t otherwise);
 Result<std::unique_ptr<Site>> openSite(const Options& options);
+// The same, with its engine started.
+Result<std::unique_ptr<Site>> openRunningSite(const Options& options);
+// Ends a measurement: adds the circumstances, and refuses the report unless the books hold.
+Result<void> conclude(Site& site, Report& report);
+// The check alone, for a site whose counts are not among the report's figures.
+Result<void> judgeOnly(Site& site, Report& report);
 // Payments over HTTP by this plan, whose `write` and `to` are filled in here; and the same unmeasured, before it.
 Result<LoadResult> pay(const Site& site, LoadPlan plan, PaymentWriter& writer);
 Result<void> warmUp(const Site& site, std::size_t connections, PaymentWriter& writer);

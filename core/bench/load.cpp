@@ -185,7 +185,7 @@ void Generator::begin(Clock::time_point instant)
     m_plan.write(link.number, link.out);
     ++m_result.sent;
     if (link.fd < 0) {
-        link.fd = connectTo(m_plan.to);
+        link.fd = connectTo(index % 2 == 0 ? m_plan.to : m_plan.second.value_or(m_plan.to));
         link.watchesWriting = false;
         if (link.fd < 0) {
             broke(index);

@@ -9,6 +9,7 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,7 @@ struct LoadPlan {
     // Called for each whole answer.
     std::function<void(std::uint64_t number, int status, std::string_view body)> onAnswer = {};
     std::function<void()> halfway = {}; // called once when half of the duration is over; must not block
+    std::optional<Endpoint> second = {}; // gets every other connection
 };
 
 struct LoadResult {

@@ -33,6 +33,9 @@ Result<std::unique_ptr<Site>> openReady(const Options& options, std::size_t merc
         return site;
     if (const auto started = (*site)->startEngine(); !started)
         return started.error();
+    if (options.engines > 1)
+        if (const auto started = (*site)->startSecondEngine(); !started)
+            return started.error();
     return site;
 }
 
@@ -44,16 +47,6 @@ Result<std::int64_t> rateAt(Site& site, const Options& options, PaymentWriter& w
     if (!paid)
         return paid.error();
     return perSecond(paid->of(201), paid->elapsed);
-}
-
-// The books are judged at each site; its counts are none of the report's figures.
-Result<void> judgeSite(Site& site, Report& report)
-{
-    Report own("hot");
-    const auto judged = site.judge(own);
-    if (judged && own.refused())
-        report.refuse(own.refusal());
-    return judged;
 }
 
 Result<void> measureModes(const Options& options, int rounds, std::array<Mode, 3>& modes, Report& report)
@@ -77,7 +70,7 @@ Result<void> measureModes(const Options& options, int rounds, std::array<Mode, 3
             mode.rate = std::max(mode.rate, *rate);
         }
     }
-    return judgeSite(**site, report);
+    return judgeOnly(**site, report);
 }
 
 } // namespace
@@ -113,12 +106,13 @@ Result<void> measureHot(const Options& options, Report& report)
         report.figure(std::string(mode.name) + "Ratio", "  against the spread load", ratio(mode.rate, spread), "x");
     }
     report.circumstance("load-shape", "load",
-                        "closed loop, all ended; payers spread over " + std::to_string((*site)->options().accounts)
-                            + " accounts throughout; best of " + std::to_string(rounds) + " rounds of "
+                        std::to_string(options.engines) + " engines, closed loop, all ended; payers spread over "
+                            + std::to_string((*site)->options().accounts) + " accounts throughout; best of "
+                            + std::to_string(rounds) + " rounds of "
                             + std::to_string(secondsOr(options, kSeconds).count()) + " s");
     if (const auto described = (*site)->describe(report); !described)
         return described;
-    return judgeSite(**site, report);
+    return judgeOnly(**site, report);
 }
 
 } // namespace tekil::bench

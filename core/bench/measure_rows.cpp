@@ -56,7 +56,7 @@ void tell(Report& report, const std::string& prefix, const std::string& label, c
     report.figure(prefix + "Cpu", label + ": CPU each, tekild and PostgreSQL", cost.cpuUs, "us");
 }
 
-Result<void> measureKeys(const Options& options, Keys keys, Report& report)
+Result<void> measureKeys(const Options& options, Keys keys, Report& report, Cost& cost)
 {
     auto site = openSite(options);
     if (!site)
@@ -78,6 +78,7 @@ Result<void> measureKeys(const Options& options, Keys keys, Report& report)
     const auto full = costOf(options, **site, writer);
     if (!full)
         return full.error();
+    cost = *full;
     const auto sizes = (*site)->owner().run(sql::bench::figures::tables, {}, db::Mode::Reads);
     if (!sizes)
         return sizes.error();
@@ -92,22 +93,21 @@ Result<void> measureKeys(const Options& options, Keys keys, Report& report)
     if (keys == Keys::V7 || options.keys == "v4")
         if (const auto described = (*site)->describe(report); !described)
             return described;
-    Report own(name);
-    if (const auto judged = (*site)->judge(own); !judged)
-        return judged;
-    if (own.refused())
-        report.refuse(name + " keys: " + own.refusal());
-    return {};
+    return judgeOnly(**site, report);
 }
 
 } // namespace
 
 Result<void> measureRows(const Options& options, Report& report)
 {
+    Cost sorted, random;
     for (const Keys keys : {Keys::V7, Keys::V4})
         if (options.keys == "both" || options.keys == (keys == Keys::V7 ? "v7" : "v4"))
-            if (const auto measured = measureKeys(options, keys, report); !measured)
+            if (const auto measured = measureKeys(options, keys, report, keys == Keys::V7 ? sorted : random); !measured)
                 return measured;
+    if (options.keys == "both")
+        report.figure("v4AgainstV7", "full tables, CPU each with v4 keys against v7", ratio(random.cpuUs, sorted.cpuUs),
+                      "x");
     return {};
 }
 

@@ -114,6 +114,29 @@ private:
     std::thread m_reader;
 };
 
+// VACUUM and ANALYZE, again and again.
+class Maintenance {
+public:
+    explicit Maintenance(db::Connection connection) : m_connection(std::move(connection))
+    {
+        m_thread = std::jthread([this](const std::stop_token& over) {
+            for (; !over.stop_requested() && m_connection.run(sql::bench::settlement::vacuum); ++m_runs)
+                std::this_thread::sleep_for(kSlice);
+        });
+    }
+    std::int64_t stop()
+    {
+        m_thread.request_stop();
+        m_thread.join();
+        return m_runs;
+    }
+
+private:
+    db::Connection m_connection;
+    std::int64_t m_runs = 0;
+    std::jthread m_thread;
+};
+
 void addTo(LoadResult& all, const LoadResult& one)
 {
     all.unsent += one.unsent;
@@ -127,6 +150,7 @@ void tell(const Import& import, std::int64_t lines, Report& report)
 {
     report.figure("lines", "lines of the file", lines);
     report.figure("seconds", "read, proved, matched and applied", fixed(import.took().count() / 1'000'000, 3), "s");
+    report.figure("eachLine", "  each line", import.took().count() / 1000 / std::max<std::int64_t>(lines, 1), "us");
     report.figure("importPeak", "memory of the import, at most", import.peakKiB() / 1024, "MiB");
     if (!import.code())
         report.refuse(import.code().error().detail);
@@ -162,6 +186,13 @@ Result<void> measureSettlement(const Options& options, Report& report)
     auto alone = pay(**site, plan, writer);
     if (!alone)
         return alone.error();
+    std::optional<Maintenance> maintenance;
+    if (options.vacuum) {
+        auto connection = db::Connection::open((*site)->ownerDsn(), {.statementTimeoutMs = 0, .lockTimeoutMs = 0});
+        if (!connection)
+            return connection.error();
+        maintenance.emplace(*std::move(connection));
+    }
     auto import = Import::start(**site, file);
     if (!import)
         return import.error();
@@ -176,6 +207,10 @@ Result<void> measureSettlement(const Options& options, Report& report)
     report.figure("rate", "payments a second, by schedule", plan.ratePerSecond, "/s");
     addLatencies(report, "alone", "payments alone, request to 201,", alone->latenciesUs[201]);
     addLatencies(report, "beside", "payments beside the import, request to 201,", beside.latenciesUs[201]);
+    report.figure("p99Ratio", "p99 beside the import against alone",
+                  ratio(percentile(beside.latenciesUs[201], 990), percentile(alone->latenciesUs[201], 990)), "x");
+    if (maintenance)
+        report.figure("vacuums", "runs of VACUUM (ANALYZE) beside it", maintenance->stop());
     addStatuses(report, beside);
     tell(**import, *lines, report);
     if (const auto described = (*site)->describe(report); !described)

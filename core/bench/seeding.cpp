@@ -19,18 +19,17 @@ Result<void> seedChunk(db::Connection& connection, const Seeding& seeding, const
     auto transaction = db::Transaction::begin(connection);
     if (!transaction)
         return transaction.error();
-    db::Params provider, records, attempts, self, messages;
+    db::Params provider, parties, self, messages;
     messages.add(seeding.withUnsentMessages);
     provider.add(seeding.provider);
-    records.add(seeding.provider).add(instance);
-    attempts.add(seeding.provider).add(instance);
+    parties.add(seeding.provider).add(instance);
     self.add(instance);
     const db::Params none;
     for (const auto& [statement, params] :
          {Step(&statements::draft, &draft), Step(&statements::messages, &messages),
-          Step(&statements::records, &records), Step(&statements::identities, &none),
+          Step(&statements::records, &parties), Step(&statements::identities, &none),
           Step(&statements::payments, &provider), Step(&statements::stateChanges, &none),
-          Step(&statements::reservations, &none), Step(&statements::attempts, &attempts),
+          Step(&statements::reservations, &none), Step(&statements::attempts, &parties),
           Step(&statements::events, &self), Step(&statements::transactions, &self), Step(&statements::entries, &none),
           Step(&statements::balances, &none), Step(&statements::counters, &none)})
         if (const auto done = transaction->run(*statement, *params); !done)

@@ -131,6 +131,7 @@ Result<std::unique_ptr<Site>> Site::open(const SiteOptions& options)
 
 Site::~Site()
 {
+    m_secondEngine.reset();
     m_engine.reset();
     m_bank.reset();
     m_owner.reset();
@@ -276,18 +277,36 @@ Result<void> Site::addParties()
     return {};
 }
 
-Result<void> Site::startEngine(const std::vector<std::string>& moreArguments)
+// Returns its ready line.
+Result<std::string> Site::runEngine(std::unique_ptr<Child>& engine, const std::vector<std::string>& moreArguments)
 {
-    if (!isOwn() || m_engine)
-        return {};
     const auto program = siblingProgram("tekild");
     if (!program)
         return program.error();
     std::vector<std::string> command{*program, "run", "--workspace", m_workspaceDirectory.string()};
     command.insert(command.end(), {"--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"});
+    command.insert(command.end(), {"--step-workers", std::to_string(m_options.stepWorkers)});
     command.insert(command.end(), moreArguments.begin(), moreArguments.end());
-    m_engine = std::make_unique<Child>(command, std::vector<std::string>(), m_directory / "engine.log");
-    const auto ready = m_engine->readLine(kReadyTime);
+    const char* const log = m_engine ? "second-engine.log" : "engine.log";
+    engine = std::make_unique<Child>(command, std::vector<std::string>(), m_directory / log);
+    return engine->readLine(kReadyTime);
+}
+
+Result<void> Site::startSecondEngine()
+{
+    const auto ready = runEngine(m_secondEngine, {});
+    const auto http = ready ? Endpoint::fromUrl(memberOf(*ready, "http")) : ready.error();
+    if (!http)
+        return http.error();
+    m_secondAt = *http;
+    return {};
+}
+
+Result<void> Site::startEngine(const std::vector<std::string>& moreArguments)
+{
+    if (!isOwn() || m_engine)
+        return {};
+    const auto ready = runEngine(m_engine, moreArguments);
     if (!ready)
         return ready.error();
     const auto http = Endpoint::fromUrl(memberOf(*ready, "http"));
@@ -376,6 +395,28 @@ Result<void> Site::awaitNoBacklog(std::chrono::seconds within)
         std::this_thread::sleep_for(
             std::max<std::chrono::nanoseconds>(5ms, 20 * (std::chrono::steady_clock::now() - asked)));
     }
+}
+
+Result<void> Site::awaitPurge(std::string_view age)
+{
+    const auto until = std::chrono::steady_clock::now() + 30min;
+    while (std::chrono::steady_clock::now() < until) {
+        const auto left = runLong(*m_owner, sql::bench::figures::unpurged, db::Params().add(age));
+        if (!left)
+            return left.error();
+        if (!left->boolean(0, 0))
+            return {};
+        std::this_thread::sleep_for(250ms);
+    }
+    return Error{ErrorCode::Refused, "expired keys were not purged within 30 minutes"};
+}
+
+Result<std::int64_t> Site::walBytes()
+{
+    const auto position = m_owner->run(sql::bench::figures::wal, {}, db::Mode::Reads);
+    if (!position)
+        return position.error();
+    return position->int64(0, 0);
 }
 
 Result<void> Site::judge(Report& report)

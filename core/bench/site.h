@@ -25,6 +25,7 @@ struct SiteOptions {
     std::filesystem::path keep = {}; // a workspace to make and leave there, instead of a throw-away one
     std::size_t accounts = 1'000;
     std::size_t merchants = 100;
+    std::size_t stepWorkers = 1; // of its engines
     bool bankRuns = true;
     std::int64_t patience = 60; // seconds that payments may take to end after the load
 };
@@ -55,12 +56,14 @@ public:
     bool isOwn() const { return m_options.dsn.empty(); }
     // Of an own site: the engine and the bank start when they are asked for.
     Result<void> startEngine(const std::vector<std::string>& moreArguments = {}); // of tekild run
+    Result<void> startSecondEngine(); // pay() then sends it half of the connections
     void stopEngine() { m_engine.reset(); }
     Result<void> scriptBank(const std::string& script);
 
     const SiteOptions& options() const { return m_options; }
     const Parties& parties() const { return m_parties; }
     Endpoint engine() const { return m_engineAt; }
+    std::optional<Endpoint> secondEngine() const { return m_secondAt; }
     Endpoint admin() const { return m_adminAt; }
     Endpoint bank() const { return m_bankAt; }
     pid_t enginePid() const { return m_enginePid; }
@@ -76,6 +79,9 @@ public:
     // Waits until nothing is under way any more.
     Result<void> awaitNoBacklog() { return awaitNoBacklog(std::chrono::seconds(m_options.patience)); }
     Result<void> awaitNoBacklog(std::chrono::seconds within);
+    // Waits until every key that expired longer ago than this SQL interval is purged.
+    Result<void> awaitPurge(std::string_view age);
+    Result<std::int64_t> walBytes();
     // The end of every measurement: no backlog, the books verify, the bank booked each payment once. What does not hold
     // refuses the report.
     Result<void> judge(Report& report);
@@ -88,6 +94,7 @@ private:
     explicit Site(SiteOptions options) : m_options(std::move(options)) {}
     Result<void> openWorkspace();
     Result<void> startBank();
+    Result<std::string> runEngine(std::unique_ptr<Child>& engine, const std::vector<std::string>& moreArguments);
     Result<void> takeTargets();
     Result<void> addParties();
     Result<void> addProviders();
@@ -100,7 +107,8 @@ private:
     bool m_madeDirectory = false;
     std::optional<workspace::Workspace> m_workspace;
     std::optional<db::Connection> m_owner;
-    std::unique_ptr<Child> m_bank, m_engine;
+    std::unique_ptr<Child> m_bank, m_engine, m_secondEngine;
+    std::optional<Endpoint> m_secondAt;
     Endpoint m_engineAt, m_adminAt, m_bankAt;
     pid_t m_enginePid = 0, m_bankPid = 0, m_postgresPid = 0;
     std::string m_bankUrl;

@@ -73,6 +73,8 @@ private Q_SLOTS:
     void givenTargetsAreMeasuredAgainstTheBanksLedger();
     void noFigureIsToldWhileAPaymentHasNotEnded();
     void anInterruptedMeasurementLeavesNothing();
+    void aScenarioReportsItsFigure_data();
+    void aScenarioReportsItsFigure();
     void wrongOptionsAreUsage_data();
     void wrongOptionsAreUsage();
     void theListNamesEveryMeasurement();
@@ -149,6 +151,29 @@ void BenchTest::anInterruptedMeasurementLeavesNothing()
     bench.send(SIGINT);
     QVERIFY(bench.wait(60s) == 1);
     QVERIFY(place.isEmpty());
+}
+
+void BenchTest::aScenarioReportsItsFigure_data()
+{
+    QTest::addColumn<QString>("command");
+    QTest::addColumn<QString>("name");
+    QTest::newRow("storm") << "storm" << "keys";
+    QTest::newRow("payday") << "payday --payments 300" << "burstPerSecond";
+    QTest::newRow("profiles") << "profiles --payments 50 --step-workers 2" << "timePurgingPerSecond";
+}
+
+void BenchTest::aScenarioReportsItsFigure()
+{
+    QFETCH(QString, command);
+    QFETCH(QString, name);
+    const Place place;
+    Texts arguments{program(), "--directory", place.path()};
+    for (const QString& word :
+         (command + QLatin1String(" --seconds 1 --connections 16 --accounts 20 --merchants 2 --json")).split(u' '))
+        arguments.push_back(word.toStdString());
+    const Ended ended = runToEnd(arguments, {.errorFile = ""});
+    QVERIFY2(ended.exitCode == 0, ended.output.c_str());
+    QVERIFY(std::stoll("0" + figure(trimmed(ended.output), name.toStdString())) > 0);
 }
 
 void BenchTest::wrongOptionsAreUsage_data()
