@@ -22,8 +22,6 @@ begin
         raise exception 'a reservation is not as its effect says' using errcode = 'P0001';
     end if;
 
-    perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), posted_at);
-
     -- A refund's effects carry its own id; what they reverse is its payment's transaction. A write-off is of no payment's charge.
     with posted as (
         insert into tekil.ledger_transaction (transaction_id, kind, operation_id, reversal_of, posted_by, posted_at)
@@ -35,6 +33,9 @@ begin
     insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
     select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, posted_at
       from unnest(effects) e where e.part = 'entry';
+
+    -- Last, because other batches wait for these locks until the commit.
+    perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), posted_at);
 end
 $$;
 revoke all on function tekil.post_effects(tekil.effect_row[], text, text, timestamptz) from public;
