@@ -58,7 +58,7 @@ Result<jobs::NextRun> rotateKeyDays(db::Connection& connection)
     if (added + dropped == 0)
         return jobs::NextRun();
     spdlog::info("retention: {} key partitions were added, {} dropped", added, dropped);
-    return jobs::NextRun(250ms);
+    return jobs::NextRun(1s);
 }
 
 } // namespace tekil::payments

@@ -1,5 +1,5 @@
 -- needs: storage/add_key_days storage/drop_key_day
--- The upkeep of the time profile: adds partitions ahead and drops one that has expired. Payments wait behind its locks, so it
+-- The upkeep of the time profile: adds partitions ahead and drops those that have expired. Payments wait behind its locks, so it
 -- gives up after 100 ms, for example during a backup, and reports that it was blocked.
 create or replace function tekil.rotate_key_days(out added int, out dropped int, out blocked boolean)
     language plpgsql security definer
@@ -14,12 +14,15 @@ begin
     if not found then
         return;
     end if;
-    -- One change a transaction, so that neither holds its locks during the other's scan.
     added := tekil.add_key_days(now());
-    if added = 0 then
-        dropped := tekil.drop_key_day()::int;
-    end if;
+    -- Adding scans the default partition, so drops wait for the next call. They share one transaction, because every change
+    -- makes all sessions plan their statements again.
+    while added = 0 and dropped < 40 and tekil.drop_key_day() loop
+        dropped := dropped + 1;
+    end loop;
 exception when lock_not_available then
+    added := 0;
+    dropped := 0;
     blocked := true;
 end
 $$;

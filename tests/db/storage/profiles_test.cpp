@@ -201,7 +201,7 @@ private Q_SLOTS:
         keys.finish({.id = disputed.id, .proof = "captured", .reference = "late"});
         keys.sql("update tekil.idempotency_record set expires_at = 'infinity' where operation_id = '" + live.id.text()
                  + "'");
-        keys.rotate();
+        QVERIFY(must(keys.engine.run(sql::storage::rotateKeyDays)).int64(0, 1) >= 7); // all due days at once
         QCOMPARE(keys.placeOf(ended), "gone"s);
         for (const Wanted& kept : {unknown, processing, disputed, live})
             QCOMPARE(keys.placeOf(kept), "tekil.idempotency_record_other"s);
