@@ -17,7 +17,7 @@ comment on column tekil.outbox_message.body is 'Null if tekil.payment_text has i
 comment on column tekil.provider_attempt.request_body is 'Null if tekil.payment_text has it. Empty if it is unknown or was purged.';
 comment on column tekil.idempotency_record.response_body is 'Null with a response_status if tekil.payment_text has it.';
 
--- PostgreSQL parses and plans every CHECK of a table again for each statement, which was a fifth of a lone payment's time.
+-- PostgreSQL parses and plans every CHECK of a table again for each statement, which a lone payment pays in full.
 -- A function's expression is planned once. The rules stay the same, so existing rows are not checked again. The limits on
 -- balances and refunds stay plain constraints. These functions use only pg_catalog and set no search_path, which would cost
 -- more for each row than the rules do.
