@@ -40,6 +40,8 @@ function(tekil_tests need noun)
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${need}/${noun}/*.cpp")
   set(name test_${need}_${noun})
   add_executable(${name} ${sources})
+  # AUTOMOC (CMake 3.25, Ninja) does not run again for a new file alone.
+  file(REMOVE "${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/timestamp")
   target_link_libraries(${name} PRIVATE tekil_test_support ${ARGN})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
   add_dependencies(tests_${need} ${name})
