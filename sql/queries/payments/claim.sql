@@ -27,7 +27,7 @@ select i.merchant_id, i.idempotency_key, i.operation_id, $14::smallint, i.reques
                    else i.credit_account_id end as account_id) w
   left join lateral (
        select x.account_id, x.is_wallet
-         from tekil.merchant_account g join tekil.account x on x.account_id = g.account_id
+         from tekil.merchant_account g cross join lateral tekil.account_row(g.account_id) x
         where g.merchant_id = i.merchant_id and g.account_id = w.account_id
           and x.kind <> 'system' and x.status = 'open' and x.currency = i.currency offset 0) a on true
   cross join lateral (select x.exponent from tekil.currency x where x.code = i.currency offset 0) c

@@ -15,7 +15,7 @@ begin
     select p.operation_id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status
       from unnest(operation_ids) as wanted (operation_id)
       join tekil.payment p on p.operation_id = wanted.operation_id
-      join tekil.account c on c.account_id = p.collection_account_id
+      cross join lateral tekil.account_row(p.collection_account_id) c
       cross join lateral (values
           ('entry', 1::smallint, p.account_id, -p.amount_minor, null),
           ('entry', 2::smallint,

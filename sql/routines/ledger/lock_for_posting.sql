@@ -11,12 +11,15 @@ declare
     moved bigint[];
     apart bigint[];
 begin
-    -- The usual case takes one statement: every account is open and moves in its own row.
-    with wanted as (select e.account_id, bool_and(e.part = 'entry' and e.amount_minor > 0) as credited_only from unnest(effects) e group by 1)
+    -- The usual case takes one statement: every account is open and moves in its own row. The scan is that of tekil.account_row.
+    with wanted as (select e.account_id, bool_and(e.part = 'entry' and e.amount_minor > 0) as credited_only
+                      from unnest(effects) e group by 1 order by 1)
     select count(*) filter (where l.status = 'open') = (select count(*) from wanted) into is_usual
-      from (select a.status from wanted w join tekil.account a on a.account_id = w.account_id
-             where a.posting_mode = 'plain' or a.posting_mode = 'append_only' and not w.credited_only
-             order by a.account_id for no key update of a) l;
+      from wanted w cross join lateral (
+           select a.status from tekil.account a
+            where a.account_id between w.account_id and w.account_id
+              and (a.posting_mode = 'plain' or a.posting_mode = 'append_only' and not w.credited_only)
+            order by a.account_id desc limit 1 for no key update) l;
     if is_usual then
         return '{}';
     end if;

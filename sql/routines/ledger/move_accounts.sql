@@ -7,15 +7,24 @@ create or replace function tekil.move_accounts(effects tekil.effect_row[], apart
 as $$
 declare
     sharded bigint[];
+    missed bigint;
 begin
-    update tekil.account a
-       set available_minor = a.available_minor + d.freed + case a.normal_side when 'credit' then d.posted else -d.posted end,
-           reserved_minor = a.reserved_minor - d.freed
-      from (select e.account_id,
-                   coalesce(sum(e.amount_minor) filter (where e.part = 'entry'), 0)::bigint as posted,
-                   coalesce(sum(e.amount_minor) filter (where e.part = 'reservation'), 0)::bigint as freed
-              from unnest(effects) e where e.account_id <> all (apart) group by e.account_id) d
-     where a.account_id = d.account_id;
+    with delta as (
+        select e.account_id,
+               coalesce(sum(e.amount_minor) filter (where e.part = 'entry'), 0)::bigint as posted,
+               coalesce(sum(e.amount_minor) filter (where e.part = 'reservation'), 0)::bigint as freed
+          from unnest(effects) e where e.account_id <> all (apart) group by e.account_id),
+    moved as (
+        update tekil.account a
+           set available_minor = a.available_minor + d.freed + case a.normal_side when 'credit' then d.posted else -d.posted end,
+               reserved_minor = a.reserved_minor - d.freed
+          from delta d cross join lateral tekil.account_row(d.account_id) r
+         where a.ctid = r.row_id
+        returning 1)
+    select (select count(*) from delta) - count(*) into missed from moved;
+    if missed <> 0 then
+        raise exception 'an account was not locked before it was moved' using errcode = '40001';
+    end if;
 
     if cardinality(apart) > 0 then
         insert into tekil.unfolded_credit (account_id, amount_minor, posted_at)

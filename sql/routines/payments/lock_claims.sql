@@ -23,7 +23,10 @@ begin
               from unnest(operation_ids, lease_epochs) with ordinality as i (operation_id, lease_epoch, arrival)
               join tekil.idempotency_record r on r.operation_id = i.operation_id and r.lease_epoch = i.lease_epoch
               join tekil.currency u on u.code = r.currency
-              left join tekil.account c on c.collection_of = r.merchant_id and c.currency = r.currency
+              left join lateral ( -- a backward scan, as in tekil.account_row
+                   select x.account_id from tekil.account x
+                    where x.collection_of = r.merchant_id and x.currency between r.currency and r.currency
+                    order by x.currency desc limit 1) c on true
              where r.completed_at is null and r.status <> 'Unknown'
                and not exists (select from tekil.payment p where p.operation_id = i.operation_id)
              order by r.merchant_id, r.idempotency_key for no key update of r) l;

@@ -8,11 +8,14 @@ as $$
 declare
     enough boolean;
 begin
-    with wanted as (select c.account_id, sum(c.amount_minor) as amount from unnest(claims) c where c.source = 'account' group by 1)
+    -- The scan is that of tekil.account_row.
+    with wanted as (select c.account_id, sum(c.amount_minor) as amount from unnest(claims) c where c.source = 'account'
+                     group by 1 order by 1)
     select count(*) filter (where l.covers) = (select count(*) from wanted) into enough
-      from (select a.posting_mode = 'plain' and a.status = 'open' and w.amount <= a.available_minor as covers
-              from wanted w join tekil.account a on a.account_id = w.account_id
-             where a.posting_mode <> 'sharded' order by a.account_id for no key update of a) l;
+      from wanted w cross join lateral (
+           select a.posting_mode = 'plain' and a.status = 'open' and w.amount <= a.available_minor as covers
+             from tekil.account a where a.account_id between w.account_id and w.account_id and a.posting_mode <> 'sharded'
+            order by a.account_id desc limit 1 for no key update) l;
     return enough;
 end
 $$;

@@ -1,6 +1,6 @@
 -- needs: payments/accept_row payments/charge_json
 -- Writes what accept has decided: each payment, its reservation unless it was declined or a token pays, and the counters.
--- Each payer moves once, by the sum of its payments. Returns the accepted payments.
+-- The caller has locked the payers. Each moves once, by the sum of its payments. Returns the accepted payments.
 -- A payment with a request body also gets its first attempt, if that needs neither a longer lease nor newer provider settings.
 create or replace function tekil.write_acceptance(decided tekil.accept_row[], instance uuid, moment timestamptz,
     request_bodies text[], provider_versions int[], lease interval, margin interval)
@@ -47,7 +47,8 @@ begin
            set available_minor = a.available_minor - s.amount, reserved_minor = a.reserved_minor + s.amount
           from (select d.account_id, sum(d.amount_minor)::bigint as amount
                   from planned d where d.decline_code is null and d.source = 'account' group by d.account_id) s
-         where a.account_id = s.account_id and a.posting_mode <> 'sharded'), -- shards were drawn from when it was decided
+         cross join lateral tekil.account_row(s.account_id) r
+         where a.ctid = r.row_id and a.posting_mode <> 'sharded'), -- shards were drawn from when it was decided
     counted as (
         insert into tekil.payment_flow as f (second, instance_id, step, from_status, to_status, currency, payments, amount_minor)
         select date_trunc('second', moment), instance, 'accept', 'New', 'Processing', d.currency, count(*), sum(d.amount_minor)
