@@ -4,6 +4,7 @@
 #include "core/db/preflight.h"
 #include "core/reconciliation/file_reading.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/reconciliation/progress_text.h"
 #include "core/reconciliation/settlement_import.h"
 
 #include <fcntl.h>
@@ -198,23 +199,11 @@ int readOnly(int fd, const Profile* profile, const SettlementOptions& options, b
     return 0;
 }
 
-// Logs how far a long import is, every few seconds.
 std::function<bool(const ImportProgress&)> progressLog()
 {
-    using Clock = std::chrono::steady_clock;
-    static constexpr std::chrono::seconds kEvery{3};
-    return [next = Clock::now() + kEvery, isLong = false](const ImportProgress& progress) mutable {
-        const bool isMatching = progress.phase == ImportPhase::Matching; // reported only once
-        if (Clock::now() < next && !(isMatching && isLong))
-            return true;
-        next = Clock::now() + kEvery;
-        isLong = true;
-        if (isMatching)
-            spdlog::info("import: matching");
-        else if (progress.totalBytes > 0)
-            spdlog::info("import: {} {}%", nameOf(progress.phase), progress.doneBytes * 100 / *progress.totalBytes);
-        else
-            spdlog::info("import: {} {} MB", nameOf(progress.phase), progress.doneBytes / 1'000'000);
+    return [text = ProgressText(ProgressText::Clock::now())](const ImportProgress& progress) mutable {
+        if (const auto line = text.at(ProgressText::Clock::now(), progress))
+            spdlog::info("import: {}", *line);
         return true;
     };
 }

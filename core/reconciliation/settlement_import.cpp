@@ -12,6 +12,7 @@
 
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <fstream>
@@ -286,9 +287,14 @@ void letPaymentsGoFirst(const db::Rows& turn)
     const std::int64_t server = turn.int64(0, 0);
     if (!turn.boolean(0, 1))
         return;
-    std::ifstream name("/proc/" + std::to_string(server) + "/comm");
-    if (std::string comm; std::getline(name, comm) && comm == "postgres")
-        setpriority(PRIO_PROCESS, static_cast<id_t>(server), kNicer);
+    const std::string process = "/proc/" + std::to_string(server);
+    std::ifstream name(process + "/comm");
+    if (std::string comm; !std::getline(name, comm) || comm != "postgres")
+        return;
+    setpriority(PRIO_PROCESS, static_cast<id_t>(server), kNicer);
+    // Each backend is a session of its own. With autogroups (sched(7)), only the group's value counts between sessions.
+    if (getsid(static_cast<pid_t>(server)) == server)
+        std::ofstream(process + "/autogroup") << kNicer;
 }
 
 Result<void> Import::run()

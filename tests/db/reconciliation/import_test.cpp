@@ -5,8 +5,10 @@
 
 #include <QTest>
 
+#include <sys/resource.h>
 #include <zlib.h>
 
+#include <fstream>
 #include <future>
 
 using namespace tekil;
@@ -61,6 +63,7 @@ private Q_SLOTS:
     void aPreviewTellsTheSameAndLeavesNothing();
     void whoseFileItIsIsToldByItsPaymentsOrHasToBeNamed();
     void aFileOfStrangersIsRefused();
+    void aLocalBackendYieldsToPayments();
 
 private:
     std::vector<BankLine> lines(int from, int to)
@@ -97,6 +100,19 @@ void ImportTest::theSameContentAgainChangesNothing()
     QCOMPARE(m_books->count("settlement_file"), std::string("1"));
     QCOMPARE(m_books->count("settlement_line"), std::string("3"));
     QCOMPARE(m_books->apply(), std::string());
+}
+
+void ImportTest::aLocalBackendYieldsToPayments()
+{
+    m_paid.clear();
+    m_books->importLines(lines(1, 1));
+    const db::Rows backend = must(m_books->importer.exec("select pg_backend_pid(), inet_server_addr() is null"));
+    if (!backend.boolean(0, 1))
+        QSKIP("the server is not on a local socket");
+    QCOMPARE(getpriority(PRIO_PROCESS, static_cast<id_t>(backend.int64(0, 0))), 10);
+    std::ifstream file("/proc/" + std::to_string(backend.int64(0, 0)) + "/autogroup");
+    if (std::string group; std::getline(file, group)) // missing in a kernel without autogroups
+        QVERIFY2(group.ends_with(" nice 10"), group.c_str());
 }
 
 void ImportTest::aLongerFileAddsOnlyItsNewLines()

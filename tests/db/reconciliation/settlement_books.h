@@ -106,7 +106,14 @@ public:
         return import(bankFile(lines), std::move(options));
     }
     // Everything that is due: "1 charged, 1 late_capture".
-    std::string apply() { return applyWith(engine); }
+    // A retry is due only after letTimePass(), however slowly the test runs.
+    std::string apply()
+    {
+        std::string outcomes = applyWith(engine);
+        sql("update tekil.settlement_consequence set next_at = next_at + interval '1 hour' "
+            "where state = 'pending' and next_at > clock_timestamp()");
+        return outcomes;
+    }
     std::string applyWith(db::Connection& connection) const
     {
         Counts all;
