@@ -121,7 +121,7 @@ void addRetention(const RoleContext& context, jobs::TaskGroup& tasks)
         }
         return next;
     }));
-    tasks.add(every(1min, "key partitions", context, payments::rotateKeyDays));
+    tasks.add(every(1min, "key partitions", context, stepsOf(std::make_shared<payments::KeyRotation>())));
 }
 
 struct Role {

@@ -17,6 +17,7 @@ using namespace std::chrono_literals;
 // year's keys expire at once.
 constexpr auto kPause = 20ms;
 constexpr std::int64_t kBatch = 500;
+constexpr auto kLongestRetry = 60s;
 
 jobs::NextRun nextBatch(std::int64_t rows, std::chrono::steady_clock::time_point began)
 {
@@ -47,14 +48,20 @@ Result<jobs::NextRun> purgeBodies(db::Connection& connection)
     return nextBatch(rows->int64(0, 0), began);
 }
 
-Result<jobs::NextRun> rotateKeyDays(db::Connection& connection)
+Result<jobs::NextRun> KeyRotation::step(db::Connection& connection)
 {
     const auto rows = connection.run(sql::storage::rotateKeyDays);
     if (!rows)
         return rows.error();
     const std::int64_t added = rows->int64(0, 0), dropped = rows->int64(0, 1);
-    if (rows->boolean(0, 2))
-        spdlog::warn("retention: the key partitions are locked, for example by a backup; trying again later");
+    if (rows->boolean(0, 2)) {
+        // Back off: a slow payment batch releases the lock soon, but a backup does not, and each try delays payments.
+        m_retryAfter = std::clamp<std::chrono::seconds>(2 * m_retryAfter, 1s, kLongestRetry);
+        if (m_retryAfter == kLongestRetry)
+            spdlog::warn("retention: the key partitions are locked, for example by a backup; trying again later");
+        return jobs::NextRun(m_retryAfter);
+    }
+    m_retryAfter = 0s;
     if (added + dropped == 0)
         return jobs::NextRun();
     spdlog::info("retention: {} key partitions were added, {} dropped", added, dropped);

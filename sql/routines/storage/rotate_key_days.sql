@@ -10,7 +10,8 @@ begin
     added := 0;
     dropped := 0;
     blocked := false;
-    perform from tekil.storage s where s.key_profile = 'time' for no key update skip locked;
+    -- Not SKIP LOCKED: tekil.purge_bodies locks this row every few seconds, and that must not look like "nothing is due".
+    perform from tekil.storage s where s.key_profile = 'time' for no key update;
     if not found then
         return;
     end if;

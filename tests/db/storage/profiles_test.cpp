@@ -54,7 +54,8 @@ public:
     }
     void rotate()
     {
-        while (must(payments::rotateKeyDays(engine))) {}
+        payments::KeyRotation rotation;
+        while (must(rotation.step(engine))) {}
     }
     std::string placeOf(const Wanted& wanted) const
     {
@@ -227,10 +228,36 @@ private Q_SLOTS:
         db::Connection backup = connectTo(keys.database);
         auto reading = must(db::Transaction::begin(backup));
         must(reading.exec("select count(*) from tekil.idempotency_record"));
-        keys.rotate();
+        payments::KeyRotation rotation;
+        for (const int seconds : {1, 2, 4, 8, 16, 32, 60, 60})
+            QVERIFY(must(rotation.step(keys.engine)) == std::chrono::seconds(seconds));
         QVERIFY(keys.placeOf(ended) != "gone");
         keys.pay(uuidV7(), "captured");
         reading.rollback();
+        QVERIFY(must(rotation.step(keys.engine)) == std::chrono::seconds(1));
+        keys.rotate();
+        QCOMPARE(keys.placeOf(ended), "gone"s);
+
+        // A success resets the backoff.
+        must(keys.owner.exec("select tekil.add_key_days(now() - interval '10 days')"));
+        auto nextBackup = must(db::Transaction::begin(backup));
+        must(nextBackup.exec("select count(*) from tekil.idempotency_record"));
+        QVERIFY(must(rotation.step(keys.engine)) == std::chrono::seconds(1));
+        QVERIFY(must(rotation.step(keys.engine)) == std::chrono::seconds(2));
+    }
+
+    void aRotationThatMeetsTheBodyPurgeRetriesSoon()
+    {
+        Keys keys;
+        keys.choose("time");
+        const Wanted ended = keys.payOld("captured");
+        db::Connection other = connectTo(keys.database);
+        auto purge = must(db::Transaction::begin(other));
+        must(purge.run(sql::storage::purgeBodies, db::Params().add(std::int64_t{1})));
+        payments::KeyRotation rotation;
+        QVERIFY(must(rotation.step(keys.engine)) == std::chrono::seconds(1));
+        QVERIFY(keys.placeOf(ended) != "gone");
+        purge.rollback();
         keys.rotate();
         QCOMPARE(keys.placeOf(ended), "gone"s);
     }
