@@ -28,14 +28,13 @@ void Pipeline::takeReadySlot(Operation& operation) const
     const providers::Subject subject = operation.subject();
     if (!sender || sender.isInternal() || sender.adapter().prepare(subject))
         return;
-    auto body = sender.bodyOf(subject);
+    auto slot = sender.takeReady();
+    auto body = slot ? sender.bodyOf(subject) : std::nullopt;
     if (!body)
         return;
-    operation.slot = sender.takeReady();
-    if (operation.slot) {
-        operation.chargeBody = *std::move(body);
-        operation.providerVersion = sender.row().version;
-    }
+    operation.slot = std::move(slot);
+    operation.chargeBody = *std::move(body);
+    operation.providerVersion = sender.row().version;
 }
 
 // Recovered payments are not queued, because their provider must be asked before they are sent.
@@ -100,10 +99,10 @@ void Pipeline::afterAccept(const OperationPtr& operation, const db::Rows& rows, 
     operation->accepted = true;
     if (operation->due)
         answerPending(operation);
+    // Without an attempt here, the attempt step finds one whose commit was in doubt, or says why there is none.
     if (!operation->slot)
         toSend(operation);
-    else if (rows.isNull(row,
-                         5)) // the attempt step finds an attempt whose commit was in doubt, or says why there is none
+    else if (rows.isNull(row, 5))
         useSlot(operation, std::move(operation->slot));
     else
         send(operation, {.sendBefore = rows.text(row, 5),
