@@ -6,6 +6,7 @@
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
 #include "core/bench/machine.h"
+#include "core/payments/step_workers.h"
 #include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
@@ -66,7 +67,7 @@ void addLoad(CLI::App& app, Options& options)
         ->check(CLI::Range(1, 3600))
         ->capture_default_str();
     app.add_option("--step-workers", options.site.stepWorkers, "The same option of tekild run")
-        ->check(CLI::Range(1, 8))
+        ->check(CLI::Range(std::size_t{1}, payments::kMostStepWorkers))
         ->capture_default_str();
     app.add_flag("--hot", options.hot, "Sends all payments from one account to one merchant");
 }
@@ -88,6 +89,9 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
         command.add_option("--keys", options.keys, "Idempotency keys: sorted by time (v7), random (v4), or both")
             ->check(CLI::IsMember({"v7", "v4", "both"}))
             ->capture_default_str();
+    if (name == "rows")
+        command.add_option("--workspace", options.site.keep, "Measures this workspace, which seed --final has filled")
+            ->check(CLI::ExistingDirectory);
     if (name == "hot")
         command
             .add_option("--spread", options.spread, "Payer and merchant accounts of the baseline load; default 10000")
@@ -98,8 +102,12 @@ void addOwn(CLI::App& command, std::string_view name, Options& options)
             ->capture_default_str();
     if (name == "settlement")
         command.add_flag("--vacuum", options.vacuum, "Runs VACUUM and ANALYZE on its tables during the import");
-    if (name == "seed")
+    if (name == "seed") {
         command.add_option("--workspace", options.site.keep, "The workspace to fill; created if missing")->required();
+        command.add_option("--keys", options.keys, "Idempotency keys: sorted by time (v7, the default) or random (v4)")
+            ->check(CLI::IsMember({"v7", "v4"}));
+        command.add_flag("--final", options.allFinal, "Seeds no Unknown payments; otherwise they are 1%");
+    }
     if (name == "console" || name == "export")
         command.add_option("--workspace", options.site.keep, "A workspace that seed has filled")
             ->check(CLI::ExistingDirectory)

@@ -12,8 +12,6 @@
 
 namespace tekil::daemon {
 
-inline constexpr std::size_t kMostStepWorkers = 8;
-
 struct RunOptions {
     std::string listen = "127.0.0.1:8080";
     std::string adminListen = "127.0.0.1:9090";

@@ -17,7 +17,8 @@ struct Options {
     std::int64_t payments = 0;    // 0: the measurement's own
     int rounds = 0;               // 0: the measurement's own; the best one counts
     int pgbenchClients = 32;
-    std::string keys = "both";    // of `rows`: v7, v4, both
+    std::string keys = "both";    // of `rows` and `seed`: v7, v4, both
+    bool allFinal = false;        // of `seed`: no payment is Unknown
     bool hot = false;             // one account and one merchant
     int engines = 1;              // of `hot`
     bool vacuum = false;          // of `settlement`: VACUUM and ANALYZE run during the import

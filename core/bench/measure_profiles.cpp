@@ -14,6 +14,7 @@ constexpr std::size_t kConnections = 512;
 constexpr std::string_view kPurgedByAll = "3 days"; // the time profile keeps younger partitions
 
 struct Phase {
+    std::int64_t completed = 0, others = 0; // requests
     std::int64_t perSecond = 0, p99Us = 0, walEach = 0;
 };
 
@@ -31,13 +32,17 @@ Result<Phase> runPhase(const Options& options, Site& site, PaymentWriter& writer
     const auto after = paid ? site.walBytes() : paid.error();
     if (!after)
         return after.error();
-    return Phase{.perSecond = perSecond(paid->of(201), paid->elapsed),
+    return Phase{.completed = static_cast<std::int64_t>(paid->of(201)),
+                 .others = static_cast<std::int64_t>(paid->sent - paid->of(201)),
+                 .perSecond = perSecond(paid->of(201), paid->elapsed),
                  .p99Us = percentile(paid->latenciesUs[201], 990),
                  .walEach = (*after - *before) / static_cast<std::int64_t>(std::max<std::uint64_t>(paid->of(201), 1))};
 }
 
 void addPhase(Report& report, const std::string& name, const std::string& label, const Phase& phase)
 {
+    report.figure(name + "Completed", label + ": responses of 201", phase.completed);
+    report.figure(name + "Others", label + ": requests without a 201", phase.others);
     report.figure(name + "PerSecond", label + ": payments a second", phase.perSecond, "/s");
     report.figure(name + "P99", label + ": p99", fixed(phase.p99Us, 3), "ms");
     report.figure(name + "Wal", label + ": all WAL per payment", phase.walEach, "B");
@@ -51,7 +56,8 @@ Result<void> prepare(const Options& options, Site& site, const std::string& prof
         if (const auto added = site.owner().run(sql::bench::site::addKeyDays); !added)
             return added.error();
     const auto seeded = seed(site, {.payments = options.payments > 0 ? options.payments : kPayments,
-                                    .provider = site.parties().directProvider});
+                                    .provider = site.parties().directProvider,
+                                    .withExpiredKeys = true});
     return seeded ? site.startEngine() : seeded;
 }
 
@@ -61,7 +67,7 @@ Result<void> measureProfile(const Options& options, const std::string& profile, 
     if (const auto ready = site ? prepare(options, **site, profile) : site.error(); !ready)
         return ready;
     const auto start = std::chrono::steady_clock::now();
-    PaymentWriter writer(**site);
+    PaymentWriter writer(**site, Keys::V7, "wait=30"); // a stall then counts in the p99, instead of ending as 202
     const auto purging = runPhase(options, **site, writer);
     if (const auto purged = purging ? (*site)->awaitPurge(kPurgedByAll) : purging.error(); !purged)
         return purged;

@@ -1,5 +1,4 @@
-// What a payment costs when millions lie in the tables, against empty ones; keys sorted by time, and random ones
-// beside.
+// The cost of a payment with millions of rows in the tables, against empty ones, for time-sorted and random keys.
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
 #include "core/bench/seeding.h"
@@ -8,6 +7,7 @@
 #include "sql_queries.h"
 
 #include <algorithm>
+#include <array>
 
 namespace tekil::bench {
 
@@ -24,29 +24,56 @@ struct Cost {
     std::int64_t cpuUs = 0;  // of engine and PostgreSQL
 };
 
-Result<Cost> costOf(const Options& options, Site& site, PaymentWriter& writer)
+// The engine runs only during its round, so that its background jobs do not disturb the other site.
+Result<Cost> runRound(const Options& options, Site& site, Keys keys)
 {
     const std::size_t connections = options.connections > 0 ? options.connections : kConnections;
-    Cost best;
-    for (int round = 0; round < (options.rounds > 0 ? options.rounds : kRounds); ++round) {
-        if (const auto warm = warmUp(site, connections, writer); !warm)
-            return warm.error();
-        const CpuUse before = site.cpu();
-        const auto paid = pay(
-            site, {.to = {}, .connections = connections, .duration = secondsOr(options, kSeconds), .write = {}},
-            writer);
-        if (!paid)
-            return paid.error();
-        const CpuUse use = site.cpu().since(before);
-        const auto payments = static_cast<std::int64_t>(std::max<std::uint64_t>(paid->of(201), 1));
-        const std::int64_t wall = paid->elapsed.count() / 1000 / payments;
-        if (round > 0 && wall >= best.wallUs)
-            continue;
-        best = {.perSecond = perSecond(paid->of(201), paid->elapsed),
-                .wallUs = wall,
+    PaymentWriter writer(site, keys);
+    const auto started = site.startEngine();
+    if (const auto warm = started ? warmUp(site, connections, writer) : started; !warm)
+        return warm.error();
+    const CpuUse before = site.cpu();
+    const auto paid = pay(
+        site, {.to = {}, .connections = connections, .duration = secondsOr(options, kSeconds), .write = {}}, writer);
+    const CpuUse use = site.cpu().since(before);
+    if (const auto settled = paid ? site.awaitNoBacklog() : paid.error(); !settled)
+        return settled.error();
+    site.stopEngine();
+    const auto payments = static_cast<std::int64_t>(std::max<std::uint64_t>(paid->of(201), 1));
+    return Cost{.perSecond = perSecond(paid->of(201), paid->elapsed),
+                .wallUs = paid->elapsed.count() / 1000 / payments,
                 .cpuUs = (use.engine + use.postgres).count() * 1000 / payments};
-    }
+}
+
+// The best round of each site. The rounds alternate, because the machine's speed drifts.
+Result<std::array<Cost, 2>> compare(const Options& options, const std::array<Site*, 2>& sites, Keys keys)
+{
+    std::array<Cost, 2> best;
+    for (int round = 0; round < (options.rounds > 0 ? options.rounds : kRounds); ++round)
+        for (std::size_t i = 0; i < sites.size(); ++i) {
+            const auto cost = runRound(options, *sites[i], keys);
+            if (!cost)
+                return cost.error();
+            if (cost->perSecond > best[i].perSecond)
+                best[i] = *cost;
+        }
     return best;
+}
+
+// Seeds a temporary workspace. One given with --workspace is measured as it is.
+Result<std::int64_t> fill(const Options& options, Site& site, Keys keys)
+{
+    if (options.site.keep.empty()) {
+        const auto seeded = seed(site, {.payments = options.payments > 0 ? options.payments : kPayments,
+                                        .keys = keys,
+                                        .provider = site.parties().directProvider});
+        if (!seeded)
+            return seeded.error();
+    }
+    const auto estimate = site.owner().run(sql::bench::console::estimate, {}, db::Mode::Reads);
+    if (!estimate)
+        return estimate.error();
+    return estimate->int64(0, 0);
 }
 
 void tell(Report& report, const std::string& prefix, const std::string& label, const Cost& cost)
@@ -61,45 +88,44 @@ Result<void> measureKeys(const Options& options, Keys keys, Report& report, Cost
     auto site = openSite(options);
     if (!site)
         return site.error();
-    if (const auto started = (*site)->startEngine(); !started)
-        return started;
-    const std::string name = keys == Keys::V7 ? "v7" : "v4";
-    PaymentWriter writer(**site, keys);
-    const auto empty = costOf(options, **site, writer);
-    if (!empty)
-        return empty.error();
-    const std::int64_t payments = options.payments > 0 ? options.payments : kPayments;
     const auto start = std::chrono::steady_clock::now();
-    if (const auto seeded = seed(**site,
-                                 {.payments = payments, .keys = keys, .provider = (*site)->parties().directProvider});
-        !seeded)
-        return seeded;
+    const auto payments = fill(options, **site, keys);
+    if (!payments)
+        return payments.error();
     const auto seeding = std::chrono::steady_clock::now() - start;
-    const auto full = costOf(options, **site, writer);
-    if (!full)
-        return full.error();
-    cost = *full;
+    Options temporary = options;
+    temporary.site.keep.clear();
+    const auto baseline = openSite(temporary);
+    const auto costs = baseline ? compare(options, {baseline->get(), site->get()}, keys) : baseline.error();
+    if (!costs)
+        return costs.error();
+    const auto& [empty, full] = *costs;
+    cost = full;
+    const std::string name = keys == Keys::V7 ? "v7" : "v4";
     const auto sizes = (*site)->owner().run(sql::bench::figures::tables, {}, db::Mode::Reads);
     if (!sizes)
         return sizes.error();
     constexpr std::int64_t kMiB = 1024 * 1024;
-    tell(report, name + "Empty", name + " keys, empty", *empty);
-    tell(report, name + "Full", name + " keys, " + std::to_string(payments) + " rows", *full);
-    report.figure(name + "Ratio", name + " keys, time each against empty", ratio(full->wallUs, empty->wallUs), "x");
-    report.figure(name + "CpuRatio", name + " keys, CPU each against empty", ratio(full->cpuUs, empty->cpuUs), "x");
+    tell(report, name + "Empty", name + " keys, empty", empty);
+    tell(report, name + "Full", name + " keys, " + std::to_string(*payments) + " rows", full);
+    report.figure(name + "Ratio", name + " keys, time each against empty", ratio(full.wallUs, empty.wallUs), "x");
+    report.figure(name + "CpuRatio", name + " keys, CPU each against empty", ratio(full.cpuUs, empty.cpuUs), "x");
     report.figure(name + "TablesMiB", name + " keys, tables", sizes->int64(0, 0) / kMiB, "MiB");
     report.figure(name + "IndexesMiB", name + " keys, indexes", sizes->int64(0, 1) / kMiB, "MiB");
     report.figure(name + "SeedSeconds", name + " keys, seeding and vacuum", fixed(seeding.count() / 1'000'000, 3), "s");
     if (keys == Keys::V7 || options.keys == "v4")
         if (const auto described = (*site)->describe(report); !described)
             return described;
-    return judgeOnly(**site, report);
+    const auto judged = judgeOnly(**baseline, report);
+    return judged ? judgeOnly(**site, report) : judged;
 }
 
 } // namespace
 
 Result<void> measureRows(const Options& options, Report& report)
 {
+    if (!options.site.keep.empty() && options.keys == "both")
+        return Error{ErrorCode::InvalidArgument, "with --workspace, name the keys it was seeded with: --keys v7 or v4"};
     Cost sorted, random;
     for (const Keys keys : {Keys::V7, Keys::V4})
         if (options.keys == "both" || options.keys == (keys == Keys::V7 ? "v7" : "v4"))
@@ -120,8 +146,10 @@ Result<void> seedWorkspace(const Options& options, Report& report)
         return site.error();
     const std::int64_t payments = options.payments > 0 ? options.payments : kPayments;
     const auto start = std::chrono::steady_clock::now();
-    if (const auto seeded = seed(
-            **site, {.payments = payments, .mode = "mixed", .provider = (*site)->parties().directProvider});
+    if (const auto seeded = seed(**site, {.payments = payments,
+                                          .keys = options.keys == "v4" ? Keys::V4 : Keys::V7,
+                                          .mode = options.allFinal ? "ended" : "mixed",
+                                          .provider = (*site)->parties().directProvider});
         !seeded)
         return seeded;
     if (const auto history = runLong((*site)->owner(), sql::bench::seed::metricHistory); !history)

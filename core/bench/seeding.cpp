@@ -19,15 +19,16 @@ Result<void> seedChunk(db::Connection& connection, const Seeding& seeding, const
     auto transaction = db::Transaction::begin(connection);
     if (!transaction)
         return transaction.error();
-    db::Params provider, parties, self, messages;
+    db::Params provider, parties, self, messages, records;
     messages.add(seeding.withUnsentMessages);
     provider.add(seeding.provider);
     parties.add(seeding.provider).add(instance);
+    records.add(seeding.provider).add(instance).add(seeding.withExpiredKeys);
     self.add(instance);
     const db::Params none;
     for (const auto& [statement, params] :
          {Step(&statements::draft, &draft), Step(&statements::messages, &messages),
-          Step(&statements::records, &parties), Step(&statements::identities, &none),
+          Step(&statements::records, &records), Step(&statements::identities, &none),
           Step(&statements::payments, &provider), Step(&statements::stateChanges, &none),
           Step(&statements::reservations, &none), Step(&statements::attempts, &parties),
           Step(&statements::events, &self), Step(&statements::transactions, &self), Step(&statements::entries, &none),
@@ -44,7 +45,7 @@ Result<void> seed(Site& site, const Seeding& seeding)
     db::ConnectionSettings settings;
     settings.applicationName = "tekil-bench seed";
     settings.statementTimeoutMs = 0;
-    settings.extra = {{"jit", "off"}, {"work_mem", "256MB"}};
+    settings.extra = {{"jit", "off"}, {"work_mem", "256MB"}, {"wal_compression", "off"}};
     auto connection = db::Connection::open(site.adminDsn(), settings);
     if (!connection)
         return connection.error();
@@ -64,7 +65,8 @@ Result<void> seed(Site& site, const Seeding& seeding)
         if (const auto done = seedChunk(*connection, seeding, draft, instance); !done)
             return done;
     }
-    for (const auto* statement : {&sql::bench::site::vacuum, &sql::bench::site::checkpoint})
+    for (const auto* statement :
+         {&sql::bench::seed::checkpoints, &sql::bench::site::vacuum, &sql::bench::site::checkpoint})
         if (const auto done = runLong(*connection, *statement); !done)
             return done.error();
     return {};

@@ -13,6 +13,7 @@ struct Seeding {
     std::string_view mode = "ended";
     std::int64_t provider = 0;
     bool withUnsentMessages = false; // as if no relay had ever run
+    bool withExpiredKeys = false; // as if no purge had ever run
 };
 
 // Then the tables are vacuumed, analysed and written out, so that what follows does not pay for it.

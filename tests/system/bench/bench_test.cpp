@@ -159,7 +159,7 @@ void BenchTest::aScenarioReportsItsFigure_data()
     QTest::addColumn<QString>("name");
     QTest::newRow("storm") << "storm" << "keys";
     QTest::newRow("payday") << "payday --payments 300" << "burstPerSecond";
-    QTest::newRow("profiles") << "profiles --payments 50 --step-workers 2" << "timePurgingPerSecond";
+    QTest::newRow("profiles") << "profiles --payments 50 --step-workers 2" << "timePurgingCompleted";
 }
 
 void BenchTest::aScenarioReportsItsFigure()
@@ -173,7 +173,7 @@ void BenchTest::aScenarioReportsItsFigure()
         arguments.push_back(word.toStdString());
     const Ended ended = runToEnd(arguments, {.errorFile = ""});
     QVERIFY2(ended.exitCode == 0, ended.output.c_str());
-    QVERIFY(std::stoll("0" + figure(trimmed(ended.output), name.toStdString())) > 0);
+    QVERIFY2(std::stoll("0" + figure(trimmed(ended.output), name.toStdString())) > 0, ended.output.c_str());
 }
 
 void BenchTest::wrongOptionsAreUsage_data()
@@ -198,6 +198,8 @@ void BenchTest::wrongOptionsAreUsage_data()
                                                                 QStringLiteral("http://127.0.0.1:1"),
                                                                 QStringLiteral("--bank"),
                                                                 QStringLiteral("http://127.0.0.1:1")};
+    QTest::newRow("one workspace for both kinds of key")
+        << QStringList{QStringLiteral("rows"), QStringLiteral("--workspace"), QStringLiteral(".")};
     QTest::newRow("a workspace of no name") << QStringList{QStringLiteral("seed")};
 }
 
