@@ -263,6 +263,21 @@ private Q_SLOTS:
         QCOMPARE(sent.count(), 1);
         QVERIFY(form.isVisible());
     }
+
+    void aWrappedLabelIsMeasuredAgainWhenItChanges()
+    {
+        Label label(u"short"_s, Face::Body);
+        label.setWordWrap(true);
+        const int oneLine = label.heightForWidth(100);
+        label.setText(u"many words "_s.repeated(10));
+        const int wrapped = label.heightForWidth(100);
+        QVERIFY(wrapped > 2 * oneLine);
+        QCOMPARE(label.heightForWidth(5000), oneLine);
+        label.setContentsMargins(0, 7, 0, 0);
+        QCOMPARE(label.heightForWidth(100), wrapped + 7);
+        label.setFont(faceFont(Face::Title, QFont::Bold));
+        QVERIFY(label.heightForWidth(100) > wrapped + 7);
+    }
 };
 
 } // namespace tekil::ui

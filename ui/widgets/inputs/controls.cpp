@@ -122,6 +122,20 @@ QSize Label::minimumSizeHint() const
     return size;
 }
 
+// Nested layouts ask this many times for each change, and QLabel shapes the whole text every time.
+int Label::heightForWidth(int width) const
+{
+    constexpr qsizetype kMostWidths = 16;
+    if (std::tuple now(text(), font(), contentsMargins(), wordWrap());
+        now != m_measured || m_heights.size() > kMostWidths) {
+        m_measured = std::move(now);
+        m_heights.clear();
+    }
+    if (!m_heights.contains(width))
+        m_heights.insert(width, QLabel::heightForWidth(width));
+    return m_heights.value(width);
+}
+
 void Label::paintEvent(QPaintEvent* event)
 {
     // Text that can be selected is laid out by Qt a little higher; until it is selected, all labels stand alike.

@@ -5,8 +5,11 @@
 #include "ui/widgets/theme/theme.h"
 
 #include <QAbstractButton>
+#include <QHash>
 #include <QLabel>
 #include <QPushButton>
+
+#include <tuple>
 
 namespace tekil::ui {
 
@@ -58,6 +61,7 @@ public:
     void setElided(bool elided);
     void setSelectable();
     QSize minimumSizeHint() const override;
+    int heightForWidth(int width) const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -67,6 +71,8 @@ private:
     Face m_face;
     QFont::Weight m_weight;
     bool m_elided = false;
+    mutable std::tuple<QString, QFont, QMargins, bool> m_measured; // what m_heights holds for
+    mutable QHash<int, int> m_heights; // by width
 };
 
 // Escapes a tooltip that Qt would otherwise render as HTML.
