@@ -31,9 +31,17 @@ Result<QVector<Rows>> Worker::attempt(const Request& request)
 {
     if (!m_connection)
         m_connection = std::make_unique<Connection>(m_profile, m_password, m_purpose, m_wire);
-    if (!m_connection->isOpen())
-        if (const std::optional<OpenError> error = m_connection->open())
-            return Error{ErrorCode::DatabaseUnavailable, error->detail.toStdString()};
+    if (!m_connection->isOpen()) {
+        // Connecting to a silent server takes two timeouts to fail, so the requests already queued share the result.
+        if (m_failedConnect && request.queuedAt < m_failedConnect->startedAt)
+            return m_failedConnect->error;
+        m_failedConnect.reset();
+        const auto startedAt = bootTime();
+        if (const std::optional<OpenError> error = m_connection->open()) {
+            m_failedConnect = {startedAt, Error{ErrorCode::DatabaseUnavailable, error->detail.toStdString()}};
+            return m_failedConnect->error;
+        }
+    }
     return m_connection->runTogether(request.queries);
 }
 

@@ -1,6 +1,7 @@
 // A thread that reads: takes requests in order, runs them on its own connection, and answers by signal.
 #pragma once
 
+#include "core/base/clock.h"
 #include "ui/db/connection.h"
 
 #include <QObject>
@@ -16,6 +17,7 @@ struct Request {
     quint64 id = 0;
     QVector<Query> queries; // more than one: of one snapshot
     std::shared_ptr<std::atomic<bool>> cancelled;
+    std::chrono::nanoseconds queuedAt = bootTime();
 };
 
 struct Answer {
@@ -44,6 +46,11 @@ Q_SIGNALS:
     void answered(const tekil::ui::Answer& answer);
 
 private:
+    struct FailedConnect {
+        std::chrono::nanoseconds startedAt;
+        Error error;
+    };
+
     Result<QVector<Rows>> attempt(const Request& request);
 
     Profile m_profile;
@@ -51,6 +58,7 @@ private:
     QString m_purpose;
     std::shared_ptr<Wire> m_wire = std::make_shared<Wire>();
     std::unique_ptr<Connection> m_connection;
+    std::optional<FailedConnect> m_failedConnect; // the latest attempt to connect, if it failed
     std::atomic<quint64> m_current{0};
     std::atomic<std::int64_t> m_busySince{0};
 };

@@ -111,6 +111,7 @@ private Q_SLOTS:
             const GuiWatchdog::Pause pause(watchdog);
             strike(static_cast<Fault>(fault));
         }
+        Q_EMIT window->session()->changed(); // a refresh begins before the loss is noticed
         QTRY_VERIFY_WITH_TIMEOUT(window->connectionBand()->isVisible(), kWait);
         for (DeskPage* page : window->pages()) {
             window->showPage(page->id());
