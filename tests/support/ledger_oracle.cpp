@@ -372,11 +372,17 @@ void Bookkeeper::judgeMessages()
     std::map<std::string, std::pair<std::int64_t, std::string>> last;
     const std::string table = m_reader.read("select coalesce(to_regclass('journal.outbox_message')::text, "
                                             "'tekil.outbox_message')")[0][0];
+    // Only an engine that runs the default relay leaves out PaymentRequested, and never for a queued payment.
+    std::set<std::string> maySkipRequest;
+    for (const Row& row : m_reader.read(
+             "select operation_id from tekil.payment p where exists (select from tekil.engine_instance where broker = "
+             "'postgres' and 'relay' = any (roles)) except select operation_id from tekil.key_event where kind = "
+             "'queued'"))
+        maySkipRequest.insert(row[0]);
     for (const Row& row : m_reader.read(
              ("select operation_id, sequence, kind from " + table + " order by operation_id, sequence").c_str())) {
         auto& [sequence, kind] = last[row[0]];
-        // PaymentRequested is left out where nobody would receive it.
-        const bool skipsRequest = sequence == 0 && number(row[1]) == 2;
+        const bool skipsRequest = sequence == 0 && number(row[1]) == 2 && maySkipRequest.contains(row[0]);
         expect(number(row[1]) == sequence + 1 || skipsRequest,
                "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
@@ -385,7 +391,8 @@ void Bookkeeper::judgeMessages()
     }
     for (const auto& [id, payment] : m_payments) {
         const std::string wanted = payment.status == "Processing" ? "PaymentRequested" : "Payment" + payment.status;
-        expect(last.contains(id) ? last[id].second == wanted : payment.status == "Processing",
+        expect(last.contains(id) ? last[id].second == wanted
+                                 : payment.status == "Processing" && maySkipRequest.contains(id),
                "payment " + id + " was not told as " + wanted);
     }
 }
