@@ -15,7 +15,9 @@ Process::Process(const std::vector<std::string>& command, const ProcessOptions& 
 Ended runToEnd(const std::vector<std::string>& command, const ProcessOptions& options)
 {
     Process process(command, options);
-    std::string output = process.readAll();
+    std::string output = process.readAll(std::chrono::minutes(5));
+    if (!process.outputEnded())
+        return {-1, output + "\n" + command.front() + " did not end in time"};
     return {process.wait().value_or(-1), std::move(output)};
 }
 

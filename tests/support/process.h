@@ -25,7 +25,7 @@ struct Ended {
     std::string output; // stdout
 };
 
-// Runs a program to its end.
+// Runs a program to its end. One that is still running after five minutes is killed, and its exit code is -1.
 Ended runToEnd(const std::vector<std::string>& command, const ProcessOptions& options = {});
 
 } // namespace tekil::test
