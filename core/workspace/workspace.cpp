@@ -224,17 +224,18 @@ void Workspace::State::noteUncleanEnd(const std::string& what)
 Result<void> Workspace::State::ensureServer()
 {
     if (server->isAlive()) {
-        if (alone) // whoever used it last did not leave in order
-            noteUncleanEnd("the last program was killed; its PostgreSQL kept running");
         tell(WorkspacePhase::Starting);
         const std::optional<PostmasterFile> file = server->postmasterFile();
         std::error_code ignored;
         const bool hasSocket = file && fs::exists(file->socketDirectory / ".s.PGSQL.5432", ignored);
-        if (server->isReady(hasSocket ? kReadyLimit : kSocketLimit)) {
+        const bool isReady = server->isReady(hasSocket ? kReadyLimit : kSocketLimit);
+        const bool isStuck = !isReady && server->isAlive(); // its socket was taken away, or it does not come up
+        if (alone && (isReady || isStuck)) // otherwise it was already exiting
+            noteUncleanEnd("the last program was killed; its PostgreSQL kept running");
+        if (isReady) {
             socketDirectory = server->postmasterFile()->socketDirectory;
             return {};
         }
-        const bool isStuck = server->isAlive(); // its socket was taken away, or it does not come up
         if (isStuck && !alone)
             return refused("the server of " + directory.string() + " does not respond: stop "
                            + describe(otherHolders(directory / kUsersFile)) + " and start again");

@@ -256,6 +256,26 @@ private Q_SLOTS:
         QCOMPARE(read(workspace->dsn("tekil_owner"), "SELECT sum(n) FROM tekil.thing"), std::string("1"));
     }
 
+    // A killed process takes a while to exit, so the next start can still see it.
+    void aServerThatDiesDuringTheStartIsNotReportedAsRunning()
+    {
+        const Place place;
+        User user(place);
+        QCOMPARE(user.hear(), 'c');
+        const int server = Workspace::status(place.directory()).value().serverPid;
+        user.kill();
+        WorkspaceOptions options = place.options();
+        options.onPhase = [server](WorkspacePhase phase) {
+            if (phase == WorkspacePhase::Starting)
+                ::kill(server, SIGKILL);
+        };
+        Result<Workspace> workspace = Workspace::open(place.directory(), options);
+        QVERIFY2(workspace.ok(), workspace.ok() ? "" : workspace.error().detail.c_str());
+        QVERIFY(workspace->report().started);
+        QCOMPARE(workspace->report().uncleanWhat,
+                 std::string("PostgreSQL and the programs were killed, or the power was cut"));
+    }
+
     void aLeftOverPidFileOfAnotherProcessHurtsNobody()
     {
         const Place place;

@@ -172,10 +172,10 @@ private Q_SLOTS:
         QCOMPARE(m_lab->post(body, key, {"Prefer: respond-async"}).status, 202);
         QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "1"));
         const int pid = m_lab->engine().process().pid();
-        if (server)
-            ::kill(serverPid(), SIGKILL);
-        if (engine)
+        if (engine) // first, or it might restart the server
             m_lab->engine().process().kill();
+        if (server)
+            end(QStringLiteral("kill"));
         m_lab->restart();
         m_lab->script("{}");
         const std::string log = m_lab->engine().log();
