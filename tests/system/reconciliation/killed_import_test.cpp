@@ -13,7 +13,8 @@ using namespace tekil::test;
 
 namespace {
 
-constexpr int kLines = 120'000;
+constexpr int kLines = 30'000; // three batches
+constexpr auto kPatience = std::chrono::minutes(5); // on a busy machine, an import gets a tenth of a core
 
 // An account's statement: nothing follows from its entries, so that what is there is the import's alone.
 void writeStatement(const std::filesystem::path& path)
@@ -22,6 +23,19 @@ void writeStatement(const std::filesystem::path& path)
     file << "İşlem Tarihi;Dekont No;Açıklama;Borç;Alacak\n";
     for (int i = 0; i < kLines; ++i)
         file << "09.03.2026;D" << 1'000 + i << ";HAVALE " << 100'000 + i << ";;1,00\n";
+}
+
+// A backend has reported its statistics by the time it leaves pg_stat_activity.
+bool importsHaveEnded(EngineLab& lab)
+{
+    return lab.becomes("select count(*) from pg_stat_activity where application_name = 'tekil settlement'", "0",
+                       kPatience);
+}
+
+std::int64_t depositIndexPagesRead(EngineLab& lab)
+{
+    return std::stoll(lab.owner("select idx_blks_read + idx_blks_hit from pg_statio_user_tables "
+                                "where relid = 'tekil.deposit'::regclass"));
 }
 
 } // namespace
@@ -45,21 +59,22 @@ void KilledImportTest::leavesNothingAndTheNextOneDoesItWhole()
         Process import(
             {buildDirectory() + "/bin/tekild", "settlement", "import", file, "--workspace", lab.workspace()});
         // Nobody sees its rows yet, but the table has grown by them.
-        QVERIFY(
-            lab.becomes("select pg_relation_size('tekil.settlement_line') > 4000000", "t", std::chrono::seconds(120)));
+        QVERIFY(lab.becomes("select pg_relation_size('tekil.deposit') > 1000000", "t", kPatience));
         QVERIFY(import.isRunning());
         import.send(SIGKILL);
         QCOMPARE(import.wait().value_or(0), -SIGKILL);
     }
     // The server ends the statement that it is at before it looks for its client.
-    QVERIFY(lab.becomes(
-        "select count(*) from pg_stat_activity where application_name = 'tekil settlement' and xact_start is not "
-        "null",
-        "0", std::chrono::seconds(120)));
+    QVERIFY(importsHaveEnded(lab));
     QCOMPARE(lab.owner(stored), std::string("0 0 0 0"));
     lab.owner("vacuum (analyze, truncate false) tekil.deposit"); // as autovacuum may: many pages, and no rows
 
+    const std::int64_t pagesBefore = depositIndexPagesRead(lab);
     QCOMPARE(lab.tekild({"settlement", "import", file}).exitCode, 0);
+    QVERIFY(importsHaveEnded(lab));
+    // If the import trusted those statistics, it would scan a whole index per line: about 150 pages, not 30.
+    const std::int64_t pagesPerLine = (depositIndexPagesRead(lab) - pagesBefore) / kLines;
+    QVERIFY2(pagesPerLine < 75, std::to_string(pagesPerLine).c_str());
     const std::string lines = std::to_string(kLines);
     QCOMPARE(lab.owner(stored), "1 " + lines + " " + lines + " " + std::to_string(2 * kLines));
     QCOMPARE(lab.judge(), std::string());
