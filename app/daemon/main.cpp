@@ -177,7 +177,7 @@ void addSettlement(CLI::App& app, Options& options, Command& chosen)
     import->add_option("--provider", o.provider, "The file's provider, if it cannot be detected");
     import->add_option("--sheet", o.sheet, "The workbook's sheet to import, if several fit");
     import->add_flag("--preview", o.preview, "Dry run: imports the file, prints the results and rolls back");
-    import->add_flag("--hold", o.hold, "Holds the file's effects on payments for dual approval");
+    import->add_flag("--hold", o.hold, "Holds the file's effects on payments for maker-checker approval");
     import->callback([&options, &chosen] {
         chosen = [&options] { return importSettlement(options.target, options.settlement, options.json); };
     });

@@ -4694,11 +4694,11 @@
         <translation>%1 mutabakat dosyalarına göre tahsil edilmedi</translation>
     </message>
     <message>
-        <source>Marked as not charged, with dual approval</source>
+        <source>Marked as not charged, with maker-checker approval</source>
         <translation>Çift onayla tahsil edilmedi olarak işaretlendi</translation>
     </message>
     <message>
-        <source>%1 marked as charged, with dual approval</source>
+        <source>%1 marked as charged, with maker-checker approval</source>
         <translation>%1 çift onayla tahsil edildi olarak işaretlendi</translation>
     </message>
     <message>
@@ -4927,7 +4927,7 @@
         <translation>Sonuçlanma</translation>
     </message>
     <message>
-        <source>provider response, settlement file or dual approval</source>
+        <source>provider response, settlement file or maker-checker approval</source>
         <translation>sağlayıcı yanıtı, mutabakat dosyası veya çift onay</translation>
     </message>
     <message>
@@ -5194,7 +5194,7 @@
         <translation>%1 fazla ödendi.</translation>
     </message>
     <message>
-        <source>Written off with dual approval.</source>
+        <source>Written off with maker-checker approval.</source>
         <translation>Çift onayla zarar yazıldı.</translation>
     </message>
     <message>
@@ -9462,7 +9462,7 @@
         <translation>Kullanıcınız ve rolünüz PostgreSQL&apos;de tanımlıdır. Konsol parolanızı kaydetmez.</translation>
     </message>
     <message>
-        <source>This computer&apos;s owner can bypass dual approval. Use a database server to enforce it.</source>
+        <source>This computer&apos;s owner can bypass maker-checker approval. Use a database server to enforce it.</source>
         <translation>Bu bilgisayarın sahibi çift onayı atlayabilir. Çift onayı zorunlu kılmak için veritabanı sunucusu kullanın.</translation>
     </message>
     <message>
@@ -12991,7 +12991,7 @@
         <translation>Olası eşleşme: %1.</translation>
     </message>
     <message>
-        <source>The match takes effect after dual approval.</source>
+        <source>The match takes effect after maker-checker approval.</source>
         <translation>Eşleştirme çift onaydan sonra geçerli olur.</translation>
     </message>
     <message>

@@ -348,7 +348,7 @@ void SignInPage::buildAside()
                                    : tr("An admin adds operators and resets passwords on the Setup page."));
     }
     if (m_engine && !m_elsewhere)
-        paragraph(tr("This computer's owner can bypass dual approval. Use a database server to enforce it."));
+        paragraph(tr("This computer's owner can bypass maker-checker approval. Use a database server to enforce it."));
     if (m_isReady && !m_elsewhere && m_locked.isEmpty())
         addWorkspaceButtons();
     m_aside->addStretch(1);

@@ -110,7 +110,7 @@ QString payoutSentence(const PayoutRecord& payout)
     if (payout.state == u"over"_s)
         return Words::tr("Overpaid by %1.", "an amount").arg(difference);
     if (payout.state == u"written_off"_s)
-        return Words::tr("Written off with dual approval.");
+        return Words::tr("Written off with maker-checker approval.");
     return payout.writtenOffMinor ? Words::tr("The shortfall was written off.") : Words::tr("Received in full.");
 }
 

@@ -45,7 +45,7 @@ void ProposalDetail::setProposal(const Proposal* proposal)
          tr("Possible match: %1.", "a payment, or payouts").arg(proposalWord(one)),
          one.provider + u" · "_s + tr("%1, line %2", "a file's name").arg(one.fileName).arg(one.physicalLine),
          one.amount});
-    m_why->setText(proposalWhy(one) + u". "_s + tr("The match takes effect after dual approval."));
+    m_why->setText(proposalWhy(one) + u". "_s + tr("The match takes effect after maker-checker approval."));
     QVector<ChangeRow> rows{
         {tr("Date"), {dayWord(one.day), one.paymentUs > 0 ? formatter().date(one.paymentUs) : u"–"_s}}};
     if (!one.reference.isEmpty())

@@ -190,9 +190,9 @@ QString resolvedSentence(const PaymentRecord& record, const KeyEvent& event)
         return Words::tr("Not charged, according to the settlement files of %1", "the provider's name")
             .arg(record.provider);
     if (event.facts.value(u"resolution"_s).toString() != u"charged"_s)
-        return Words::tr("Marked as not charged, with dual approval");
+        return Words::tr("Marked as not charged, with maker-checker approval");
     const std::int64_t minor = event.facts.value(u"chargedMinor"_s).toInteger(record.chargedMinor);
-    return Words::tr("%1 marked as charged, with dual approval")
+    return Words::tr("%1 marked as charged, with maker-checker approval")
         .arg(formatter().money(minor, record.exponent, record.currency));
 }
 
@@ -583,7 +583,8 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         facts += standingFactsOf(record, nowUs);
         facts << Fact{Words::tr("Funds"), record.isByToken() ? Words::tr("not credited until the outcome is known")
                                                              : Words::tr("reserved until the outcome is known")};
-        facts << Fact{Words::tr("Resolved by"), Words::tr("provider response, settlement file or dual approval")};
+        facts << Fact{Words::tr("Resolved by"),
+                      Words::tr("provider response, settlement file or maker-checker approval")};
     }
     if (record.state == PaymentState::Failed) {
         facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
