@@ -1,0 +1,1 @@
+../oracles/eslint.config.js
