@@ -202,15 +202,17 @@ std::int64_t Zone::toUtcUs(const CivilTime& time) const
     const QDate date(time.date.year, time.date.month, time.date.day);
     const auto offsetAt = [&](const QDateTime& local) { return zone.offsetFromUtc(local); };
     // A day around which nothing changes has one offset; it is kept, since files have many lines a day.
-    const int before = offsetAt(QDateTime(date.addDays(-1), QTime(0, 0), Qt::UTC));
-    const int after = offsetAt(QDateTime(date.addDays(2), QTime(0, 0), Qt::UTC));
+    const int before = offsetAt(QDateTime(date.addDays(-1), QTime(0, 0), QTimeZone::utc()));
+    const int after = offsetAt(QDateTime(date.addDays(2), QTime(0, 0), QTimeZone::utc()));
     if (before == after) {
         constexpr std::size_t kKept = 4'000;
         if (m_offsets.size() < kKept)
             m_offsets[day] = before;
         return utcUs(time, before);
     }
-    const auto offsetIn = [&](std::int64_t us) { return offsetAt(QDateTime::fromMSecsSinceEpoch(us / 1000, Qt::UTC)); };
+    const auto offsetIn = [&](std::int64_t us) {
+        return offsetAt(QDateTime::fromMSecsSinceEpoch(us / 1000, QTimeZone::utc()));
+    };
     const std::int64_t asBefore = utcUs(time, before);
     // Where the clock had not yet changed at that instant the time counts as before the change, as the first of a
     // repeated time does.

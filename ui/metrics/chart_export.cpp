@@ -8,6 +8,7 @@
 #include <QBuffer>
 #include <QDateTime>
 #include <QPainter>
+#include <QTimeZone>
 #include <QWidget>
 
 namespace tekil::ui::metrics {
@@ -23,13 +24,14 @@ QByteArray chartsCsv(const charts::MetricHistory& history)
         const QString unit = unitCode(unitOf(metric));
         for (const charts::Line& line : plot.lines)
             for (const charts::Point& point : line.points) {
-                const QStringList cells{QDateTime::fromSecsSinceEpoch(point.at, Qt::UTC).toString(Qt::ISODate),
-                                        QString::number(plot.step),
-                                        metric,
-                                        line.code,
-                                        line.subject,
-                                        QString::fromStdString(decimalFromMinor(point.value, 3)),
-                                        unit};
+                const QStringList cells{
+                    QDateTime::fromSecsSinceEpoch(point.at, QTimeZone::utc()).toUTC().toString(Qt::ISODate),
+                    QString::number(plot.step),
+                    metric,
+                    line.code,
+                    line.subject,
+                    QString::fromStdString(decimalFromMinor(point.value, 3)),
+                    unit};
                 csv += csvLine(cells);
             }
     }

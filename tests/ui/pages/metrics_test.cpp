@@ -180,8 +180,9 @@ private Q_SLOTS:
         QVERIFY(csv.open(QIODevice::ReadOnly));
         const QStringList rows = QString::fromUtf8(csv.readAll()).split(u"\r\n"_s).filter(u",peak_tps,"_s);
         QCOMPARE(rows.size(), 40);
-        QCOMPARE(rows.at(10), QDateTime::fromSecsSinceEpoch(m_start + 10, Qt::UTC).toString(Qt::ISODate)
-                                  + u",1,peak_tps,peak,,100.000,per_second"_s);
+        QCOMPARE(rows.at(10),
+                 QDateTime::fromSecsSinceEpoch(m_start + 10, QTimeZone::utc()).toUTC().toString(Qt::ISODate)
+                     + u",1,peak_tps,peak,,100.000,per_second"_s);
         save(u"PNG"_s, folder.filePath(u"m.png"_s));
         QCOMPARE(QImage(folder.filePath(u"m.png"_s)).width(), m_page->chartsPanel()->grid()->width());
         save(u"CSV"_s, folder.filePath(u"missing/m.csv"_s));
