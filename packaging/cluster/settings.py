@@ -13,15 +13,16 @@ HERE = Path(__file__).resolve().parent
 HOST = "127.0.0.1"
 NODES = (1, 2, 3)
 ENGINES = (1, 2)
-PACKAGES = "postgresql-15 python3-etcd patroni etcd-server haproxy rabbitmq-server"
+PACKAGES = "postgresql python3-etcd patroni etcd-server haproxy rabbitmq-server"
 
 
 def find_programs() -> dict[str, str]:
     path = os.environ["PATH"]
     built = f"{HERE.parents[1]}/build/release/bin:{HERE.parents[1]}/build/server/bin"
     tekil = os.environ.get("TEKIL_BIN") or f"{built}:{path}"
+    postgres = ":".join(sorted(map(str, Path("/usr/lib/postgresql").glob("[1-9][0-9]/bin")), reverse=True))
     places = {"tekild": tekil, "tekil-bank": tekil, "etcd": path, "patroni": path, "epmd": path,
-              "haproxy": f"{path}:/usr/sbin", "initdb": os.environ.get("TEKIL_PG_BIN") or "/usr/lib/postgresql/15/bin",
+              "haproxy": f"{path}:/usr/sbin", "initdb": os.environ.get("TEKIL_PG_BIN") or postgres,
               # The rabbitmq-server on PATH is a wrapper for the system's own service.
               "rabbitmq-server": "/usr/lib/rabbitmq/bin"}
     programs = {}
