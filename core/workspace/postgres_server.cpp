@@ -1,6 +1,7 @@
 #include "core/workspace/postgres_server.h"
 
 #include "core/workspace/program.h"
+#include "core/workspace/upgrade_advice.h"
 #include "core/workspace/workspace_files.h"
 
 #include <libpq-fe.h>
@@ -119,28 +120,30 @@ PostgresServer::PostgresServer(fs::path cluster, process::Account account, fs::p
 Result<PostgresServer> PostgresServer::find(const fs::path& cluster, const process::Account& account)
 {
     const Result<std::string> version = readFile(cluster / "PG_VERSION", account);
-    const std::optional<int> made = version ? leadingNumber(*version) : std::nullopt;
+    const int made = version ? leadingNumber(*version).value_or(0) : 0;
     const Result<std::vector<Installation>> installed = installations(account);
     if (!installed)
         return installed.error();
-    if (!made) {
+    if (made == 0) {
         if (installed->empty() || installed->front().major < kOldestMajor)
-            return Error{ErrorCode::Refused,
-                         "PostgreSQL 15 or newer is not installed: install the package postgresql-15"};
+            return Error{ErrorCode::Refused, "PostgreSQL 15 or newer is not installed: install the package postgresql"};
         return PostgresServer(cluster, account, installed->front().bin, installed->front().major);
     }
-    const std::string name = "PostgreSQL " + std::to_string(*made);
-    if (*made < kOldestMajor)
+    const std::string name = "PostgreSQL " + std::to_string(made);
+    if (made < kOldestMajor)
         return Error{ErrorCode::Refused, cluster.string() + " was made by " + name
                                              + ", which this program does not support: upgrade it to PostgreSQL 15 "
                                                "with pg_upgrade, or name another directory with --workspace"};
-    const auto own = std::ranges::find(*installed, *made, &Installation::major);
+    const auto own = std::ranges::find(*installed, made, &Installation::major);
+    if (own == installed->end() && !installed->empty() && installed->front().major > made)
+        return Error{ErrorCode::Refused, cluster.string() + " was made by " + name + ", which is not installed. "
+                                             + upgradeAdvice(cluster.parent_path(), made, installed->front().major)};
     if (own == installed->end())
         return Error{ErrorCode::Refused,
                      cluster.string() + " was made by " + name
-                         + ", which is not installed: install the package postgresql-" + std::to_string(*made)
+                         + ", which is not installed: install the package postgresql-" + std::to_string(made)
                          + ", name its bin directory in TEKIL_PG_BIN, or name another directory with --workspace"};
-    return PostgresServer(cluster, account, own->bin, *made);
+    return PostgresServer(cluster, account, own->bin, made);
 }
 
 Result<void> PostgresServer::run(const std::string& program, std::vector<std::string> arguments,

@@ -266,7 +266,7 @@ Result<process::Account> ownerOf(const fs::path& directory, DirectoryKind kind)
     Result<process::Account> postgres = process::accountNamed("postgres");
     if (!postgres)
         return refused("PostgreSQL does not run as root, and this system has no account postgres: install the package "
-                       "postgresql-15, or run this as another account");
+                       "postgresql, or run this as another account");
     return postgres;
 }
 
