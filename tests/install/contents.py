@@ -1,4 +1,5 @@
 """Checks the contents, dependencies and metadata of the packages that packaging/package wrote, without installing."""
+import platform
 import re
 import subprocess
 import tempfile
@@ -12,7 +13,9 @@ VERSION = re.findall(r"project\(Tekil VERSION (\S+)", (ROOT / "CMakeLists.txt").
 PACKAGES = ROOT / "build/packages"
 SCRATCH = tempfile.TemporaryDirectory()
 SERVER, CONSOLE = Path(SCRATCH.name, "tekil-server"), Path(SCRATCH.name, "tekil")
-UNIT = SERVER / "lib/systemd/system/tekild.service"
+BOOKWORM = platform.freedesktop_os_release().get("VERSION_CODENAME") == "bookworm"
+POSTGRES, QT_CORE = ("postgresql-15", "libqt6core6") if BOOKWORM else ("postgresql-17", "libqt6core6t64")
+UNIT = SERVER / ("lib" if BOOKWORM else "usr/lib") / "systemd/system/tekild.service"
 DOCS = SERVER / "usr/share/doc/tekil-server"
 
 
@@ -62,17 +65,17 @@ class Packages(unittest.TestCase):
         depends = relation(SERVER, "Depends")
         self.assertLessEqual({"libpq5", "ca-certificates", "tzdata"}, depends)
         self.assertEqual({name for name in depends if re.match("libqt|libx|libgl|fonts|postgresql", name)},
-                         {"libqt6core6"})
-        self.assertIn("postgresql-15", relation(SERVER, "Recommends"))
+                         {QT_CORE})
+        self.assertIn(POSTGRES, relation(SERVER, "Recommends"))
 
     def test_the_console_depends_on_what_it_loads_at_run_time(self):
-        self.assertLessEqual({"libqt6gui6", "libqt6sql6-psql", "postgresql-15", "fonts-lato", "fonts-hack",
+        self.assertLessEqual({"libqt6gui6", "libqt6sql6-psql", POSTGRES, "fonts-lato", "fonts-hack",
                               "qt6-translations-l10n", "ca-certificates", "tzdata"}, relation(CONSOLE, "Depends"))
 
     def test_the_server_ships_its_data_files_and_documents(self):
         cluster = {f"cluster/{name}" for name in files(ROOT / "packaging/cluster")}
         self.assertEqual(files(SERVER / "usr/share/tekil-server"),
-                         {"roles.sql", "openapi.json", "tekil.rules.yml"} | cluster)
+                         {"roles.sql", "openapi.json", "tekil.rules.yml", "install-postgres"} | cluster)
         for package in SERVER, CONSOLE:
             self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))

@@ -3,6 +3,7 @@
 set -euxo pipefail
 cd ~
 workspace=/home/user/.local/share/tekil
+major=$(dpkg-query -W -f='${Version}' postgresql 2>/dev/null | grep -oE '^[0-9]+' || true)
 
 as_user() { runuser -u user -- env --chdir=/home/user "$@"; }
 
@@ -46,9 +47,9 @@ install_server() {
   apt-get update
   apt-get install -y --no-install-recommends ./tekil-server_*.deb
   tekild --version
-  [[ $(dpkg-query -W) != *@(libqt6gui|libx11|postgresql-15)* ]]
+  [[ $(dpkg-query -W) != *@(libqt6gui|libx11|postgresql-[0-9])* ]]
   [ "$(systemctl is-enabled tekild)" = disabled ]
-  [[ $(as_user tekild run --demo 2>&1) = *'install the package postgresql-15'* ]]
+  [[ $(as_user tekild run --demo 2>&1) = *'install the package postgresql'* ]]
   cp /usr/share/doc/tekil-server/docs/deployment.md /opt
   apt-get purge -y tekil-server
   follow Install
@@ -82,6 +83,44 @@ console_demo() {
   as_user tekild verify
 }
 
+# A workspace made with Debian 12's PostgreSQL opens while that is installed. Once it is removed, the command in the
+# error message upgrades the workspace, and a stored response is still replayed.
+debian12_workspace() {
+  local workspace="/home/user/old shop" advice
+  local engine=(tekild run --workspace "$workspace" --listen 127.0.0.1:18080 --admin-listen 127.0.0.1:0)
+  local request=(curl -sSf http://127.0.0.1:18080/payments -H 'Content-Type: application/json' -H 'Idempotency-Key: old'
+    -d '{ "invoiceId": 1, "amount": 10.00, "currency": "TRY" }')
+  admin() { as_user tekild --json --workspace "$workspace" admin "$@"; }
+  stop() { pkill --exact tekild && wait $!; }
+  apt-get install -y --no-install-recommends sudo
+  echo 'user ALL=(root) NOPASSWD: /usr/share/tekil-server/install-postgres' >/etc/sudoers.d/user
+  /usr/share/tekil-server/install-postgres 15
+
+  as_user tekil-bank --listen 127.0.0.1:18090 &
+  as_user TEKIL_PG_BIN=/usr/lib/postgresql/15/bin "${engine[@]}" &
+  eventually curl -s http://127.0.0.1:18080
+  account=$(admin account open --currency TRY | jq .accountId)
+  admin account credit --account "$account" --amount 99 --id "$(cat /proc/sys/kernel/random/uuid)"
+  admin provider add --name bank --url http://127.0.0.1:18090 --capability inquiry
+  request+=(-H "Authorization: Bearer $(admin merchant add --name shop --default-account "$account" --provider bank | jq -r .apiKey)")
+  eventually "${request[@]}" -o first
+  [ "$(jq -r .status first)" = Completed ]
+  stop
+  [ "$(as_user tekild --json --workspace "$workspace" workspace status | jq .postgresMajor)" = 15 ]
+  as_user tekild verify --workspace "$workspace"
+
+  apt-get purge -y --autoremove postgresql-15
+  advice=$(as_user "${engine[@]}" 2>&1 || true)
+  as_user sh -c "${advice##*run: }"
+  apt-get purge -y --autoremove postgresql-15
+  as_user "${engine[@]}" &
+  eventually "${request[@]}" -o replay
+  cmp first replay
+  stop
+  [ "$(as_user tekild --json --workspace "$workspace" workspace status | jq .postgresMajor)" = "$major" ]
+  as_user tekild verify --workspace "$workspace"
+}
+
 certificate() {
   openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost \
     -CA ca.crt -CAkey ca.key -keyout "$1.key" -out "$1.crt"
@@ -97,7 +136,7 @@ deployment() {
   openssl req -x509 -newkey rsa:2048 -nodes -subj '/CN=Test CA' -keyout ca.key -out ca.crt
   certificate api
   certificate db
-  pg_ctlcluster 15 main start
+  pg_ctlcluster "$major" main start
 
   follow 'Create the database'
   follow 'Create the keys'
@@ -123,8 +162,8 @@ deployment() {
 
   follow 'Back up'
   systemctl stop tekild
-  pg_dropcluster --stop 15 main
-  pg_createcluster 15 main
+  pg_dropcluster --stop "$major" main
+  pg_createcluster "$major" main
   follow 'TLS to PostgreSQL' # the new cluster has no certificate yet
   follow Restore
   eventually pay https://localhost:8443 "$KEY" 3
@@ -133,17 +172,17 @@ deployment() {
   [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
   [ "$(curl -s http://127.0.0.1:8090/ledger/counts | jq .booked)" = 4 ]
   systemctl stop tekild
-  pg_ctlcluster 15 main stop
+  pg_ctlcluster "$major" main stop
 }
 
 purge() {
   find /etc/tekil /var/lib/tekil-server /var/lib/postgresql $workspace -type f ! -name tekild.toml -exec md5sum {} + >sums
-  apt-mark auto postgresql postgresql-15
+  apt-mark auto postgresql "postgresql-$major"
   apt-get purge -y --autoremove tekil tekil-server
   [[ ! -e /usr/bin/tekild && ! -e /usr/bin/tekil && ! -e /etc/tekil/tekild.toml ]]
   md5sum --check --quiet sums
   [ "$(stat -c %U /var/lib/tekil-server/audit.key)" = tekil ]
-  pg_ctlcluster 15 main start
+  pg_ctlcluster "$major" main start
   [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
 }
 
