@@ -66,8 +66,9 @@ def compiled_sources(builds: list[str]) -> dict[str, Source]:
             words = shlex.split(entry["command"])
             flags = tuple(word for before, word in zip(words, words[1:])
                           if before == "-isystem" or word.startswith(("-D", "-I", "-isystem", "-std", "-fPIC")))
-            if not path.startswith("build/"):
-                sources.setdefault(path, Source(path, flags))
+            for name in INCLUDE.findall(text_of(path)) if "/unity/" in path else [path]:
+                if not name.startswith("build/"):
+                    sources.setdefault(name, Source(name, flags))
     return sources
 
 

@@ -1,4 +1,6 @@
-# How everything is compiled: one dialect, warnings are errors, paths of the machine stay out of the objects.
+# How everything is compiled: one dialect, the same warnings, and no path of the machine in the objects.
+# CMAKE_COMPILE_WARNING_AS_ERROR, which the developer presets and CI set, makes the warnings errors.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -10,12 +12,15 @@ set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
 add_library(tekil_options INTERFACE)
 target_compile_options(tekil_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Wswitch
-  -Werror -ffile-prefix-map=${CMAKE_SOURCE_DIR}=. -ffile-prefix-map=${CMAKE_BINARY_DIR}=build
+  -ffile-prefix-map=${CMAKE_SOURCE_DIR}=. -ffile-prefix-map=${CMAKE_BINARY_DIR}=build
   -fno-math-errno -pthread)
+# libstdc++ turns these off around its string code, but GCC loses such pragmas in a precompiled header.
+target_compile_options(tekil_options INTERFACE
+  "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")
 target_include_directories(tekil_options INTERFACE "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/generated")
 target_compile_definitions(tekil_options INTERFACE
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED
-  SPDLOG_COMPILED_LIB QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS)
+  _FILE_OFFSET_BITS=64 SPDLOG_COMPILED_LIB QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS)
 # A header rather than a flag, so that a new version recompiles only the sources that show it.
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/tekil_version.h"
   CONTENT "#pragma once\n#define TEKIL_VERSION \"${PROJECT_VERSION}\"\n")
@@ -43,19 +48,54 @@ function(tekil_precompile name)
   add_library(${name} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp")
   set_target_properties(${name} PROPERTIES AUTOMOC OFF)
   target_link_libraries(${name} PRIVATE tekil_options ${arg_LIBRARIES})
-  list(APPEND arg_HEADERS algorithm chrono condition_variable deque filesystem fstream functional map memory mutex
-    optional random set thread unordered_map variant)
+  list(APPEND arg_HEADERS algorithm array atomic charconv chrono condition_variable deque filesystem fstream functional
+    map memory mutex optional random set span sstream thread unordered_map variant)
   list(TRANSFORM arg_HEADERS REPLACE ".+" "<\\0>")
   target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
   # GCC's output differs between clones, so ccache identifies the header by this file instead (CCACHE_PCH_EXTSUM).
   file(TIMESTAMP "${Qt6_CONFIG}" qt_build UTC)
-  file(CONFIGURE OUTPUT "CMakeFiles/${name}.dir/cmake_pch.hxx.gch.sum" CONTENT "${arg_HEADERS} ${Qt6_VERSION} ${qt_build}")
+  file(SHA256 "${CMAKE_SOURCE_DIR}/cmake/logging_pch.h" logging)
+  file(CONFIGURE OUTPUT "CMakeFiles/${name}.dir/cmake_pch.hxx.gch.sum"
+    CONTENT "${arg_HEADERS} ${Qt6_VERSION} ${qt_build} ${spdlog_VERSION} ${CLI11_VERSION} ${logging}")
+endfunction()
+
+# tekil_sources(<target> <absolute path…>): adds sources, which with TEKIL_UNITY are compiled several at a time.
+function(tekil_sources target)
+  target_sources(${target} PRIVATE ${ARGN})
+  if(NOT TEKIL_UNITY)
+    return()
+  endif()
+  # Each build configures again, so the script runs only if the list of sources or a file that it read has changed.
+  set(directory "${CMAKE_BINARY_DIR}/unity/${target}")
+  file(CONFIGURE OUTPUT "${directory}/sources" CONTENT "${ARGN}")
+  set(inputs "")
+  if(EXISTS "${directory}/inputs")
+    file(READ "${directory}/inputs" inputs)
+  endif()
+  foreach(input "${directory}/sources" ${inputs})
+    if("${input}" IS_NEWER_THAN "${directory}/inputs")
+      execute_process(COMMAND_ERROR_IS_FATAL ANY
+        COMMAND "${Python3_EXECUTABLE}" -BS "${CMAKE_SOURCE_DIR}/cmake/unity.py" "${CMAKE_SOURCE_DIR}" "${directory}" ${ARGN})
+      break()
+    endif()
+  endforeach()
+  file(READ "${directory}/compiled" units)
+  set(grouped ${ARGN})
+  list(REMOVE_ITEM grouped ${units})
+  list(REMOVE_ITEM units ${ARGN})
+  # The grouped sources stay in the target, because AUTOMOC finds their headers through them.
+  set_source_files_properties(${grouped} PROPERTIES HEADER_FILE_ONLY ON)
+  # GCC takes an included source for a header, where a class may not use a type of the anonymous namespace.
+  set_source_files_properties(${units} PROPERTIES SKIP_AUTOGEN ON
+    COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  target_sources(${target} PRIVATE ${units})
 endfunction()
 
 # tekil_room(<target> <folder> [libraries…]): a folder is a library; every .cpp in it and below it belongs to it.
 function(tekil_room target folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
-  add_library(${target} STATIC ${sources})
+  add_library(${target} STATIC)
+  tekil_sources(${target} ${sources})
   target_link_libraries(${target} PUBLIC tekil_options ${ARGN})
   if(TEKIL_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${TEKIL_PRECOMPILED})

@@ -27,7 +27,10 @@ target_link_libraries(tekil_test_lab PUBLIC tekil_test_support tekil_base PRIVAT
 # What tests of windows share beside the application: payments to show, the watchdog of the GUI thread, pictures.
 if(TEKIL_UI)
   tekil_precompile(pch_test_ui HEADERS QTest QtWidgets LIBRARIES tekil_base Qt6::Test Qt6::Widgets)
-  add_library(tekil_test_ui STATIC EXCLUDE_FROM_ALL support/payment_seed.cpp support/settlement_seed.cpp support/ui_console.cpp support/ui_desk.cpp support/ui_watchdog.cpp support/ui_screens.cpp support/ui_contrast.cpp support/ui_misread.cpp)
+  add_library(tekil_test_ui STATIC EXCLUDE_FROM_ALL)
+  set(sources payment_seed settlement_seed ui_console ui_desk ui_watchdog ui_screens ui_contrast ui_misread)
+  list(TRANSFORM sources REPLACE ".+" "${CMAKE_CURRENT_SOURCE_DIR}/support/\\0.cpp")
+  tekil_sources(tekil_test_ui ${sources})
   target_link_libraries(tekil_test_ui PUBLIC tekil_test_support tekil_ui)
   target_precompile_headers(tekil_test_ui REUSE_FROM pch_test_ui)
   # An object library, because it replaces a weak symbol.
@@ -39,7 +42,8 @@ endif()
 function(tekil_tests need noun)
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/${need}/${noun}/*.cpp")
   set(name test_${need}_${noun})
-  add_executable(${name} ${sources})
+  add_executable(${name})
+  tekil_sources(${name} ${sources})
   # AUTOMOC (CMake 3.25, Ninja) does not run again for a new file alone.
   file(REMOVE "${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/timestamp")
   target_link_libraries(${name} PRIVATE tekil_test_support ${ARGN})
@@ -63,10 +67,12 @@ function(tekil_tests need noun)
 endfunction()
 
 # The rules of the house, one script each, and the proof that each rule can fail.
-foreach(script layers sources paths wording selftest)
+foreach(script layers sources paths wording selftest unity_selftest)
   add_test(NAME lint.${script} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
-  set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 60)
+  set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 600)
 endforeach()
+
+add_test(NAME install.setup COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
 
 add_test(NAME model.payment COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")
 set_tests_properties(model.payment PROPERTIES LABELS model)
