@@ -54,7 +54,8 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
     const bool isGet = request.method == "GET";
     const bool isPost = request.method == "POST";
     const std::string& path = request.path;
-    const bool isPosted = path == "/charges" || path == "/refunds" || path == "/script";
+    const bool isControl = path == "/script" || path == "/release";
+    const bool isPosted = path == "/charges" || path == "/refunds" || isControl;
     const bool isInquiry = path.starts_with(kOfCharge) || path.starts_with(kOfRefund);
     const bool isRead = isInquiry || path == "/ledger" || path == "/ledger/counts" || path == "/settlement"
                         || path == "/settlement/stripe" || path == "/settlement/iyzico";
@@ -62,15 +63,17 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
         stripe.route(request, responder);
     else if (path.starts_with("/payment/") || path.starts_with("/v2/"))
         routeIyzico(*this, request, responder);
-    else if ((isInquiry || (isPosted && path != "/script")) && !isAuthorized(request))
+    else if ((isInquiry || (isPosted && !isControl)) && !isAuthorized(request))
         responder.answer(http::problem(ProblemType::Unauthorized, "Send the script's secret as a Bearer token."));
     else if (!isPosted && !isRead)
-        responder.answer(
-            http::problem(ProblemType::NotFound, "The bank has /charges, /refunds, /script, /ledger and /settlement."));
+        responder.answer(http::problem(ProblemType::NotFound,
+                                       "The bank has /charges, /refunds, /script, /release, /ledger and /settlement."));
     else if (isPosted ? !isPost : !isGet)
         responder.answer(http::problem(ProblemType::MethodNotAllowed, "app/bank/README.md says what the bank takes."));
     else if (path == "/script")
         responder.answer(script(request.body));
+    else if (path == "/release")
+        responder.answer(http::jsonResponse(200, JsonWriter().number("released", release()).take()));
     else if (isPosted)
         receive(path == "/charges" ? BankKind::Charge : BankKind::Refund, request, responder);
     else if (path.starts_with(kOfCharge))
@@ -171,6 +174,7 @@ std::string Bank::Impl::countsJson()
         .number("replayed", counts.replayed)
         .number("late", counts.late)
         .number("unanswered", counts.unanswered)
+        .number("held", counts.held)
         .take();
 }
 
@@ -260,6 +264,7 @@ Result<std::unique_ptr<Bank>> Bank::start(http::Loop& loop, BankOptions options)
 Bank::~Bank()
 {
     m_impl->server.reset(); // here, not on a loop thread that lets the last delayed charge go
+    m_impl->discardHolds();
 }
 
 std::string Bank::url() const
@@ -270,6 +275,11 @@ std::string Bank::url() const
 Result<void> Bank::setScript(std::string_view json)
 {
     return m_impl->follow(json);
+}
+
+std::size_t Bank::release()
+{
+    return m_impl->release();
 }
 
 std::vector<BankBooking> Bank::ledger() const

@@ -43,6 +43,7 @@ struct BankCounts {
     std::uint64_t replayed = 0;   // answered from the idempotency key
     std::uint64_t late = 0;       // refused: Send-Before had passed
     std::uint64_t unanswered = 0; // connections cut
+    std::uint64_t held = 0;       // waiting for a release now
 };
 
 class Bank {
@@ -54,6 +55,7 @@ public:
 
     std::string url() const;
     Result<void> setScript(std::string_view json); // replaces the rules and their counters; the ledger stays
+    std::size_t release(); // as POST /release; the number of holds that ended
     std::vector<BankBooking> ledger() const; // every capture, duplicates included
     BankCounts counts() const;
     Result<std::string> settlementFile(std::int64_t fromUs, std::int64_t untilUs) const; // for a past period

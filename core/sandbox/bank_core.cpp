@@ -1,5 +1,7 @@
 #include "core/sandbox/bank_core.h"
 
+#include <utility>
+
 namespace tekil::sandbox {
 
 using http::Responder;
@@ -8,8 +10,10 @@ using http::Response;
 void BankCore::operate(BankCall call, const Responder& responder)
 {
     BankRule rule;
+    std::uint64_t epoch = 0;
     {
         const std::lock_guard lock(mutex);
+        epoch = m_holdEpoch;
         const BankOperation& operation = call.operation;
         ++(operation.kind == BankKind::Charge ? books.counts.requests : books.counts.refundRequests);
         if (const BankRule* found = rules.decide(operation,
@@ -17,16 +21,25 @@ void BankCore::operate(BankCall call, const Responder& responder)
             rule = *found;
     }
     later(rule.delayBeforeBooking ? rule.delayMs : 0,
-          [self = shared_from_this(), call = std::move(call), rule, responder] {
-              self->later(rule.delayBeforeBooking ? 0 : rule.delayMs,
-                          [self, rule, response = self->book(call, rule), responder] {
-                              self->conclude(rule, response, responder);
-                          });
+          [self = shared_from_this(), call = std::move(call), rule, epoch, responder] {
+              if (rule.hold != BankHeldStep::Before)
+                  return self->proceed(call, rule, epoch, responder);
+              self->hold(epoch, [self, call, rule, epoch, responder] { self->proceed(call, rule, epoch, responder); });
+          });
+}
+
+void BankCore::proceed(const BankCall& call, const BankRule& rule, std::uint64_t epoch, const Responder& responder)
+{
+    later(rule.delayBeforeBooking ? 0 : rule.delayMs,
+          [self = shared_from_this(), rule, epoch, response = book(call, rule, epoch), responder] {
+              if (rule.hold != BankHeldStep::After)
+                  return self->conclude(rule, response, responder);
+              self->hold(epoch, [self, rule, response, responder] { self->conclude(rule, response, responder); });
           });
 }
 
 // The instant of booking: the key and the entry are read and written under one lock.
-Response BankCore::book(const BankCall& call, const BankRule& rule)
+Response BankCore::book(const BankCall& call, const BankRule& rule, std::uint64_t epoch)
 {
     const std::lock_guard lock(mutex);
     std::optional<Response> response = rule.takesUp() ? call.intercept() : Response();
@@ -35,13 +48,7 @@ Response BankCore::book(const BankCall& call, const BankRule& rule)
         BankEntry& entry = books.take(call.operation, rule);
         if (journal)
             journal->write(entry);
-        if (rule.act == BankAct::LateCapture && entry.status == BankStatus::Pending)
-            m_loop.after(std::chrono::milliseconds(rule.captureAfterMs), [self = shared_from_this(), &entry] {
-                const std::lock_guard locked(self->mutex);
-                self->books.book(entry);
-                if (self->journal)
-                    self->journal->write(entry);
-            });
+        scheduleEffects(entry, rule, epoch);
         response = call.respond(entry);
     }
     if (rule.act == BankAct::Error)
@@ -49,6 +56,67 @@ Response BankCore::book(const BankCall& call, const BankRule& rule)
     if (rule.act == BankAct::Malformed && !isRefused)
         response->body.resize(response->body.size() / 2);
     return *std::move(response);
+}
+
+void BankCore::scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint64_t epoch)
+{
+    const bool isReleased = epoch != m_holdEpoch;
+    if (rule.hold == BankHeldStep::Inquiry && !isReleased) {
+        const auto hiddenUntil = std::exchange(entry.hiddenUntil, std::chrono::nanoseconds::max());
+        addHold([self = shared_from_this(), &entry, hiddenUntil] {
+            const std::lock_guard lock(self->mutex);
+            entry.hiddenUntil = hiddenUntil;
+        });
+    }
+    if (rule.act != BankAct::LateCapture || entry.status != BankStatus::Pending)
+        return;
+    Step capture = [self = shared_from_this(), &entry] {
+        const std::lock_guard lock(self->mutex);
+        self->books.book(entry);
+        if (self->journal)
+            self->journal->write(entry);
+    };
+    if (rule.hold == BankHeldStep::Capture && !isReleased)
+        addHold(std::move(capture));
+    else
+        m_loop.after(std::chrono::milliseconds(rule.captureAfterMs), std::move(capture));
+}
+
+void BankCore::hold(std::uint64_t epoch, Step step)
+{
+    {
+        const std::lock_guard lock(mutex);
+        if (epoch == m_holdEpoch)
+            return addHold(std::move(step));
+    }
+    step();
+}
+
+void BankCore::addHold(Step step)
+{
+    m_held.push_back(std::move(step));
+    books.counts.held = m_held.size();
+}
+
+std::vector<BankCore::Step> BankCore::takeHolds()
+{
+    const std::lock_guard lock(mutex);
+    ++m_holdEpoch;
+    books.counts.held = 0;
+    return std::exchange(m_held, {});
+}
+
+std::size_t BankCore::release()
+{
+    const std::vector<Step> steps = takeHolds();
+    for (const Step& step : steps)
+        step();
+    return steps.size();
+}
+
+void BankCore::discardHolds()
+{
+    takeHolds();
 }
 
 void BankCore::conclude(const BankRule& rule, const Response& response, const Responder& responder)

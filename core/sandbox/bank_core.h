@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <mutex>
+#include <vector>
 
 namespace tekil::sandbox {
 
@@ -24,6 +25,10 @@ public:
     explicit BankCore(http::Loop& loop) : m_loop(loop) {}
 
     void operate(BankCall call, const http::Responder& responder); // takes the lock itself
+    // Continues the held steps on the calling thread, in order, and returns their number. Requests that have arrived
+    // but not yet reached their hold will pass it. Takes the lock itself.
+    std::size_t release();
+    void discardHolds(); // they keep the bank alive; takes the lock itself
 
     std::mutex mutex; // of all that follows, and of the dialects' own state
     BankScript rules;
@@ -31,12 +36,22 @@ public:
     std::optional<BankJournal> journal;
 
 private:
-    http::Response book(const BankCall& call, const BankRule& rule);
+    using Step = std::function<void()>;
+
+    // `epoch` is m_holdEpoch at the request's arrival.
+    void proceed(const BankCall& call, const BankRule& rule, std::uint64_t epoch, const http::Responder& responder);
+    http::Response book(const BankCall& call, const BankRule& rule, std::uint64_t epoch);
+    void scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint64_t epoch); // under the lock
+    void hold(std::uint64_t epoch, Step step);
+    void addHold(Step step); // under the lock
+    std::vector<Step> takeHolds();
     void conclude(const BankRule& rule, const http::Response& response, const http::Responder& responder);
     void later(std::int64_t ms, std::function<void()> work);
 
     http::Loop& m_loop;
     std::array<std::unordered_map<std::string, std::int64_t>, kBankKinds> m_attempts; // by kind and operation
+    std::vector<Step> m_held;
+    std::uint64_t m_holdEpoch = 0; // counts releases
 };
 
 } // namespace tekil::sandbox

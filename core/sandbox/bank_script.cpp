@@ -137,10 +137,27 @@ void readWhen(Reader& when, BankRule& rule)
     when.refuseUnknown();
 }
 
+void readBankHold(Reader& reader, BankRule& rule)
+{
+    const auto step = reader.text("hold");
+    if (step == "before")
+        rule.hold = BankHeldStep::Before;
+    else if (step == "after")
+        rule.hold = BankHeldStep::After;
+    else if (step == "capture" && rule.act == BankAct::LateCapture)
+        rule.hold = BankHeldStep::Capture;
+    else if (step == "inquiry" && rule.act != BankAct::Close && rule.act != BankAct::Error)
+        rule.hold = BankHeldStep::Inquiry;
+    else if (step)
+        reader.fail("hold", "must be before, after, capture (for late_capture) or inquiry (not for close or error)");
+}
+
 void readLateCapture(Reader& reader, BankRule& rule)
 {
     const auto after = reader.integer("captureAfterMs", 1, kLongestDelayMs);
-    if (!after)
+    if (after && rule.hold == BankHeldStep::Capture)
+        reader.fail("captureAfterMs", "cannot be combined with a held capture");
+    if (!after && rule.hold != BankHeldStep::Capture)
         reader.fail("captureAfterMs", "is missing: how long after taking it up it is booked");
     rule.captureAfterMs = after.value_or(1);
     const std::string answer = reader.text("answer").value_or("pending");
@@ -157,6 +174,7 @@ void readAct(Reader& reader, BankRule& rule)
         return reader.fail("do",
                            "must be capture, delay, decline, pending, late_capture, drop, close, error or malformed");
     rule.act = known->act;
+    readBankHold(reader, rule);
     const auto delay = reader.integer("ms", 0, kLongestDelayMs);
     rule.delayMs = delay.value_or(0);
     if (act == "delay" && !delay)

@@ -25,6 +25,15 @@ enum class BankAct : std::uint8_t {
     Malformed,   // books, then answers with a body that is cut off
 };
 
+// The step that waits for a release.
+enum class BankHeldStep : std::uint8_t {
+    None,
+    Before,  // the booking, and so the response
+    After,   // the response
+    Capture, // the booking of a late capture
+    Inquiry, // inquiries find nothing
+};
+
 struct BankRule {
     // Everything that is set must fit.
     std::optional<BankKind> kind;
@@ -49,6 +58,7 @@ struct BankRule {
     std::string declineCode = "do_not_honor";
     std::int64_t delayMs = 0;
     bool delayBeforeBooking = false;
+    BankHeldStep hold = BankHeldStep::None;
 
     std::int64_t seen = 0; // what fitted before everyNth, share and times
     std::int64_t used = 0;

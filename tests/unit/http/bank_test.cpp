@@ -38,12 +38,18 @@ BankOperation chargeOf(const std::string& operation, std::int64_t minor)
 
 struct Desk {
     explicit Desk(const char* script = "{}", const std::filesystem::path& books = {},
-                  std::chrono::milliseconds patience = std::chrono::seconds(10))
+                  std::chrono::milliseconds patience = std::chrono::seconds(30))
     {
         bank = std::move(Bank::start(loop, {"127.0.0.1:0", script, books}).value());
         const ClientOptions options{.baseUrl = bank->url(), .timeout = patience};
         client = std::move(Client::create(loop, options).value());
     }
+    std::future<Outcome> chargeInBackground(const std::string& operation)
+    {
+        return std::async(std::launch::async, [this, operation] { return charge(operation); });
+    }
+    std::string release() { return member(send({"POST", "/release"}), "released"); }
+    std::string held() { return member(get("/ledger/counts"), "held"); }
     Outcome send(OutRequest request)
     {
         std::promise<Outcome> promise;
@@ -105,6 +111,12 @@ private Q_SLOTS:
     void closeAfterReadingBooksNothing();
     void declineIsRememberedForTheKey();
     void delayAfterBookingOutlivesTheClient();
+    void aHeldRequestWaitsForItsRelease_data();
+    void aHeldRequestWaitsForItsRelease();
+    void aHoldOutlivesItsClientAndItsScript();
+    void aReleaseCoversEarlierRequestsOnly();
+    void aHeldInquiryFindsNothingUntilTheRelease();
+    void aBankWithHoldsCanBeDestroyed();
     void withoutIdempotencyEachRequestBooks();
     void withoutInquiryNobodyIsAnswered();
     void everyNthAndTimesCount();
@@ -289,9 +301,82 @@ void BankTest::declineIsRememberedForTheKey()
 
 void BankTest::delayAfterBookingOutlivesTheClient()
 {
-    Desk desk(R"({"rules":[{"do":"delay","ms":2000}]})", {}, std::chrono::milliseconds(700));
+    Desk desk(R"({"rules":[{"do":"delay","ms":600000}]})", {}, std::chrono::milliseconds(700));
     QVERIFY(std::holds_alternative<NoAnswer>(desk.charge("op-1")));
+    QTRY_COMPARE(desk.bank->ledger().size(), std::size_t(1));
+}
+
+void BankTest::aHeldRequestWaitsForItsRelease_data()
+{
+    QTest::addColumn<QByteArray>("rule");
+    QTest::addColumn<int>("bookedWhileHeld");
+    QTest::addColumn<int>("status");
+    QTest::newRow("before") << QByteArray(R"({"do":"capture","hold":"before"})") << 0 << 201;
+    QTest::newRow("after") << QByteArray(R"({"do":"capture","hold":"after"})") << 1 << 201;
+    QTest::newRow("after a delay") << QByteArray(R"({"do":"delay","ms":1,"hold":"after"})") << 1 << 201;
+    QTest::newRow("a drop") << QByteArray(R"({"do":"drop","hold":"after"})") << 1 << 0;
+}
+
+void BankTest::aHeldRequestWaitsForItsRelease()
+{
+    QFETCH(const QByteArray, rule);
+    QFETCH(const int, bookedWhileHeld);
+    QFETCH(const int, status);
+    Desk desk;
+    QCOMPARE(desk.script(R"({"rules":[)" + rule.toStdString() + "]}"), 200);
+    auto outcome = desk.chargeInBackground("op-1");
+    QTRY_COMPARE(desk.held(), std::string("1"));
+    QCOMPARE(std::ssize(desk.bank->ledger()), bookedWhileHeld);
+    QVERIFY(outcome.wait_for(std::chrono::milliseconds(50)) == std::future_status::timeout);
+    QCOMPARE(desk.release(), std::string("1"));
     QCOMPARE(desk.bank->ledger().size(), std::size_t(1));
+    QCOMPARE(statusOf(outcome.get()), status);
+    QCOMPARE(desk.held(), std::string("0"));
+    QCOMPARE(desk.release(), std::string("0"));
+}
+
+void BankTest::aHoldOutlivesItsClientAndItsScript()
+{
+    Desk desk(R"({"rules":[{"do":"capture","hold":"before"}]})", {}, std::chrono::milliseconds(700));
+    QVERIFY(std::holds_alternative<NoAnswer>(desk.charge("op-1")));
+    QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(1));
+    QVERIFY(desk.bank->setScript("{}").ok());
+    QVERIFY(desk.bank->ledger().empty());
+    QCOMPARE(desk.bank->release(), std::size_t(1));
+    QCOMPARE(desk.bank->ledger().size(), std::size_t(1));
+}
+
+void BankTest::aReleaseCoversEarlierRequestsOnly()
+{
+    Desk desk(R"({"rules":[{"do":"delay","ms":300,"hold":"after"}]})");
+    auto earlier = desk.chargeInBackground("op-1");
+    QTRY_COMPARE(desk.bank->counts().requests, std::uint64_t(1));
+    desk.release(); // usually during the delay
+    QCOMPARE(statusOf(earlier.get()), 201);
+    auto later = desk.chargeInBackground("op-2");
+    QTRY_COMPARE(desk.held(), std::string("1"));
+    QCOMPARE(statusOf(desk.get("/release")), 405);
+    QCOMPARE(desk.script(R"({"secret":"needed only for provider calls"})"), 200);
+    QCOMPARE(desk.release(), std::string("1"));
+    QCOMPARE(statusOf(later.get()), 201);
+}
+
+void BankTest::aHeldInquiryFindsNothingUntilTheRelease()
+{
+    Desk desk(R"({"rules":[{"do":"capture","hold":"inquiry"}]})");
+    QCOMPARE(statusOf(desk.charge("op-1")), 201);
+    QCOMPARE(desk.inquire("/charges/op-1"), std::string("not_found"));
+    QCOMPARE(desk.release(), std::string("1"));
+    QCOMPARE(desk.inquire("/charges/op-1"), std::string("captured"));
+}
+
+void BankTest::aBankWithHoldsCanBeDestroyed()
+{
+    Desk desk(R"({"rules":[{"do":"capture","hold":"after"}]})");
+    auto outcome = desk.chargeInBackground("op-1");
+    QTRY_COMPARE(desk.held(), std::string("1"));
+    desk.bank.reset();
+    QVERIFY(std::holds_alternative<NoAnswer>(outcome.get()));
 }
 
 void BankTest::withoutIdempotencyEachRequestBooks()
@@ -407,6 +492,10 @@ void BankTest::unknownScriptMembersAreRefusedByName_data()
     row(R"({"rules":[{"do":"late_capture","captureAfterMs":5,"how":"rst"}]})", "\"rules[0].how\"");
     row(R"({"rules":[{"do":"close","notFoundMs":5}]})", "\"rules[0].notFoundMs\"");
     row(R"({"rules":[{"do":"drop","notFoundMs":0}]})", "\"rules[0].notFoundMs\"");
+    row(R"({"rules":[{"do":"capture","hold":"always"}]})", "\"rules[0].hold\"");
+    row(R"({"rules":[{"do":"capture","hold":"capture"}]})", "\"rules[0].hold\"");
+    row(R"({"rules":[{"do":"close","hold":"inquiry"}]})", "\"rules[0].hold\"");
+    row(R"({"rules":[{"do":"late_capture","hold":"capture","captureAfterMs":5}]})", "\"rules[0].captureAfterMs\"");
     row("{", "JSON");
 }
 
@@ -445,14 +534,17 @@ void BankTest::ledgerListsDuplicates()
 
 void BankTest::lateCaptureIsPendingUntilItIsBooked()
 {
-    Desk desk(R"({"rules":[{"do":"late_capture","captureAfterMs":600}]})");
-    const Outcome first = desk.charge("op-1", "10.00", {{"Send-Before", rfc3339(wallClockUs() + 500'000)}});
+    Desk desk(R"({"rules":[{"do":"late_capture","hold":"capture"}]})");
+    const std::int64_t sendBeforeUs = wallClockUs() + 2'000'000;
+    const Outcome first = desk.charge("op-1", "10.00", {{"Send-Before", rfc3339(sendBeforeUs)}});
     QCOMPARE(statusOf(first), 201);
     QCOMPARE(member(first, "status"), std::string("pending"));
     QVERIFY(desk.bank->ledger().empty());
     QCOMPARE(desk.inquire("/charges/op-1"), std::string("pending"));
     QCOMPARE(desk.script("{}"), 200); // another script stops nothing that was taken up
-    QTRY_COMPARE(desk.bank->ledger().size(), std::size_t(1));
+    QTRY_VERIFY(wallClockUs() > sendBeforeUs);
+    QCOMPARE(desk.release(), std::string("1"));
+    QCOMPARE(desk.bank->ledger().size(), std::size_t(1));
     QCOMPARE(desk.inquire("/charges/op-1"), std::string("captured"));
     const Outcome again = desk.charge("op-1");
     QCOMPARE(statusOf(again), 200);
@@ -464,25 +556,27 @@ void BankTest::lateCaptureIsPendingUntilItIsBooked()
 
 void BankTest::lateCaptureMayComeWithoutAnAnswer()
 {
-    Desk desk(
-        R"({"rules":[{"when":{"times":1},"do":"late_capture","captureAfterMs":600,"answer":"drop","how":"rst"}]})");
+    Desk desk(R"({"rules":[{"when":{"times":1},"do":"late_capture","hold":"capture","answer":"drop","how":"rst"}]})");
     QVERIFY(std::holds_alternative<NoAnswer>(desk.charge("op-1")));
     QVERIFY(desk.bank->ledger().empty());
     QCOMPARE(desk.inquire("/charges/op-1"), std::string("pending"));
     QCOMPARE(desk.bank->counts().unanswered, std::uint64_t(1));
-    QTRY_COMPARE(desk.inquire("/charges/op-1"), std::string("captured"));
+    desk.release();
+    QCOMPARE(desk.inquire("/charges/op-1"), std::string("captured"));
     QCOMPARE(desk.bank->ledger().size(), std::size_t(1));
 }
 
 void BankTest::aHiddenChargeIsNotFoundForAWhile()
 {
-    Desk desk(R"({"rules":[{"do":"drop","notFoundMs":1000}]})");
+    Desk desk(R"({"rules":[{"when":{"operationId":"op-1"},"do":"drop","notFoundMs":600000},
+                           {"do":"drop","notFoundMs":100}]})");
     desk.charge("op-1");
     QCOMPARE(desk.bank->ledger().size(), std::size_t(1));
     const Outcome hidden = desk.get("/charges/op-1");
     QCOMPARE(statusOf(hidden), 404);
     QCOMPARE(member(hidden, "status"), std::string("not_found"));
-    QTRY_COMPARE(desk.inquire("/charges/op-1"), std::string("captured"));
+    desk.charge("op-2");
+    QTRY_COMPARE(desk.inquire("/charges/op-2"), std::string("captured"));
 }
 
 void BankTest::keysAreForgottenOnDemand()
@@ -499,11 +593,14 @@ void BankTest::keysAreForgottenOnDemand()
 
 void BankTest::keysAreForgottenAfterAWhile()
 {
-    Desk desk(R"({"forgetKeysAfterMs":1500})");
+    const char* const longMemory = R"({"forgetKeysAfterMs":600000})";
+    Desk desk(longMemory);
     desk.charge("op-1");
     QCOMPARE(statusOf(desk.charge("op-1")), 200);
-    QTest::qWait(1600);
+    QCOMPARE(desk.script(R"({"forgetKeysAfterMs":50})"), 200);
+    QTest::qSleep(60);
     QCOMPARE(statusOf(desk.charge("op-1")), 201);
+    QCOMPARE(desk.script(longMemory), 200);
     QCOMPARE(statusOf(desk.charge("op-1")), 200);
     QCOMPARE(desk.bank->counts().duplicates, std::uint64_t(1));
 }
@@ -576,11 +673,12 @@ void BankTest::refundsNeverExceedTheCapture()
 
 void BankTest::aPendingRefundHoldsItsAmount()
 {
-    Desk desk(R"({"rules":[{"when":{"amount":"6"},"do":"late_capture","captureAfterMs":500}]})");
+    Desk desk(R"({"rules":[{"when":{"amount":"6"},"do":"late_capture","hold":"capture"}]})");
     desk.charge("op-1", "10.00");
     QCOMPARE(member(desk.refund("re-1", "op-1", "6.00"), "status"), std::string("pending"));
     QCOMPARE(member(desk.refund("re-2", "op-1", "4.01"), "declineCode"), std::string("exceeds_capture"));
-    QTRY_COMPARE(desk.inquire("/refunds/re-1"), std::string("refunded"));
+    desk.release();
+    QCOMPARE(desk.inquire("/refunds/re-1"), std::string("refunded"));
     QCOMPARE(member(desk.refund("re-3", "op-1", "4.00"), "status"), std::string("refunded"));
     QCOMPARE(desk.bank->counts().refunds, std::uint64_t(2));
 }
