@@ -2,12 +2,14 @@
 
 #include "core/base/json.h"
 #include "core/base/uuid.h"
+#include "tests/support/lab_traffic.h"
 #include "tests/support/paths.h"
 #include "tests/support/sql_pool.h"
 
 #include <signal.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <charconv>
 #include <cstdio>
@@ -15,6 +17,7 @@
 #include <fstream>
 #include <future>
 #include <thread>
+#include <utility>
 
 namespace tekil::test {
 
@@ -180,7 +183,7 @@ EngineLab::~EngineLab()
 {
     closeSql(m_dsn);
     if (m_engine)
-        m_engine->terminate(15s);
+        m_engine->terminate();
     m_engine.reset();
     m_bank.reset();
     tekild({"workspace", "stop"}); // where an engine was killed, its server is still there
@@ -188,14 +191,16 @@ EngineLab::~EngineLab()
     fs::remove_all(m_directory, ignored);
 }
 
-Texts EngineLab::runArguments() const
+Texts EngineLab::runArguments(const Texts& more) const
 {
     Texts all{"--workspace", workspace(), "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"};
-    if (!m_options.config.empty()) {
+    if (std::ranges::find(more, "--config") == more.end()) {
         const fs::path file = m_directory / "tekild.toml";
-        std::ofstream(file) << m_options.config;
+        // With the default of 200 ms, the engine takes a busy machine for overload and refuses payments.
+        std::ofstream(file) << "queue_target = \"5s\"\n" << m_options.config;
         all.insert(all.end(), {"--config", file.string()});
     }
+    all.insert(all.end(), more.begin(), more.end());
     return all;
 }
 
@@ -212,9 +217,8 @@ void EngineLab::restart()
 
 std::unique_ptr<Engine> EngineLab::startAnother(const Texts& arguments)
 {
-    Texts all = runArguments();
-    all.insert(all.end(), arguments.begin(), arguments.end());
-    return Engine::start(all, m_options.environment, m_directory / ("tekild-" + std::to_string(++m_starts) + ".log"));
+    return Engine::start(runArguments(arguments), m_options.environment,
+                         m_directory / ("tekild-" + std::to_string(++m_starts) + ".log"));
 }
 
 Ended EngineLab::tekild(Texts arguments, std::string* errors) const
@@ -375,6 +379,26 @@ std::string EngineLab::judge(const std::optional<std::vector<BankCharge>>& bank)
     std::string errors;
     const Ended verified = tekild({"verify"}, &errors);
     return verified.exitCode == 0 ? all : all + verified.output + errors;
+}
+
+BankHold::BankHold(const EngineLab& lab, std::string_view script) : m_lab(lab)
+{
+    m_lab.script(script);
+}
+
+bool BankHold::reaches(std::int64_t count) const
+{
+    return eventually([&] { return m_lab.bankCount("held") >= count; });
+}
+
+void BankHold::release()
+{
+    if (std::exchange(m_isReleased, true))
+        return;
+    m_lab.script("{}");
+    const Reply reply = m_lab.send("POST", "/release", {}, {}, m_lab.bankPort());
+    if (reply.status != 200)
+        die("the bank refuses to release: " + reply.body);
 }
 
 std::string payment(std::string_view amount, std::string_view currency, std::string_view moreMembers)

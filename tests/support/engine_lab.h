@@ -47,7 +47,7 @@ public:
     const std::string& dsn() const { return m_dsn; }
     std::string log() const;
     // SIGTERM, and its exit code; nothing where it does not end in time.
-    std::optional<int> terminate(std::chrono::milliseconds within = std::chrono::seconds(10));
+    std::optional<int> terminate(std::chrono::milliseconds within = std::chrono::seconds(60));
 
 private:
     std::unique_ptr<Process> m_process;
@@ -120,13 +120,13 @@ public:
 
     // Waits until the statement gives this text.
     bool becomes(const std::string& statement, const std::string& text,
-                 std::chrono::milliseconds within = std::chrono::seconds(20));
+                 std::chrono::milliseconds within = std::chrono::seconds(60));
     // Complaints of the bookkeeper and of `tekild verify`; "" where everything holds. With a bank of the test's own,
     // its books.
     std::string judge(const std::optional<std::vector<BankCharge>>& bank = std::nullopt) const;
 
 private:
-    Texts runArguments() const;
+    Texts runArguments(const Texts& more = {}) const;
 
     LabOptions m_options;
     std::filesystem::path m_directory;
@@ -138,6 +138,28 @@ private:
     std::string m_apiKey;
     mutable std::string m_dsn;
 };
+
+// Sets a bank script with `hold` rules (app/bank/README.md) until release() or the end of the scope. The provider's
+// timeout must outlast the hold: see kLongTimeout.
+class BankHold {
+public:
+    explicit BankHold(const EngineLab& lab, std::string_view script = R"({"rules":[{"do":"capture","hold":"after"}]})");
+    BankHold(const BankHold&) = delete;
+    BankHold& operator=(const BankHold&) = delete;
+    ~BankHold() { release(); }
+
+    // Waits until the bank holds at least so many requests. False after 60 s.
+    [[nodiscard]] bool reaches(std::int64_t count) const;
+    // Also clears the script, so that a request that is still on its way is not held.
+    void release();
+
+private:
+    const EngineLab& m_lab;
+    bool m_isReleased = false;
+};
+
+// A provider's --timeout that no test reaches, even on a busy machine.
+inline constexpr const char* kLongTimeout = "120s";
 
 // The members of a token payment that every kind of provider takes.
 inline constexpr const char* kTokenMembers

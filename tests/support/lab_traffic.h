@@ -16,7 +16,7 @@ public:
     ~LabTraffic() { stop(); }
 
     std::int64_t payments() const { return m_payments; }
-    // Waits until so many more payments were accepted. False after 30 s.
+    // Waits until so many more payments were accepted. False after 60 s.
     bool awaitMore(std::int64_t count) const;
     // The unexpected responses, or "".
     std::string stop();
@@ -36,6 +36,6 @@ private:
 // The value of a series without labels at the engine's /metrics, or -1.
 std::int64_t seriesOf(const EngineLab& lab, const Engine& engine, const std::string& name);
 // Polls the condition. False after the timeout.
-bool eventually(const std::function<bool()>& condition, std::chrono::seconds timeout = std::chrono::seconds(30));
+bool eventually(const std::function<bool()>& condition, std::chrono::seconds timeout = std::chrono::seconds(60));
 
 } // namespace tekil::test

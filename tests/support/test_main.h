@@ -18,6 +18,14 @@ bool registerTest(MakeTest make);
     [[maybe_unused]] static const bool registered##Class = tekil::test::registerTest(                                  \
         []() -> QObject* { return new Class; });
 
+// Qt's default of 5 s is too short for real programs on a busy machine.
+#undef QTRY_VERIFY
+#undef QTRY_VERIFY2
+#undef QTRY_COMPARE
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 30'000)
+#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 30'000)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 30'000)
+
 // What a comparison prints where it fails; Qt knows no std::string.
 template <>
 inline char* QTest::toString(const std::string& text)

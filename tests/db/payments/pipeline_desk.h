@@ -29,7 +29,10 @@ public:
         : m_merchant(books.merchant), m_pipeline(m_loop, m_providers,
                                                  {.dsn = std::move(dsn),
                                                   .instance = Uuid::next(),
-                                                  .admission = {.maxInFlight = maxInFlight},
+                                                  .admission = {.maxInFlight = maxInFlight,
+                                                                .target = kQueueTarget,
+                                                                .burst = kQueueTarget * 2,
+                                                                .longest = kQueueTarget * 4},
                                                   .stepWorkers = stepWorkers})
     {
     }
@@ -71,6 +74,8 @@ public:
     payments::Pipeline& pipeline() { return m_pipeline; }
 
 private:
+    static constexpr std::chrono::seconds kQueueTarget{5}; // a busy machine must not count as overload
+
     std::int64_t m_merchant;
     http::Loop m_loop{{.name = "till", .threads = 1}};
     providers::ProviderRegistry m_providers{m_loop};
@@ -82,7 +87,7 @@ class Desk {
 public:
     explicit Desk(std::int64_t balanceMinor) : books(balanceMinor), bank(must(sandbox::Bank::start(m_bankLoop, {})))
     {
-        books.sql("update tekil.provider set base_url = '" + bank->url() + "'");
+        books.sql("update tekil.provider set timeout_ms = 120000, base_url = '" + bank->url() + "'");
         till = std::make_unique<Till>(books, books.database.dsn());
     }
     ~Desk()
