@@ -47,16 +47,18 @@ void AgainTest::aFullEngineRefusesBeforeTheClaimAndTheKeyRunsLater()
 {
     Desk desk(100'000);
     desk.till = std::make_unique<Till>(desk.books, desk.books.database.dsn(), 2);
-    QVERIFY(desk.bank->setScript(R"({"rules":[{"do":"delay","ms":60000}]})").ok());
+    QVERIFY(desk.bank->setScript(R"({"rules":[{"do":"drop","hold":"after"}]})").ok());
     auto first = desk.till->submit({.invoice = "1"});
     auto second = desk.till->submit({.invoice = "2"});
     QVERIFY(desk.becomes("select count(*) from tekil.provider_attempt where state = 'open'", "2"));
+    QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(2));
     for (int i = 0; i < 3; ++i) {
         const Answer refused = desk.till->pay({.invoice = "3"});
         QVERIFY(refused.kind == Answer::Kind::Refused && refused.error.code == ErrorCode::Overloaded);
     }
     QCOMPARE(desk.books.sql("select count(*) from tekil.idempotency_record"), std::string("2"));
     QVERIFY(desk.bank->setScript("{}").ok());
+    desk.bank->release();
     QVERIFY(desk.becomes("select count(*) from tekil.payment where status = 'Unknown'", "2")); // the bank stays silent
     QVERIFY(first.get().kind == Answer::Kind::Pending);
     QVERIFY(second.get().kind == Answer::Kind::Pending);

@@ -277,10 +277,13 @@ void GathererTest::aBadRowAloneIsUnknownAfterItsAnswer()
     desk.breakTable("tekil.ledger_entry", "before insert",
                     "if abs(new.amount_minor) = 666 then raise 'no' using errcode = '" + state.toStdString()
                         + "'; end if");
-    QVERIFY(desk.bank->setScript(R"({"rules":[{"do":"delay","ms":300}]})").ok()); // their answers come together
+    QVERIFY(desk.bank->setScript(R"({"rules":[{"do":"capture","hold":"after"}]})").ok()); // their answers come together
     std::vector<Order> all = orders(30, "good");
     all.insert(all.begin() + 11, {.invoice = "bad", .amountMinor = 666});
-    const std::vector<Answer> answers = desk.till->payAtOnce(all);
+    auto paying = std::async(std::launch::async, [&] { return desk.till->payAtOnce(all); });
+    QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(31));
+    desk.bank->release();
+    const std::vector<Answer> answers = paying.get();
     QCOMPARE(paidOf(answers), 30);
     QVERIFY(answers[11].kind == Kind::Pending);
     QCOMPARE(desk.books.sql("select status || ' ' || unknown_reason from tekil.payment where invoice_id = 'bad'"),

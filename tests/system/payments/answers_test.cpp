@@ -3,6 +3,7 @@
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
 
+#include <QElapsedTimer>
 #include <QTest>
 
 #include <algorithm>
@@ -18,7 +19,10 @@ class AnswersTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_lab = std::make_unique<EngineLab>(); }
+    void initTestCase()
+    {
+        m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}});
+    }
     void cleanupTestCase() { m_lab.reset(); }
     void cleanup()
     {
@@ -183,7 +187,7 @@ void AnswersTest::everyMemberThatChangesMakesItAnotherPayload()
 
 void AnswersTest::anotherPayloadWinsOverOneThatIsInFlight()
 {
-    m_lab->script(R"({"rules":[{"when":{"amount":"21.00"},"do":"delay","ms":3000}]})");
+    BankHold hold(*m_lab);
     const std::string body = R"({"invoiceId":"slow","amount":"21.00","currency":"TRY"})";
     const std::string key = freshKey();
     const Reply first = m_lab->post(body, key, {"Prefer: respond-async"});
@@ -194,6 +198,7 @@ void AnswersTest::anotherPayloadWinsOverOneThatIsInFlight()
     QCOMPARE(same.problem(), std::string("key-in-flight"));
     QCOMPARE(same.member("retry"), std::string("same-key"));
     QVERIFY(std::atoi(same.header("Retry-After").c_str()) >= 1);
+    hold.release();
     const std::string id = first.member("operationId");
     QVERIFY(m_lab->becomes("select status from tekil.payment where operation_id = '" + id + "'", "Completed"));
     const Reply replay = m_lab->post(body, key);
@@ -341,14 +346,18 @@ void AnswersTest::aPaymentIsFoundByItsIdAndByItsKeyByItsMerchantOnly()
 
 void AnswersTest::respondAsyncIsAnsweredAtOnceAndFoundLater()
 {
-    m_lab->script(R"({"rules":[{"when":{"amount":"31.00"},"do":"delay","ms":3000}]})");
+    BankHold hold(*m_lab);
     const std::string key = freshKey();
+    QElapsedTimer timer;
+    timer.start();
     const Reply accepted = m_lab->post(payment("31.00"), key, {"Prefer: respond-async"});
+    QVERIFY2(timer.elapsed() < 9'000, "it took the default wait of 10 s");
     QCOMPARE(accepted.status, 202);
     QCOMPARE(accepted.member("status"), std::string("Processing"));
     const std::string location = accepted.header("Location");
     QCOMPARE(location, "/payments/" + accepted.member("operationId"));
     QCOMPARE(m_lab->get(location).member("status"), std::string("Processing"));
+    hold.release();
     QVERIFY(m_lab->becomes(
         "select status from tekil.payment where operation_id = '" + accepted.member("operationId") + "'", "Completed"));
     const Reply later = m_lab->get(location);
@@ -359,13 +368,17 @@ void AnswersTest::respondAsyncIsAnsweredAtOnceAndFoundLater()
 
 void AnswersTest::aShortWaitEndsIn202AndTheKeyIsInFlight()
 {
-    m_lab->script(R"({"rules":[{"when":{"amount":"32.00"},"do":"delay","ms":2500}]})");
+    BankHold hold(*m_lab);
     const std::string body = payment("32.00");
     const std::string key = freshKey();
+    QElapsedTimer timer;
+    timer.start();
     const Reply waited = m_lab->post(body, key, {"Prefer: wait=1"});
+    QVERIFY2(timer.elapsed() < 9'000, "it took the default wait of 10 s");
     QCOMPARE(waited.status, 202);
     QCOMPARE(waited.member("status"), std::string("Processing"));
     QCOMPARE(m_lab->post(body, key).status, 409);
+    hold.release();
     QVERIFY(m_lab->becomes(
         "select status from tekil.payment where operation_id = '" + waited.member("operationId") + "'", "Completed"));
     QCOMPARE(m_lab->post(body, key).status, 201);

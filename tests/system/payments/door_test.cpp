@@ -9,6 +9,7 @@
 
 #include <csignal>
 #include <fstream>
+#include <future>
 #include <memory>
 
 using namespace tekil::test;
@@ -18,7 +19,10 @@ class DoorTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { m_lab = std::make_unique<EngineLab>(); }
+    void initTestCase()
+    {
+        m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}});
+    }
     void cleanupTestCase() { m_lab.reset(); }
     void cleanup()
     {
@@ -123,7 +127,7 @@ void DoorTest::whatIsTooMuchIsRefusedBeforeTheClaimAndReplaysGoOn()
     const std::string paidBody = payment("12.00");
     const Reply paid = post(paidBody, paidKey);
     QCOMPARE(paid.status, 201);
-    m_lab->script(R"({"rules":[{"when":{"amount":"13.00"},"do":"delay","ms":4000}]})");
+    BankHold hold(*m_lab);
     const std::string heldKey = freshKey();
     const std::string heldBody = payment("13.00");
     QCOMPARE(post(heldBody, heldKey, {"Prefer: respond-async"}).status, 202);
@@ -152,6 +156,7 @@ void DoorTest::whatIsTooMuchIsRefusedBeforeTheClaimAndReplaysGoOn()
                         {}, engine->port())
                  .status,
              200);
+    hold.release();
     QVERIFY(m_lab->becomes("select count(*) from tekil.payment where status = 'Processing'", "0"));
     Reply later;
     const QDeadlineTimer end(20'000);
@@ -287,18 +292,28 @@ void DoorTest::aKeyIsNeverReplayedOnAnotherEndpoint()
 
 void DoorTest::aPreferenceIsReadInAnyForm()
 {
-    m_lab->script(R"({"rules":[{"when":{"amount":"33.00"},"do":"delay","ms":1500}]})");
+    BankHold hold(*m_lab);
     // Each waits for less than the bank takes, or not at all.
     for (const Texts& lines : {Texts{"Prefer: respond-async"}, Texts{"Prefer: wait=\"0\""},
                                Texts{"PREFER: foo=\"a, wait=9\", Respond-Async"}, Texts{"Prefer: wait=0, wait=20"},
                                Texts{"Prefer: return=minimal", "Prefer: respond-async, wait=0"}}) {
+        const QDeadlineTimer shortestWrongWait(9s);
         const Reply reply = m_lab->post(payment("33.00"), freshKey(), lines);
         QCOMPARE(reply.status, 202);
+        QVERIFY(!shortestWrongWait.hasExpired());
     }
+    QVERIFY(hold.reaches(5));
+    hold.release();
     // And these for longer.
     for (const Texts& lines :
-         {Texts{"Prefer: respond-async, wait=20"}, Texts{"Prefer: wait=\"20\"; x=y", "Prefer: respond-async"}})
-        QCOMPARE(m_lab->post(payment("33.00"), freshKey(), lines).status, 201);
+         {Texts{"Prefer: respond-async, wait=20"}, Texts{"Prefer: wait=\"20\"; x=y", "Prefer: respond-async"}}) {
+        BankHold next(*m_lab);
+        auto reply = std::async(std::launch::async, [&] { return m_lab->post(payment("33.00"), freshKey(), lines); });
+        QVERIFY(next.reaches(1));
+        QVERIFY(reply.wait_for(100ms) == std::future_status::timeout);
+        next.release();
+        QCOMPARE(reply.get().status, 201);
+    }
     QVERIFY(m_lab->becomes("select count(*) from tekil.payment where status = 'Processing'", "0"));
 }
 

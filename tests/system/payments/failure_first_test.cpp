@@ -124,7 +124,7 @@ void FailureFirstTest::providerSuccessThenTimeOut()
     m_lab->owner("update tekil.provider set timeout_ms = 500");
     m_lab->engine().process().kill(); // the next one reads the row anew
     m_lab->restart();
-    m_lab->script(R"({"rules":[{"when":{"amount":"43.00"},"do":"delay","ms":1500,"at":"after"}]})");
+    const BankHold hold(*m_lab, R"({"rules":[{"when":{"attempt":1},"do":"capture","hold":"after"}]})");
     const std::string body = payment("43.00");
     const std::string key = freshKey();
     const Reply reply = m_lab->post(body, key, {"Prefer: wait=1"});

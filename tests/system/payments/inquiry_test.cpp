@@ -23,7 +23,7 @@ void InquiryTest::whatAnInquiryTellsMovesEverythingInOneCommit_data()
     QTest::addColumn<QString>("end");
     QTest::addColumn<int>("charged");
     QTest::newRow("captured") << R"({"do":"drop"})" << "Completed Finalized 2 2" << 1;
-    QTest::newRow("declined") << R"({"do":"decline","ms":4000})" << "Failed Released 0 2" << 0;
+    QTest::newRow("declined") << R"({"do":"decline","hold":"after"})" << "Failed Released 0 2" << 0;
 }
 
 void InquiryTest::whatAnInquiryTellsMovesEverythingInOneCommit()

@@ -45,28 +45,27 @@ private:
 // B31, B37: another engine has ended it meanwhile; what the first one brings then is too late for anything.
 void LeaseTest::aPausedHolderThatWakesChangesNothing()
 {
-    EngineLab lab({.providerArguments = {"--timeout", "30s"}});
+    EngineLab lab({.providerArguments = {"--timeout", kLongTimeout}});
     const std::unique_ptr<Engine> second = lab.startAnother({"--roles", "recovery"});
     QVERIFY(second != nullptr);
-    lab.script(R"({"rules":[{"when":{"amount":"10.00"},"do":"delay","ms":4000}]})");
+    BankHold hold(lab);
     const std::string body = payment("10.00");
     const std::string key = freshKey();
-    auto reply = std::async(std::launch::async, [&] { return lab.post(body, key); });
+    auto reply = std::async(std::launch::async, [&] { return lab.post(body, key, {"Prefer: wait=30"}); });
     struct Waker { // also where the test ends early, or its client would wait for ever
         Process& process;
         ~Waker() { process.goOn(); }
     } waker{lab.engine().process()};
-    const auto until = std::chrono::steady_clock::now() + 20s;
-    while (lab.charges().empty() && std::chrono::steady_clock::now() < until)
-        std::this_thread::sleep_for(10ms);
+    QVERIFY(hold.reaches(1));
     QCOMPARE(lab.charges().size(), std::size_t(1));
     lab.engine().process().pause();
     lab.owner("update tekil.idempotency_record set locked_until = clock_timestamp() - interval '1 second'");
-    QVERIFY(lab.becomes("select status from tekil.payment", "Completed", 40s));
+    QVERIFY(lab.becomes("select status from tekil.payment", "Completed"));
     const std::string state = "select (select p::text from tekil.payment p) || (select r::text from "
                               "tekil.idempotency_record r) || (select count(*) from tekil.ledger_entry) || (select "
                               "count(*) from tekil.reconciliation_case)";
     const std::string before = lab.sql(state);
+    hold.release();
     lab.engine().process().goOn();
     const Reply late = reply.get();
     QCOMPARE(late.status, 201); // the stored end, whoever brought it
@@ -85,7 +84,7 @@ void LeaseTest::whatADrainingEngineHasNotSentGoesOnElsewhereAtOnce()
         QCOMPARE(lab.post(payment("10.00"), freshKey(), {"Prefer: respond-async"}).status, 202);
     const std::unique_ptr<Engine> second = lab.startAnother();
     QVERIFY(second != nullptr);
-    QVERIFY(lab.engine().terminate(15s) == 0);
+    QVERIFY(lab.engine().terminate() == 0);
     QCOMPARE(lab.sql("select count(*) from tekil.key_event where kind = 'released'"), std::string("3"));
     QVERIFY(lab.becomes(
         "select count(*) from tekil.idempotency_record where lease_holder is not null and lease_epoch > 2", "3"));
@@ -133,7 +132,7 @@ void LeaseTest::nothingIsSentThatASynchronousStandbyDoesNotHave()
     QVERIFY(bank != nullptr);
     QVERIFY(lab.becomes("select (count(*) > 0)::text from pg_stat_activity where wait_event = 'SyncRep' and query like "
                         "'%open_attempts%'",
-                        "true", 40s));
+                        "true"));
     const auto until = std::chrono::steady_clock::now() + 12s; // longer than one try takes: it is given up and repeated
     while (std::chrono::steady_clock::now() < until) {
         QCOMPARE(chargesAt(lab, port).size(), std::size_t(0));
@@ -150,13 +149,14 @@ void LeaseTest::aCaptureThatIsFoundAfterAFailureIsACase()
 {
     EngineLab lab({.capability = "inquiry",
                    .providerArguments = {"--timeout", "1s", "--inquiry-grace", "1s", "--not-found-final"}});
-    lab.script(R"({"rules":[{"do":"late_capture","captureAfterMs":1000,"answer":"drop","notFoundMs":8000}]})");
+    BankHold hold(lab, R"({"rules":[{"do":"late_capture","captureAfterMs":1000,"answer":"drop","hold":"inquiry"}]})");
     const std::string body = payment("44.00");
     const std::string key = freshKey();
     const Reply unknown = lab.post(body, key);
     QCOMPARE(unknown.member("status"), std::string("Unknown"));
     lab.owner("update tekil.provider_attempt set send_before = clock_timestamp() - interval '1 minute'");
     QVERIFY(lab.becomes("select status || ' ' || failure_code from tekil.payment", "Failed not_charged"));
+    hold.release();
     const auto until = std::chrono::steady_clock::now() + 40s;
     while (lab.count("reconciliation_case") == 0 && std::chrono::steady_clock::now() < until) {
         lab.owner("update tekil.late_inquiry set due_at = clock_timestamp(), tries = 0");

@@ -27,8 +27,9 @@ std::vector<Sent> sendMany(const EngineLab& lab, int count, std::string_view amo
     std::vector<Sent> sent;
     for (int i = 0; i < count; ++i) {
         Sent each{.body = payment(amount), .key = freshKey(), .reply = {}};
-        each.reply = std::async(std::launch::async,
-                                [&lab, body = each.body, key = each.key] { return lab.post(body, key); });
+        each.reply = std::async(std::launch::async, [&lab, body = each.body, key = each.key] {
+            return lab.post(body, key, {"Prefer: wait=30"});
+        });
         sent.push_back(std::move(each));
     }
     return sent;
@@ -40,7 +41,7 @@ class LifetimeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", "30s"}}); }
+    void init() { m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}}); }
     void cleanup()
     {
         m_lab->script("{}");
@@ -68,14 +69,16 @@ private:
 
 void LifetimeTest::sigtermEndsWhatIsInFlight()
 {
-    m_lab->script(R"({"rules":[{"do":"delay","ms":3500}]})");
+    BankHold hold(*m_lab);
     auto sent = sendMany(*m_lab, 20, "10.00");
     QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "20"));
+    QVERIFY(hold.reaches(20));
     const auto before = std::chrono::steady_clock::now();
     m_lab->engine().process().send(SIGTERM);
     QVERIFY(m_lab->becomes("select count(draining_at) from tekil.engine_instance", "1"));
     const Reply late = m_lab->post(payment("11.00"), freshKey());
     QVERIFY2(late.status == 503 || late.status == 0, late.head.c_str()); // draining, or the door is shut
+    hold.release();
     QVERIFY(m_lab->engine().process().wait(10s) == 0);
     QVERIFY(std::chrono::steady_clock::now() - before < 10s);
     for (Sent& each : sent)
@@ -87,9 +90,10 @@ void LifetimeTest::sigtermEndsWhatIsInFlight()
 
 void LifetimeTest::sigtermHandsOverWhatTakesTooLong()
 {
-    m_lab->script(R"({"rules":[{"when":{"amount":"12.00"},"do":"delay","ms":20000}]})");
+    const BankHold hold(*m_lab);
     auto sent = sendMany(*m_lab, 3, "12.00");
     QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "3"));
+    QVERIFY(hold.reaches(3));
     QVERIFY(m_lab->engine().terminate(10s) == 0);
     for (Sent& each : sent) {
         const Reply reply = each.reply.get();
@@ -143,7 +147,7 @@ void LifetimeTest::sigkillLosesNothing()
 
 void LifetimeTest::aCutClientFindsItsPaymentWithTheSameKey()
 {
-    m_lab->script(R"({"rules":[{"do":"delay","ms":400}]})");
+    BankHold hold(*m_lab);
     const std::string body = payment("10.00");
     const std::string key = freshKey();
     {
@@ -155,6 +159,7 @@ void LifetimeTest::aCutClientFindsItsPaymentWithTheSameKey()
         QVERIFY(m_lab->becomes("select count(*) from tekil.payment", "1"));
         client.closeWithReset();
     }
+    hold.release();
     QVERIFY(m_lab->becomes("select status from tekil.payment", "Completed"));
     const Reply found = m_lab->post(body, key);
     QCOMPARE(found.status, 201);

@@ -209,8 +209,11 @@ private:
 
 void OpenApiTest::initTestCase()
 {
-    m_lab = std::make_unique<EngineLab>();
+    m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}});
     m_document = parseJson(m_lab->send("GET", "/openapi.json", {}).body).value();
+    const BankHold hold(*m_lab, R"({"rules":[{"when":{"amount":"41.00"},"do":"decline"},
+                                             {"when":{"amount":"31.00"},"do":"capture","hold":"after"},
+                                             {"when":{"amount":"32.00"},"do":"pending"}]})");
     pay();
     payInVain();
     askBadly();
@@ -234,9 +237,6 @@ void OpenApiTest::pay()
         note(name, "post", "/payments", status, m_lab->post(body, key, more));
         return m_exchanges.back().reply;
     };
-    m_lab->script(R"({"rules":[{"when":{"amount":"41.00"},"do":"decline"},
-                               {"when":{"amount":"31.00"},"do":"delay","ms":3000},
-                               {"when":{"amount":"32.00"},"do":"pending"}]})");
     const std::string key = freshKey();
     const std::string body = payment("10.00");
     const Reply paid = post("paid", 201, body, key);
@@ -440,7 +440,7 @@ void OpenApiTest::everyDescribedProblemWasMet()
                             "Idempotency-Key: refund-of-" + id};
         return m_lab->send("POST", "/payments/" + id + "/refunds", headers, R"({"amount":"100000.00"})").problem();
     };
-    QTRY_COMPARE_WITH_TIMEOUT(refundOf("Completed"), std::string("refund-exceeds"), 10'000);
+    QTRY_COMPARE(refundOf("Completed"), std::string("refund-exceeds"));
     QCOMPARE(refundOf("Failed"), std::string("not-refundable"));
     met.insert({"refund-exceeds", "not-refundable"});
     QVERIFY(described == met);

@@ -59,7 +59,7 @@ private:
 
 void ProviderAwayTest::init()
 {
-    m_lab = std::make_unique<EngineLab>();
+    m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}});
 }
 
 void ProviderAwayTest::cleanup()
@@ -130,12 +130,13 @@ void ProviderAwayTest::aSilentBankDoesNotStarveTheOther()
             if (!peer.message(50ms).empty())
                 ++heard;
     });
-    addProvider("silent", silent.port(), {"--timeout", "60s"});
+    addProvider("silent", silent.port(), {"--timeout", kLongTimeout});
     for (int i = 0; i < 130; ++i)
         QCOMPARE(m_lab->post(payment("10.00", "TRY", ",\"provider\":\"silent\""), freshKey(), {"Prefer: respond-async"})
                      .status,
                  202);
     QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "64", 60s));
+    const std::string callsBegan = m_lab->sql("select clock_timestamp()");
     std::vector<std::future<Reply>> running;
     for (int i = 0; i < 20; ++i)
         running.push_back(std::async(std::launch::async, [this] { return m_lab->post(payment("7.00"), freshKey()); }));
@@ -144,7 +145,8 @@ void ProviderAwayTest::aSilentBankDoesNotStarveTheOther()
     QCOMPARE(m_lab->charges().size(), std::size_t(20));
     for (int i = 0; i < 20; ++i) // B100: no transaction is open while a provider is spoken to
         QCOMPARE(m_lab->sql("select count(*) from pg_stat_activity where state like 'idle in transaction%' and "
-                            "clock_timestamp() - state_change > interval '100 milliseconds'"),
+                            "xact_start < '"
+                            + callsBegan + "'"),
                  std::string("0"));
     QCOMPARE(m_lab->sql("select count(*) from tekil.payment p join tekil.provider v using (provider_id) where v.name = "
                         "'silent' and p.status = 'Processing'"),
@@ -156,7 +158,7 @@ void ProviderAwayTest::aSilentBankDoesNotStarveTheOther()
 
 void ProviderAwayTest::waitingAndConflictingAnswersSayWhenToComeBack()
 {
-    m_lab->script(R"({"rules":[{"do":"delay","ms":1500}]})");
+    BankHold hold(*m_lab);
     const std::string body = payment("10.00");
     const std::string key = freshKey();
     const auto seconds = [](const Reply& reply) { return std::atoi(reply.header("Retry-After").c_str()); };
@@ -166,6 +168,7 @@ void ProviderAwayTest::waitingAndConflictingAnswersSayWhenToComeBack()
     const Reply conflict = m_lab->post(body, key);
     QCOMPARE(conflict.status, 409);
     QVERIFY(seconds(conflict) >= 1 && seconds(conflict) <= 60);
+    hold.release();
     QVERIFY(m_lab->becomes("select status from tekil.payment", "Completed"));
     QCOMPARE(m_lab->post(body, key).header("Retry-After"), std::string());
     QCOMPARE(m_lab->judge(), std::string());

@@ -23,7 +23,7 @@ namespace {
 
 constexpr int kDays = 30;
 constexpr auto kDay = 1'500ms;
-constexpr int kQuietDays = 12; // at the end, so that all time is covered in which the last charges may have been booked
+constexpr int kMostQuietDays = 80; // at the end, until all time is covered in which a charge may have been booked
 constexpr int kCalm = 8; // payments a day that meet no fault
 
 // What an amount brings at the bank, and what must stand here at the end.
@@ -38,14 +38,14 @@ constexpr std::array<Fate, 11> kFates{{
     {"10.00", "", "Completed", "", 1},
     {"11.00", R"("do":"drop")", "Completed", "", 1},
     {"12.00", R"("do":"drop","how":"rst")", "Completed", "", 2},
-    {"13.00", R"("do":"delay","ms":1200)", "Completed", "", 2},
+    {"13.00", R"("do":"capture","hold":"after")", "Completed", "", 2},
     {"14.00", R"("do":"close")", "Failed", "", 2},
     {"15.00", R"("do":"capture","twice":true)", "Completed", "duplicate_charge", 5},
     {"16.00", R"("do":"capture","books":"16.01")", "Completed", "amount_mismatch", 5},
     {"17.00", R"("do":"capture","books":"0")", "Completed", "missing_charge", 6},
     {"18.00", R"("do":"decline")", "Failed", "", 3},
-    // Booked ten days later, when complete files have long proved that it was not.
-    {"19.00", R"("do":"late_capture","captureAfterMs":15000,"answer":"drop")", "Failed", "late_capture", 6},
+    // Booked after the month, when complete files have long proved that it was not.
+    {"19.00", R"("do":"late_capture","hold":"capture","answer":"drop")", "Failed", "late_capture", 6},
     {"20.00", R"("do":"drop","books":"20.01")", "Unknown", "amount_mismatch", 6},
 }};
 
@@ -68,7 +68,7 @@ public:
     std::string casesAsPlanted() const;
     std::string paymentsAsPlanted() const;
     std::vector<BankCharge> booksWithoutWhatWasPlanted() const;
-    bool settles() { return lab.becomes(kWaiting, "0 0", 40s); }
+    bool settles() { return lab.becomes(kWaiting, "0 0"); }
     void put(const std::string& name, const std::string& content) const;
     std::string fileOf(std::int64_t fromUs, std::int64_t toUs) const;
 
@@ -80,10 +80,13 @@ public:
     EngineLab lab;
     std::filesystem::path folder;
     int planted = 0;
+    int quietDays = 0;
 
 private:
     void pay(int day, std::mt19937_64& random);
+    void passQuietDaysUntil(std::int64_t& beganUs, const std::function<bool()>& isDone);
 
+    BankHold m_hold{lab, script()};
     std::vector<std::future<Reply>> m_waiting;
 };
 
@@ -91,12 +94,11 @@ private:
 Month::Month()
     : lab({.environment = {},
            .capability = "none",
-           .providerArguments = {"--timeout", "700ms", "--inquiry-grace", "100ms"},
+           .providerArguments = {"--timeout", "3s", "--inquiry-grace", "100ms"},
            .config = "lease = \"4s\"\n"}),
       folder(lab.directory() / "from-bank")
 {
     std::filesystem::create_directory(folder);
-    lab.script(script());
     lab.admin({"provider", "settlement", "--name", "bank", "--profile", "tekil-bank", "--folder", folder.string(),
                "--grace", "200ms"},
               "providerId");
@@ -158,11 +160,18 @@ void Month::live()
     }
     for (auto& each : m_waiting)
         each.get();
-    for (int day = 1; day <= kQuietDays; ++day) {
+    passQuietDaysUntil(began, [this] { return lab.sql(kWaiting) == "0 0"; });
+    m_hold.release();
+    passQuietDaysUntil(began, [this] { return casesAsPlanted().empty(); });
+}
+
+void Month::passQuietDaysUntil(std::int64_t& beganUs, const std::function<bool()>& isDone)
+{
+    while (quietDays < kMostQuietDays && !isDone()) {
         std::this_thread::sleep_for(kDay);
-        const std::int64_t ended = wallClockUs();
-        put("after-" + std::to_string(day) + ".csv", fileOf(began, ended));
-        began = ended;
+        const std::int64_t endedUs = wallClockUs();
+        put("after-" + std::to_string(++quietDays) + ".csv", fileOf(beganUs, endedUs));
+        beganUs = endedUs;
     }
 }
 
@@ -246,7 +255,7 @@ void MonthTest::everyDiscrepancyIsFoundOnceAndEveryEvidenceEndsAPayment()
 {
     Month month;
     month.live();
-    QTRY_COMPARE_WITH_TIMEOUT(month.filesIn("."), 0, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT(month.filesIn("."), 0, 60'000);
     QVERIFY2(month.settles(), month.whatWaits().c_str());
     QCOMPARE(month.paymentsAsPlanted(), std::string());
     QCOMPARE(month.casesAsPlanted(), std::string());
@@ -254,8 +263,8 @@ void MonthTest::everyDiscrepancyIsFoundOnceAndEveryEvidenceEndsAPayment()
     QCOMPARE(month.lab.judge(month.booksWithoutWhatWasPlanted()), std::string());
     // Every file was taken once: the cut ones are refused, the repeated ones changed nothing.
     QCOMPARE(month.filesIn("refused"), kDays / 7);
-    QCOMPARE(month.filesIn("done"), kDays + kQuietDays + kDays / 10);
-    QCOMPARE(month.lab.count("settlement_file where state = 'imported'"), kDays + kQuietDays);
+    QCOMPARE(month.filesIn("done"), kDays + month.quietDays + kDays / 10);
+    QCOMPARE(month.lab.count("settlement_file where state = 'imported'"), kDays + month.quietDays);
     qInfo("%lld payments in %d days; %d discrepancies planted, each found once; no false alarm",
           static_cast<long long>(month.lab.count("payment")), kDays, month.planted);
 }

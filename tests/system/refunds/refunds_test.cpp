@@ -19,7 +19,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_lab = std::make_unique<EngineLab>(
-            LabOptions{.providerArguments = {"--timeout", "1s", "--inquiry-grace", "1s"}});
+            LabOptions{.providerArguments = {"--timeout", kLongTimeout, "--inquiry-grace", "1s"}});
         m_lab->admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
     }
     void init()
@@ -265,14 +265,16 @@ void RefundsTest::silenceIsUnknownThenTheProviderIsAsked()
     QCOMPARE(refundsOf(id), std::string("1"));
     QCOMPARE(leftOf(m_payment), std::string("0/2500"));
 
-    m_lab->script(R"({"rules":[{"when":{"kind":"refund","attempt":1},"do":"delay","ms":3000}]})");
+    BankHold hold(*m_lab, R"({"rules":[{"when":{"kind":"refund","attempt":1},"do":"drop","hold":"after"}]})");
     const std::string slow = freshKey();
     const Reply waiting = refund("5.00", slow, {"Prefer: respond-async"});
     QCOMPARE(waiting.status, 202);
     QCOMPARE(waiting.member("status"), std::string("Processing"));
+    QVERIFY(hold.reaches(1));
     const Reply busy = refund("5.00", slow);
     QCOMPARE(busy.status, 409);
     QCOMPARE(busy.problem(), std::string("key-in-flight"));
+    hold.release();
     QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + waiting.member("refundId") + "'",
                            "Completed"));
     QCOMPARE(refundsOf(waiting.member("refundId")), std::string("1"));

@@ -5,6 +5,7 @@
 #include <QTest>
 
 #include <atomic>
+#include <future>
 
 using namespace tekil::test;
 using namespace std::literals;
@@ -71,13 +72,19 @@ private Q_SLOTS:
 
     void aRefundWaitsForTheOnlyConnection()
     {
-        EngineLab lab({.providerArguments = {"--timeout", "30s"}});
+        EngineLab lab({.providerArguments = {"--timeout", kLongTimeout}});
         lab.owner("update tekil.provider set max_concurrency = 1");
         const std::string paid = pay(lab);
-        lab.script(R"({"rules":[{"when":{"kind":"charge"},"do":"delay","ms":2000,"at":"before"}]})");
+        BankHold hold(lab, R"({"rules":[{"when":{"kind":"charge"},"do":"capture","hold":"before"}]})");
         lab.post(payment("1.00"), freshKey(), {"Prefer: respond-async"});
         QVERIFY(lab.becomes("select count(*) from tekil.provider_attempt", "2"));
-        QCOMPARE(refund(lab, paid, "queued").status, 201);
+        QVERIFY(hold.reaches(1));
+        auto queued = std::async(std::launch::async, [&] { return refund(lab, paid, "queued"); });
+        QVERIFY(lab.becomes("select count(lease_holder) from tekil.refund", "1"));
+        QVERIFY(queued.wait_for(300ms) == std::future_status::timeout);
+        QCOMPARE(lab.bankCount("refundRequests"), 0);
+        hold.release();
+        QCOMPARE(queued.get().status, 201);
         QCOMPARE(lab.charges().size(), 2U);
     }
 

@@ -48,14 +48,16 @@ private:
 // Charged between the backup and the restore: the provider is asked, and the first charge stands.
 void RestoreTest::whatWasInFlightIsAskedForAndNotSentAnew()
 {
-    EngineLab lab;
-    lab.script(R"({"rules":[{"do":"delay","ms":3000}]})");
+    EngineLab lab({.providerArguments = {"--timeout", kLongTimeout}});
+    BankHold hold(lab);
     const std::string body = payment("10.00");
     const std::string key = freshKey();
     const Reply first = lab.post(body, key, {"Prefer: respond-async"});
     QCOMPARE(first.status, 202);
     QVERIFY(lab.becomes("select count(*) from tekil.provider_attempt where state = 'open'", "1"));
+    QVERIFY(hold.reaches(1));
     const std::string file = backup(lab, "in-flight.dump");
+    hold.release();
     QVERIFY(lab.becomes("select status from tekil.payment", "Completed"));
     const std::string report = restore(lab, file);
     QCOMPARE(numberIn(report, "processing"), 1);

@@ -45,7 +45,7 @@ class UncleanEndTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", "30s"}}); }
+    void init() { m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}}); }
     void cleanup() { m_lab.reset(); }
 
     void aServerThatEndsUnderItsEngineIsStartedAgain_data()
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void aServerThatEndsUnderItsEngineIsStartedAgain()
     {
         QFETCH(QString, how);
-        m_lab->script(R"({"rules":[{"when":{"everyNth":2},"do":"delay","ms":1500}]})");
+        BankHold hold(*m_lab, R"({"rules":[{"when":{"everyNth":2},"do":"capture","hold":"after"}]})");
         std::vector<std::pair<std::string, std::string>> sent;
         std::vector<std::future<Reply>> waiting;
         for (int i = 0; i < 20; ++i) {
@@ -68,8 +68,10 @@ private Q_SLOTS:
                                          [this, each = sent.back()] { return m_lab->post(each.first, each.second); }));
         }
         QVERIFY(m_lab->becomes("select count(*) > 0 from tekil.provider_attempt where state = 'open'", "t"));
+        QVERIFY(hold.reaches(1));
         const int server = serverPid();
         end(how);
+        hold.release();
         for (auto& each : waiting) {
             const Reply reply = each.get();
             QVERIFY2(reply.status == 201 || reply.status == 202 || reply.status == 503, reply.head.c_str());
@@ -166,18 +168,19 @@ private Q_SLOTS:
         QFETCH(bool, engine);
         QFETCH(bool, server);
         QFETCH(QString, said);
-        m_lab->script(R"({"rules":[{"do":"delay","ms":4000}]})");
+        BankHold hold(*m_lab);
         const std::string body = payment("10.00");
         const std::string key = freshKey();
         QCOMPARE(m_lab->post(body, key, {"Prefer: respond-async"}).status, 202);
         QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "1"));
+        QVERIFY(hold.reaches(1));
         const int pid = m_lab->engine().process().pid();
         if (engine) // first, or it might restart the server
             m_lab->engine().process().kill();
         if (server)
             end(QStringLiteral("kill"));
         m_lab->restart();
-        m_lab->script("{}");
+        hold.release();
         const std::string log = m_lab->engine().log();
         QVERIFY(has(log, said.toStdString()));
         QVERIFY(has(log, "recovering after an unclean shutdown: 1 payments in flight, of which 1 may have reached "
