@@ -127,6 +127,7 @@ Site::Site(const Banks& banks, const SiteOptions& options)
         die("cannot create " + pattern);
     m_directory = pattern;
     std::ofstream(m_directory / "lease.toml") << "lease = \"" << kLease << "\"\n";
+    std::ofstream(m_directory / "long-lease.toml") << "lease = \"30s\"\n";
     sql(kJournalOutbox);
     sql("select tekil.open_account('TRY', 'A payer', 'customer')");
     sql("select tekil.fund_account(gen_random_uuid(), (select max(account_id) from tekil.account), 100000000000, "
@@ -168,6 +169,17 @@ Site::~Site()
 
 std::unique_ptr<Engine> Site::start(const std::string& roles, const std::string& fault, const std::string& dsn) const
 {
+    return startWith("lease.toml", roles, fault, dsn);
+}
+
+std::unique_ptr<Engine> Site::startWithLongLease(const std::string& roles) const
+{
+    return startWith("long-lease.toml", roles, {}, {});
+}
+
+std::unique_ptr<Engine> Site::startWith(const char* config, const std::string& roles, const std::string& fault,
+                                        const std::string& dsn) const
+{
     static std::atomic<int> count = 0;
     Texts arguments{"--dsn",
                     dsn.empty() ? m_database.dsn() : dsn,
@@ -176,7 +188,7 @@ std::unique_ptr<Engine> Site::start(const std::string& roles, const std::string&
                     "--admin-listen",
                     "127.0.0.1:0",
                     "--config",
-                    (m_directory / "lease.toml").string(),
+                    (m_directory / config).string(),
                     "--secrets-key-file",
                     (m_directory / "key").string()};
     if (!roles.empty())

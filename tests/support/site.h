@@ -79,6 +79,8 @@ public:
     // did not start, or died before it was ready.
     std::unique_ptr<Engine> start(const std::string& roles = {}, const std::string& fault = {},
                                   const std::string& dsn = {}) const;
+    // For payments that only prepare a scenario, and must not lose their lease on a busy machine.
+    std::unique_ptr<Engine> startWithLongLease(const std::string& roles) const;
     static Texts headers(std::size_t index, const std::string& key);
     static Reply post(std::uint16_t port, std::size_t providerClass, const std::string& body, const std::string& key,
                       std::chrono::milliseconds patience = std::chrono::seconds(30));
@@ -88,6 +90,9 @@ public:
     std::string judge(const std::vector<BankCharge>& charges, const std::vector<BankRefund>& refunds = {}) const;
 
 private:
+    std::unique_ptr<Engine> startWith(const char* config, const std::string& roles, const std::string& fault,
+                                      const std::string& dsn) const;
+
     TestDatabase m_database;
     std::filesystem::path m_directory;
 };

@@ -2,6 +2,7 @@
 // takes over or is started; the client retries with its key. One payment and one engine of its own for each scenario,
 // so that exactly this payment is at exactly that place. Enumerated, not sampled.
 #include "tests/support/crash_sample.h"
+#include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
 
@@ -27,19 +28,20 @@ namespace {
 constexpr std::size_t kWorkers = 16;
 constexpr int kTries = 4; // where a machine is so slow that a lease ends before its payment comes to the place
 constexpr const char* kNotReached = "the place was never reached";
-constexpr auto kPatience = 60s; // for one scenario's end, on a machine that does other work
+constexpr auto kPatience = 120s; // for one scenario's end, on a machine that does other work
 
 struct Behaviour {
     const char* name;
     const char* amount; // by which the bank knows what to do
 };
-constexpr std::array<Behaviour, 7> kBehaviours{{{"answered", "11.00"},
+constexpr std::array<Behaviour, 8> kBehaviours{{{"answered", "11.00"},
                                                 {"dropped", "12.00"},
                                                 {"slow", "13.00"},
                                                 {"declined", "14.00"},
                                                 {"5xx", "15.00"},
                                                 {"reset", "16.00"},
-                                                {"stuck", "18.00"}}};
+                                                {"stuck", "18.00"},
+                                                {"held", "17.00"}}};
 constexpr std::size_t kStuck = 6; // only for Stripe, where it leads to a cancellation
 constexpr const char* kRules = R"(
     {"when":{"amount":"12.00","attempt":1},"do":"drop"},
@@ -48,9 +50,8 @@ constexpr const char* kRules = R"(
     {"when":{"amount":"15.00","attempt":1},"do":"error","status":503},
     {"when":{"amount":"16.00","attempt":1},"do":"close","how":"rst"},
     {"when":{"amount":"18.00"},"do":"error","status":500},
-    {"when":{"amount":"17.00","attempt":1},"do":"delay","ms":25000})";
-constexpr const char* kNeverAnswered = "17.00"; // in the time that a test has
-constexpr std::size_t kSlow = 2;
+    {"when":{"amount":"17.00","attempt":1},"do":"capture","hold":"after"})";
+constexpr std::size_t kNeverAnswered = 7; // the hold is not released
 
 struct Scenario {
     std::size_t provider;
@@ -87,12 +88,19 @@ std::vector<Scenario> firstLife()
         forEachPair([&](std::size_t provider, std::size_t behaviour) {
             all.push_back({provider, behaviour, std::string(place) + ":crash"});
         });
-    for (std::size_t provider = 0; provider < kAllClasses; ++provider)
-        for (const char* place : {"renew.before", "renew.after", "drain"}) // only a slow bank gives the time
-            all.push_back({provider, kSlow, std::string(place) + ":crash"});
-    for (std::size_t behaviour = 0; behaviour < kBehaviours.size(); ++behaviour)
+    for (std::size_t behaviour = 0; behaviour <= kStuck; ++behaviour)
         for (const char* fault : {"prepare.after:crash", "prepare.after:fail", "prepare.after:pause"})
             all.push_back({kStripeClass, behaviour, fault});
+    return all;
+}
+
+// The same at the places that an engine reaches only while it waits for the bank.
+std::vector<Scenario> duringTheCall()
+{
+    std::vector<Scenario> all;
+    for (std::size_t provider = 0; provider < kAllClasses; ++provider)
+        for (const char* place : {"renew.before", "renew.after", "drain"})
+            all.push_back({provider, kNeverAnswered, std::string(place) + ":crash"});
     return all;
 }
 
@@ -246,6 +254,9 @@ std::string Run::firstEngine()
                      "(operation_id) where a.state = 'open' and r.idempotency_key = '"
                      + m_key + "')"))
             return "nothing was sent";
+        const std::string id = outcomeOf(m_site, m_key).operation;
+        if (!eventually([&] { return std::ranges::count(m_banks.charges(), id, &BankCharge::operationId) > 0; }))
+            return "nothing reached the bank";
         m_first->process().send(SIGTERM);
     }
     if (m_scenario.crashes() && !waitUntilKilled()) {
@@ -263,7 +274,7 @@ bool Run::waitUntilKilled()
 {
     const auto until = std::chrono::steady_clock::now() + kPatience;
     while (m_asked.wait_for(100ms) != std::future_status::ready && std::chrono::steady_clock::now() < until) {}
-    return m_first->process().wait(3s) == -SIGKILL;
+    return m_first->process().wait(10s) == -SIGKILL;
 }
 
 bool Run::waitUntilStopped() const
@@ -284,7 +295,7 @@ std::string Run::goOn(std::uint16_t port)
 {
     m_first->process().goOn();
     m_firstReply = m_asked.get();
-    if (m_first->terminate(20s) != 0)
+    if (m_first->terminate() != 0)
         return "the one that stood still does not end in order";
     return retry(port);
 }
@@ -409,15 +420,21 @@ private Q_SLOTS:
         QVERIFY2(m_played > 0 || !qEnvironmentVariableIsSet("TEKIL_CRASH_ONLY"), "TEKIL_CRASH_ONLY matches nothing");
     }
 
-    void noEffectIsDoubledWhereAnEngineIsKilled() { play(firstLife(), true); }
-    void noEffectIsDoubledWhereTheOneThatTookOverIsKilledToo() { play(secondLife(), false); }
-    void noEffectIsDoubledWhereAStepFails() { play(failures(), true); }
-    void noEffectIsDoubledWhereAHolderStandsStill() { play(pauses(), true); }
-    void noEffectIsDoubledWhereAcceptOpensTheAttempt() { play(warmOnes(), true); }
+    void noEffectIsDoubledWhereAnEngineIsKilled() { play(firstLife(), m_front.get()); }
+    void noEffectIsDoubledWhereAnEngineIsKilledDuringTheCall()
+    {
+        const Site site(*m_banks, {.timeout = "30s", .hasAdapters = true});
+        play(duringTheCall(), &site);
+    }
+    void noEffectIsDoubledWhereTheOneThatTookOverIsKilledToo() { play(secondLife(), nullptr); }
+    void noEffectIsDoubledWhereAStepFails() { play(failures(), m_front.get()); }
+    void noEffectIsDoubledWhereAHolderStandsStill() { play(pauses(), m_front.get()); }
+    void noEffectIsDoubledWhereAcceptOpensTheAttempt() { play(warmOnes(), m_front.get()); }
     void whatIsDrainedWithAnOpenAttemptKeepsItsLease();
 
 private:
-    void play(std::vector<Scenario> scenarios, bool withSurvivor);
+    // With a shared site, one engine there survives all scenarios.
+    void play(std::vector<Scenario> scenarios, const Site* shared);
     QStringList doubled(const std::vector<BankCharge>& charges, const std::map<std::string, std::string>& names) const;
 
     std::size_t m_played = 0;
@@ -437,12 +454,13 @@ QStringList CrashEverywhereTest::doubled(const std::vector<BankCharge>& charges,
     return wrong;
 }
 
-void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivor)
+void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shared)
 {
+    const bool withSurvivor = shared != nullptr;
     scenarios = crashSample(scenarios, 7);
     m_played += scenarios.size();
     const auto began = std::chrono::steady_clock::now();
-    const std::unique_ptr<Engine> survivor = withSurvivor ? m_front->start() : nullptr;
+    const std::unique_ptr<Engine> survivor = withSurvivor ? shared->start() : nullptr;
     QVERIFY(survivor != nullptr || !withSurvivor);
     // Where the one that takes over is killed, it must find its own payment only: a database for each worker.
     std::vector<std::unique_ptr<Site>> sites;
@@ -453,7 +471,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivo
     QStringList wrong;
     std::map<std::string, std::string> names;
     const auto work = [&](std::size_t worker) {
-        const Site& site = withSurvivor ? *m_front : *sites[worker];
+        const Site& site = withSurvivor ? *shared : *sites[worker];
         while (true) {
             const std::size_t i = next++;
             if (i >= scenarios.size())
@@ -481,7 +499,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivo
 
     const std::vector<BankCharge> charges = m_banks->charges();
     const QStringList twice = doubled(charges, names);
-    std::string complaints = withSurvivor ? m_front->judge(charges) : "";
+    std::string complaints = withSurvivor ? shared->judge(charges) : "";
     for (const auto& site : sites)
         complaints += site->judge(charges);
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - began);
@@ -496,17 +514,20 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, bool withSurvivo
 void CrashEverywhereTest::whatIsDrainedWithAnOpenAttemptKeepsItsLease()
 {
     const Site site(*m_banks, {.timeout = "30s"});
+    const std::size_t booked = m_banks->charges().size();
     const std::unique_ptr<Engine> first = site.start("api");
     QVERIFY(first != nullptr);
     std::vector<std::future<Reply>> asked;
     for (std::size_t i = 0; i < kProviderClasses.size(); ++i)
         asked.push_back(std::async(std::launch::async, [&, i] {
-            return Site::post(first->port(), i, payment(kNeverAnswered), "drain-" + std::to_string(i));
+            return Site::post(first->port(), i, payment(kBehaviours[kNeverAnswered].amount),
+                              "drain-" + std::to_string(i));
         }));
     const auto until = std::chrono::steady_clock::now() + kPatience;
     while (site.sql("select count(*) from tekil.provider_attempt where state = 'open'") != "6"
            && std::chrono::steady_clock::now() < until)
         std::this_thread::sleep_for(20ms);
+    QTRY_COMPARE(m_banks->charges().size(), booked + kProviderClasses.size());
     QVERIFY(first->terminate(12s) == 0);
     for (auto& each : asked) {
         const Reply reply = each.get();

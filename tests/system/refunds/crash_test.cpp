@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::size_t kWorkers = 6;
-constexpr auto kPatience = 60s;
+constexpr auto kPatience = 120s;
 constexpr int kStride = 5;
 
 struct Behaviour {
@@ -115,7 +115,7 @@ std::string RefundCrashTest::play(const Scenario& scenario) const
     const std::string key = freshKey();
     std::string target;
     {
-        const auto before = site.start("api");
+        const auto before = site.startWithLongLease("api");
         if (!before)
             return "no engine starts";
         const Reply paid = Site::post(before->port(), scenario.provider, paymentFor(provider, "100.00"), freshKey());
@@ -175,7 +175,7 @@ std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, co
     const int sent = std::atoi(site.sql("select count(*) from tekil.refund_attempt where state <> 'not_sent'").c_str());
     if (!provider.canIdempotent && sent > 1)
         return "it was sent " + std::to_string(sent) + " times to a provider that cannot tell";
-    if (second->terminate(20s) != 0)
+    if (second->terminate() != 0)
         return "the second engine does not end in order";
     return site.judge(m_banks->charges(), m_banks->refunds());
 }
