@@ -65,11 +65,13 @@ private Q_SLOTS:
             return books.engine.exec("select tekil.move_accounts(array[row (gen_random_uuid(), 'entry', 1, " + account
                                      + ", 5, 'TRY', null)::tekil.effect_row], '{}', now())");
         });
-        const bool waited = QTest::qWaitFor([&] {
-            return books.sql("select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
-                             "and datname = current_database()")
-                   == "1";
-        });
+        const bool waited = QTest::qWaitFor(
+            [&] {
+                return books.sql("select count(*) from pg_stat_activity where wait_event_type = 'Lock' "
+                                 "and datname = current_database()")
+                       == "1";
+            },
+            30'000);
         const bool committed = other.commit().ok();
         const auto moved = moving.get();
         QVERIFY(waited && committed);

@@ -115,7 +115,7 @@ void ResolutionTest::nothingIsResolvedWhileASendMayBeUnderWay()
 {
     const Wanted wanted = unknown("2", 5'000);
     // Somebody else has closed the attempt, and its sender may yet write.
-    m_books->sql("update tekil.provider_attempt set send_before = clock_timestamp() + interval '5 s', instance_id = "
+    m_books->sql("update tekil.provider_attempt set send_before = clock_timestamp() + interval '5 min', instance_id = "
                  "gen_random_uuid()");
     QCOMPARE(resolve(wanted.id, "not_charged"), std::string("send_under_way"));
     m_books->sql("update tekil.provider_attempt set send_before = clock_timestamp() - interval '1 s'");

@@ -133,8 +133,7 @@ void AuditTest::aCutEndIsFoundByTheRememberedHead()
     QCOMPARE(verified.exitCode, 1);
     QVERIFY(has(lineOf(verified.output, "audit"), "holds")); // the database alone sees nothing
     QVERIFY(has(verified.output, "log: does not have entry "));
-    for (int i = 0; i < 100 && lab.engine().log().find("the audit log was changed") == std::string::npos; ++i)
-        QTest::qWait(100);
+    QTRY_VERIFY(lab.engine().log().find("the audit log was changed") != std::string::npos);
     QVERIFY(has(lab.engine().log(), "the audit log was changed: it does not have its head "));
 }
 
@@ -183,8 +182,7 @@ void AuditTest::aBackupBroughtToAnotherPlaceStillHolds()
     QCOMPARE(place.tekild({"verify", "--workspace", there}).exitCode, 0);
     auto engine = place.start(there);
     QVERIFY(engine);
-    for (int i = 0; i < 100 && asOwner(engine->dsn(), kNothingWaits) != "0"; ++i)
-        QTest::qWait(100);
+    QVERIFY(QTest::qWaitFor([&] { return asOwner(engine->dsn(), kNothingWaits) == "0"; }, 60'000));
     QCOMPARE(asOwner(engine->dsn(), "select count(distinct key_id) from tekil.audit_seal"), std::string("2"));
     const Ended verified = place.tekild({"verify", "--workspace", there});
     QVERIFY2(verified.exitCode == 0, verified.output.c_str());

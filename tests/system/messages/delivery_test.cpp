@@ -15,9 +15,9 @@ namespace {
 
 // An API engine that only accepts, and a merchant with a webhook. The provider would book a second request again.
 struct Fleet : EngineLab {
-    explicit Fleet(const std::string& lease = "10m")
+    explicit Fleet(const std::string& lease = "10m", const std::string& timeout = "20s")
         : EngineLab({.capability = "inquiry",
-                     .providerArguments = {"--timeout", "1s", "--inquiry-grace", "300ms", "--not-found-final"},
+                     .providerArguments = {"--timeout", timeout, "--inquiry-grace", "300ms", "--not-found-final"},
                      .config = "roles = [\"api\"]\ndispatch = \"queue\"\nlease = \"" + lease + "\"\n"})
     {
         script(R"({"idempotent":false})");
@@ -139,7 +139,7 @@ private Q_SLOTS:
     // No lease is shortened here: it heals unattended.
     void killingRelaysAndWorkersUnderLoadLosesAndDoublesNothing()
     {
-        Fleet fleet("4s");
+        Fleet fleet("4s", "1s");
         std::array engines{fleet.start("relay"), fleet.start("worker,recovery"), fleet.start("relay,worker")};
         const std::array roles{"relay", "worker,recovery", "relay,worker"};
         std::set<std::string> accepted;

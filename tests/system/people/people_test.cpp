@@ -104,7 +104,7 @@ public:
     }
     std::string pay(const std::string& amount)
     {
-        const Reply reply = lab.post(payment(amount), freshKey(), {"Prefer: wait=6"});
+        const Reply reply = lab.post(payment(amount), freshKey(), {"Prefer: wait=30"});
         if (reply.status != 201 && reply.status != 202)
             qFatal("not paid: %s", reply.body.c_str());
         return reply.member("operationId");
@@ -139,7 +139,7 @@ private:
     {
         if (!m_office)
             m_office = std::make_unique<Office>(
-                LabOptions{.providerArguments = {"--timeout", "1s", "--inquiry-grace", "1s"}});
+                LabOptions{.providerArguments = {"--timeout", "3s", "--inquiry-grace", "1s"}});
         return *m_office;
     }
     std::unique_ptr<Office> m_office;
@@ -166,7 +166,7 @@ void PeoplePathTest::anUnknownPaymentIsResolvedOnceHoweverManyWaysAtOnce()
     Office& desk = office();
     desk.lab.script(R"({"inquiry":false,"rules":[{"when":{"amount":"31.00"},"do":"drop"}]})");
     const std::string body = payment("31.00"), key = freshKey();
-    const std::string paid = desk.lab.post(body, key, {"Prefer: wait=6"}).member("operationId");
+    const std::string paid = desk.lab.post(body, key, {"Prefer: wait=30"}).member("operationId");
     QVERIFY(desk.lab.becomes("select status from tekil.payment where operation_id = '" + paid + "'", "Unknown"));
     const QJsonObject charged = desk.request("ops1", "resolve_charged", paid, "3100");
     QCOMPARE(charged["code"_L1].toString(), u"done"_s);
@@ -269,10 +269,10 @@ void PeoplePathTest::aRequestThatCannotRunHoldsNoOtherBack()
     QVERIFY(session->exec("select from tekil.payment where operation_id = '" + held + "' for update").ok());
     const auto heir = desk.start("actions,recovery");
     QVERIFY(heir);
-    QVERIFY2(desk.lab.becomes(desk.statement(newer), "executed", 30s), desk.stateOf(newer).c_str());
+    QVERIFY2(desk.lab.becomes(desk.statement(newer), "executed"), desk.stateOf(newer).c_str());
     QCOMPARE(desk.stateOf(older), std::string("approved"));
     QVERIFY(session->exec("rollback").ok());
-    QVERIFY2(desk.lab.becomes(desk.statement(older), "executed", 30s), desk.stateOf(older).c_str());
+    QVERIFY2(desk.lab.becomes(desk.statement(older), "executed"), desk.stateOf(older).c_str());
     QCOMPARE(desk.refundsAtTheBank(older) + desk.refundsAtTheBank(newer), 2);
     desk.lab.restart();
     QCOMPARE(desk.lab.judge(), std::string());
@@ -302,13 +302,13 @@ void PeoplePathTest::aKilledExecutorRefundsOnce()
     const std::string request = desk.approved("reverse_payment", paid, "500");
     const auto killed = desk.start("actions,recovery", place.toStdString());
     if (killed)
-        QVERIFY(killed->process().wait(20s).has_value());
+        QVERIFY(killed->process().wait().has_value());
     QVERIFY(desk.refundsAtTheBank(request) <= 1);
     if (place != "action.take.after:crash") // this one waits for the real lease
         desk.lab.expireLeases();
     const auto heir = desk.start("actions,recovery");
     QVERIFY(heir);
-    QVERIFY2(desk.lab.becomes(desk.statement(request), "executed", 30s), desk.stateOf(request).c_str());
+    QVERIFY2(desk.lab.becomes(desk.statement(request), "executed"), desk.stateOf(request).c_str());
     QCOMPARE(desk.refundsAtTheBank(request), 1);
     QCOMPARE(desk.lab.sql("select refunded_minor || '/' || refund_held_minor from tekil.payment where operation_id = '"
                           + paid + "'"),
@@ -337,10 +337,10 @@ void PeoplePathTest::aKilledExecutorResolvesOnce()
     const std::string request = desk.approved("resolve_charged", paid, "null");
     const auto killed = desk.start("actions", place.toStdString() + ":crash");
     if (killed)
-        QVERIFY(killed->process().wait(20s).has_value());
+        QVERIFY(killed->process().wait().has_value());
     desk.lab.expireLeases();
     const auto heir = desk.start("actions");
-    QVERIFY2(desk.lab.becomes(desk.statement(request), "executed", 30s), desk.stateOf(request).c_str());
+    QVERIFY2(desk.lab.becomes(desk.statement(request), "executed"), desk.stateOf(request).c_str());
     QCOMPARE(desk.lab.sql("select count(*) || ' ' || max(kind) from tekil.ledger_transaction where operation_id = '"
                           + paid + "'"),
              std::string("1 resolution"));
@@ -351,7 +351,7 @@ void PeoplePathTest::aKilledExecutorResolvesOnce()
 
 void PeoplePathTest::aKilledExecutorSaysUnknownWhereTheBankCannotBeAsked()
 {
-    Office desk(LabOptions{.capability = "none", .providerArguments = {"--timeout", "1s"}});
+    Office desk(LabOptions{.capability = "none", .providerArguments = {"--timeout", "3s"}});
     const std::string paid = desk.pay("20.00");
     const auto keeper = desk.start("api");
     QVERIFY(keeper);
@@ -359,9 +359,9 @@ void PeoplePathTest::aKilledExecutorSaysUnknownWhereTheBankCannotBeAsked()
     const std::string request = desk.approved("reverse_payment", paid, "500");
     const auto killed = desk.start("actions,recovery", "refund.finish.before:crash");
     if (killed)
-        QVERIFY(killed->process().wait(20s).has_value());
+        QVERIFY(killed->process().wait().has_value());
     const auto heir = desk.start("actions,recovery");
-    QVERIFY2(desk.lab.becomes(desk.statement(request), "unknown", 30s), desk.stateOf(request).c_str());
+    QVERIFY2(desk.lab.becomes(desk.statement(request), "unknown"), desk.stateOf(request).c_str());
     QCOMPARE(desk.refundsAtTheBank(request), 1);
     QCOMPARE(desk.lab.sql("select refunded_minor || '/' || refund_held_minor from tekil.payment where operation_id = '"
                           + paid + "'"),

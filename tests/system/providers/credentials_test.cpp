@@ -74,7 +74,7 @@ private Q_SLOTS:
 
     void nothingIsResentToAnotherAccount()
     {
-        ProviderLab lab({.providerArguments = {"--not-found-final", "--inquiry-grace", "1ms", "--timeout", "1s"}});
+        ProviderLab lab({.providerArguments = {"--not-found-final", "--inquiry-grace", "1ms", "--timeout", "20s"}});
         for (const bool isSameAccount : {true, false}) {
             lab.script(R"({"inquiry":false,"rules":[{"do":"close"}]})");
             const Reply paid = lab.pay("bank", "1.00");

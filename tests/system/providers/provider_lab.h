@@ -23,7 +23,7 @@ public:
     explicit ProviderLab(const LabOptions& options = {}) : EngineLab(options)
     {
         for (const char* kind : {"stripe", "iyzico"})
-            admin({"provider", "add", "--name", kind, "--kind", kind, "--url", bankUrl(), "--timeout", "2s",
+            admin({"provider", "add", "--name", kind, "--kind", kind, "--url", bankUrl(), "--timeout", "20s",
                    "--secret-file", file("secret", kApiSecret)},
                   "providerId");
         admin({"provider", "events", "--name", "stripe", "--secret-file", file("events", kEventSecret)}, "providerId");

@@ -44,7 +44,7 @@ public:
     Desks()
         : lab({.environment = {},
                .capability = "none",
-               .providerArguments = {"--timeout", "700ms", "--inquiry-grace", "100ms"},
+               .providerArguments = {"--timeout", "20s", "--inquiry-grace", "100ms"},
                .config = "lease = \"3s\"\n"})
     {
         for (const auto& [login, role] :

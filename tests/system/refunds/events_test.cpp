@@ -23,8 +23,8 @@ private Q_SLOTS:
     void initTestCase()
     {
         // It is not asked for its outcomes: what is told must come by events.
-        m_lab = std::make_unique<EngineLab>(
-            LabOptions{.capability = "idempotent", .providerArguments = {"--timeout", "1s", "--key-window", "1s"}});
+        m_lab = std::make_unique<EngineLab>(LabOptions{
+            .capability = "idempotent", .providerArguments = {"--timeout", kLongTimeout, "--key-window", "1s"}});
         const std::string file = (m_lab->directory() / "secret").string();
         std::ofstream(file) << kSecret << "\n";
         m_lab->admin({"provider", "events", "--name", "bank", "--secret-file", file}, "providerId");

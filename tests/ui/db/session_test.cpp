@@ -17,9 +17,11 @@ namespace {
 
 constexpr int kWait = 30'000;
 
-Query slow()
+// Longer than anybody waits here: it ends because it is cancelled.
+QVector<Query> endless()
 {
-    return {u"slow"_s, u"select pg_sleep(4.5)::text"_s, {}};
+    return {{u"patience"_s, u"select set_config('statement_timeout', '0', false)"_s, {}},
+            {u"endless"_s, u"select pg_sleep(600)::text"_s, {}}};
 }
 
 } // namespace
@@ -34,6 +36,11 @@ class SessionTest : public QObject {
     std::string running() const
     {
         return m_database.sql("select count(*) from pg_stat_activity where state = 'active'"
+                              " and application_name = 'tekil console, lists'");
+    }
+    std::string sleeping() const
+    {
+        return m_database.sql("select count(*) from pg_stat_activity where wait_event = 'PgSleep'"
                               " and application_name = 'tekil console, lists'");
     }
 
@@ -54,12 +61,8 @@ private Q_SLOTS:
     void aCancelledSearchEndsOnTheServerAndItsAnswerGoesNowhere()
     {
         int answers = 0;
-        // Longer than anybody waits here: it ends because it is cancelled.
-        const quint64 id = m_session->ask(Lane::Read,
-                                          {{u"patience"_s, u"select set_config('statement_timeout', '0', false)"_s, {}},
-                                           {u"endless"_s, u"select pg_sleep(600)::text"_s, {}}},
-                                          this, [&](const Answer&) { ++answers; });
-        QTRY_COMPARE_WITH_TIMEOUT(running(), std::string("1"), kWait);
+        const quint64 id = m_session->ask(Lane::Read, endless(), this, [&](const Answer&) { ++answers; });
+        QTRY_COMPARE_WITH_TIMEOUT(sleeping(), std::string("1"), kWait);
         m_session->cancel(id);
         QTRY_COMPARE_WITH_TIMEOUT(running(), std::string("0"), kWait);
         bool next = false; // the connection is whole, and the stop did not hit what came after
@@ -72,8 +75,8 @@ private Q_SLOTS:
     void aStoppedSearchTellsWhoeverAsked()
     {
         std::optional<Answer> got;
-        m_session->ask(Lane::Read, {slow()}, this, [&](const Answer& answer) { got = answer; });
-        QTRY_COMPARE_WITH_TIMEOUT(running(), std::string("1"), kWait);
+        m_session->ask(Lane::Read, endless(), this, [&](const Answer& answer) { got = answer; });
+        QTRY_COMPARE_WITH_TIMEOUT(sleeping(), std::string("1"), kWait);
         QVERIFY(m_session->runningRead());
         m_session->stop(m_session->runningRead()->id);
         QTRY_VERIFY_WITH_TIMEOUT(got.has_value(), kWait);
@@ -90,7 +93,9 @@ private Q_SLOTS:
             m_session->ask(Lane::Read, {{u"late"_s, u"select pg_sleep(0.3)::text"_s, {}}}, &page,
                            [&](const Answer&) { ++answers; });
         }
-        QTest::qWait(900);
+        bool next = false; // answers arrive in order
+        m_session->ask(Lane::Read, {{u"next"_s, u"select 1"_s, {}}}, this, [&](const Answer&) { next = true; });
+        QTRY_VERIFY_WITH_TIMEOUT(next, kWait);
         QCOMPARE(answers, 0);
     }
 

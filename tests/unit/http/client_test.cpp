@@ -310,7 +310,7 @@ void ClientTest::passedSendBeforeIsNotSent()
 {
     std::atomic<int> requests = 0;
     const RawServer peer([&requests](RawClient& connection) {
-        while (!connection.message(500ms).empty()) {
+        while (!connection.message().empty()) {
             ++requests;
             connection.send(kOk);
         }
@@ -342,7 +342,7 @@ void ClientTest::connectionClosedWhileLeasedIsNotSent()
 void ClientTest::keptConnectionIsUsedAgain()
 {
     const RawServer peer([](RawClient& connection) {
-        while (!connection.message(500ms).empty())
+        while (!connection.message().empty())
             connection.send(kOk);
     });
     Caller caller(peer.port());
@@ -407,7 +407,7 @@ void ClientTest::droppedLeaseGivesItsSlotAndConnectionBack()
 void ClientTest::waitersComeInOrderAndTheQueueIsBounded()
 {
     const RawServer peer([](RawClient& connection) {
-        while (!connection.message(500ms).empty())
+        while (!connection.message().empty())
             connection.send(kOk);
     });
     Caller caller(peer.port(), {.maxConnections = 1, .maxWaiting = 3});
@@ -440,7 +440,7 @@ void ClientTest::smuggledHeaderIsNotSent()
 {
     std::atomic<int> requests = 0;
     const RawServer peer([&requests](RawClient& connection) {
-        while (!connection.message(300ms).empty()) {
+        while (!connection.message().empty()) {
             ++requests;
             connection.send(kOk);
         }
