@@ -1,7 +1,5 @@
 #include "core/messages/amqp_connection.h"
 
-#include <amqp_ssl_socket.h>
-#include <amqp_tcp_socket.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 #include <sys/time.h>

@@ -3,8 +3,7 @@
 
 #include "core/messages/amqp_address.h"
 #include "core/messages/amqp_watchdog.h"
-
-#include <amqp.h>
+#include "core/messages/rabbitmq_c.h"
 
 #include <memory>
 #include <span>

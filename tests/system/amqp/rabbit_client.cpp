@@ -1,7 +1,5 @@
 #include "tests/system/amqp/rabbit_client.h"
 
-#include <amqp_tcp_socket.h>
-
 #include <QtGlobal>
 
 #include <span>
