@@ -33,12 +33,6 @@ constexpr const char* kTemplateDatabase = "tekil_template";
     std::abort();
 }
 
-std::string binDirectory()
-{
-    const char* const set = std::getenv("TEKIL_PG_BIN");
-    return set != nullptr ? set : "/usr/lib/postgresql/15/bin";
-}
-
 // PostgreSQL refuses root.
 ProcessOptions asOwner()
 {
@@ -95,7 +89,7 @@ std::unique_ptr<Process> startServer(const fs::path& data, const fs::path& socke
     // Tests open many short connections. A heap of huge pages means fewer page faults in each new backend.
     options.environment = {"GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=2097152"};
     auto server = std::make_unique<Process>(
-        std::vector<std::string>{binDirectory() + "/postgres", "-D", data.string(), "-k", socketDirectory.string()},
+        std::vector<std::string>{postgresProgram("postgres"), "-D", data.string(), "-k", socketDirectory.string()},
         options);
     const std::string where = "host=" + socketDirectory.string() + " port=5432 dbname=postgres user=postgres";
     for (int i = 0; i < 3000; ++i) {
@@ -144,7 +138,7 @@ void makeTemplate(const fs::path& target)
 {
     const fs::path work = makeTemporary();
     const fs::path data = work / "data";
-    mustRun({binDirectory() + "/initdb", "-D", data.string(), "-U", "postgres", "--encoding=UTF8", "--locale=C.UTF-8",
+    mustRun({postgresProgram("initdb"), "-D", data.string(), "-U", "postgres", "--encoding=UTF8", "--locale=C.UTF-8",
              "--auth=trust", "--no-sync", "--no-instructions"});
     std::ofstream(data / "postgresql.conf", std::ios::app)
         << "fsync = off\nfull_page_writes = off\nlisten_addresses = ''\nport = 5432\nshared_buffers = 64MB\n"
@@ -165,8 +159,8 @@ void makeTemplate(const fs::path& target)
 void copyTemplate(const fs::path& to)
 {
     const fs::path base = templatesDirectory();
-    const fs::path target = base
-                            / mustRun({buildDirectory() + "/tests/make_test_template", "key"}, asSelf()).substr(0, 24);
+    const std::string schema = mustRun({buildDirectory() + "/tests/make_test_template", "key"}, asSelf()).substr(0, 24);
+    const fs::path target = base / (schema + "-" + std::to_string(std::hash<std::string>()(postgresProgram("initdb"))));
     const int lock = open((base / "lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0)
         die("cannot lock " + base.string());

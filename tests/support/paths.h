@@ -8,5 +8,6 @@ namespace tekil::test {
 std::string sourceDirectory();
 std::string buildDirectory();
 std::string scratchDirectory(); // for throw-away clusters: in memory if there is room
+std::string postgresProgram(const std::string& name); // in TEKIL_PG_BIN, or of the newest installed version
 
 } // namespace tekil::test

@@ -13,12 +13,6 @@ namespace {
 
 const ProcessOptions kAsPostgres{.user = "postgres", .directory = "/"};
 
-std::string tool(const std::string& name)
-{
-    const char* const directory = std::getenv("TEKIL_PG_BIN");
-    return (directory ? directory : "/usr/lib/postgresql/15/bin") + ("/" + name);
-}
-
 void run(const std::vector<std::string>& command, const ProcessOptions& options = kAsPostgres)
 {
     if (runToEnd(command, options).exitCode != 0)
@@ -27,7 +21,7 @@ void run(const std::vector<std::string>& command, const ProcessOptions& options 
 
 Ended query(const std::string& dsn, const std::string& text)
 {
-    return runToEnd({tool("psql"), "-XAtq", "-d", dsn, "-c", text});
+    return runToEnd({postgresProgram("psql"), "-XAtq", "-d", dsn, "-c", text});
 }
 
 } // namespace
@@ -38,14 +32,14 @@ ServerCopy::ServerCopy(const std::string& source, std::string database, Method m
     if (geteuid() == 0)
         run({"/bin/chown", "postgres", host()}, {});
     if (method == Method::Dump || method == Method::Empty)
-        run({tool("initdb"), "-N", "-D", data, "-U", "postgres", "-A", "trust", "--locale=C.UTF-8"});
+        run({postgresProgram("initdb"), "-N", "-D", data, "-U", "postgres", "-A", "trust", "--locale=C.UTF-8"});
     else
-        run({tool("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N"});
+        run({postgresProgram("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N"});
     if (method == Method::NewTimeline)
         run({"/usr/bin/touch", data + "/recovery.signal"});
     if (method == Method::Standby)
         run({"/usr/bin/touch", data + "/standby.signal"});
-    m_server = std::make_unique<Process>(std::vector<std::string>{tool("postgres"), "-D", data, "-k", host(),
+    m_server = std::make_unique<Process>(std::vector<std::string>{postgresProgram("postgres"), "-D", data, "-k", host(),
                                                                   "--listen_addresses=", "--restore_command=false"},
                                          kAsPostgres);
     const std::string superuser = "host=" + host() + " user=postgres dbname=postgres"
@@ -53,9 +47,10 @@ ServerCopy::ServerCopy(const std::string& source, std::string database, Method m
     if (!QTest::qWaitFor([&] { return query(superuser, "select").exitCode == 0; }, 60'000))
         qFatal("the copy does not start");
     if (method == Method::Dump) {
-        run({tool("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
+        run({postgresProgram("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
              host() + "/dump"});
-        run({tool("psql"), "-Xq", "-d", superuser + " options=--synchronous_commit=off", "-f", host() + "/dump"});
+        run({postgresProgram("psql"), "-Xq", "-d", superuser + " options=--synchronous_commit=off", "-f",
+             host() + "/dump"});
     }
 }
 

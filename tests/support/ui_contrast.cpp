@@ -168,8 +168,8 @@ protected:
         case PdmDepth: return 32;
         case PdmDevicePixelRatio: return 1;
         case PdmDevicePixelRatioScaled: return static_cast<int>(devicePixelRatioFScale());
+        default: return 0; // Qt 6.8 has more metrics, for a fractional ratio
         }
-        return 0;
     }
 
 private:

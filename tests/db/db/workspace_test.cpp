@@ -341,11 +341,13 @@ private Q_SLOTS:
     {
         const Place place;
         QVERIFY(Workspace::open(place.directory(), place.options()).ok());
+        std::string own;
+        std::ifstream(place.directory() / "data" / "PG_VERSION") >> own;
         for (const char* const major : {"14", "93"}) {
             std::ofstream(place.directory() / "data" / "PG_VERSION") << major << "\n";
             QVERIFY(contains(refusal(place.directory(), place.options()), std::string("PostgreSQL ") + major));
         }
-        std::ofstream(place.directory() / "data" / "PG_VERSION") << "15\n";
+        std::ofstream(place.directory() / "data" / "PG_VERSION") << own << "\n";
         QVERIFY(Workspace::open(place.directory(), place.options()).ok());
     }
 

@@ -227,6 +227,7 @@ private Q_SLOTS:
         const fs::path workspace = place.root / "w";
         auto engine = place.start(workspace);
         QVERIFY(engine && engine->terminate() == 0);
+        const std::string own = contentOf(workspace / "data" / "PG_VERSION");
         for (const char* const major : {"14", "99"}) {
             std::ofstream(workspace / "data" / "PG_VERSION") << major << "\n";
             const auto before = treeOf(workspace);
@@ -234,9 +235,35 @@ private Q_SLOTS:
             QVERIFY(isOneLine(why) && has(why, std::string("PostgreSQL ") + major) && has(why, "--workspace"));
             QVERIFY(treeOf(workspace) == before);
         }
-        std::ofstream(workspace / "data" / "PG_VERSION") << "15\n";
+        std::ofstream(workspace / "data" / "PG_VERSION") << own;
         engine = place.start(workspace);
         QVERIFY(engine && engine->terminate() == 0);
+    }
+
+    // tests/install/scenario.sh runs the command on Debian 13.
+    void aRemovedPostgresqlIsAnsweredWithTheUpgradeCommand()
+    {
+        Place place;
+        const fs::path workspace = place.root / "Ayşe's shop";
+        const auto engine = place.start(workspace);
+        QVERIFY(engine && engine->terminate() == 0);
+        std::ofstream(workspace / "data" / "PG_VERSION") << "98\n";
+        std::ofstream(place.root / "pg_ctl") << "#!/bin/sh\necho 'pg_ctl (PostgreSQL) 99.1'\n";
+        fs::permissions(place.root / "pg_ctl", fs::perms(0755));
+        const auto before = treeOf(workspace);
+
+        const std::string why = place.refusal(workspace, {.environment = {"TEKIL_PG_BIN=" + place.root.string()}});
+        QVERIFY(isOneLine(why) && has(why, "made by PostgreSQL 98") && has(why, "to PostgreSQL 99, run: "));
+        QVERIFY(treeOf(workspace) == before);
+
+        std::string command = why.substr(why.find("run: ") + 5);
+        command.replace(command.find("&&"), 2, "and");
+        const fs::path build = fs::canonical(buildDirectory());
+        const std::string installer = build / "share/tekil-server/install-postgres";
+        QCOMPARE(runToEnd({"/bin/sh", "-c", "printf '%s|' " + command}).output,
+                 (geteuid() == 0 ? "" : "sudo|") + installer + "|98|and|" + (build / "bin/tekild").string()
+                     + "|workspace|upgrade|--workspace|" + workspace.string() + "|");
+        QCOMPARE(access(installer.c_str(), X_OK), 0);
     }
 
     void aNewerSchemaIsRefused()

@@ -219,11 +219,10 @@ private:
         }
         const std::string data = m_lab->workspace() + "/data";
         // Told and not waited for (-W): the engine may start the next server before pg_ctl has seen this one's end.
-        QCOMPARE(
-            runToEnd({"/usr/lib/postgresql/15/bin/pg_ctl", "stop", "-W", "-D", data, "-m", how.toStdString(), "-s"},
-                     {.user = "postgres", .directory = "/"})
-                .exitCode,
-            0);
+        QCOMPARE(runToEnd({postgresProgram("pg_ctl"), "stop", "-W", "-D", data, "-m", how.toStdString(), "-s"},
+                          {.user = "postgres", .directory = "/"})
+                     .exitCode,
+                 0);
     }
 
     std::unique_ptr<EngineLab> m_lab;
