@@ -1,4 +1,4 @@
-// A backup written by the schema 27 release opens whole. tests/data/releases/README.md lists its content.
+// A backup written by each release opens whole. tests/data/releases/README.md lists their content.
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
@@ -8,28 +8,42 @@ using namespace tekil::test;
 
 class UpgradeTest : public QObject {
     Q_OBJECT
-private Q_SLOTS:
-    void aSchema27BackupIsMigratedAndReplays()
+
+    static Reply post(EngineLab& lab, const std::string& path, const std::string& key, const std::string& body)
     {
-        EngineLab lab({.config = R"(roles = ["api", "recovery", "metrics"])"});
+        return lab.send("POST", path,
+                        {"Authorization: Bearer example", "Content-Type: application/json", "Idempotency-Key: " + key},
+                        body);
+    }
+
+    static Reply repeatFirstPayment(EngineLab& lab)
+    {
+        return post(lab, "/payments", "order-1", R"({"invoiceId":1,"amount":"100.00","currency":"TRY"})");
+    }
+
+    static void restoreAndReplay(EngineLab& lab, const std::string& backup)
+    {
         QCOMPARE(lab.engine().terminate().value_or(-1), 0);
         std::filesystem::remove_all(lab.workspace());
         std::string errors;
-        QVERIFY2(
-            lab.tekild({"workspace", "restore", sourceDirectory() + "/tests/data/releases/schema27.backup"}, &errors)
-                    .exitCode
-                == 0,
-            errors.c_str());
+        const std::string file = sourceDirectory() + "/tests/data/releases/" + backup;
+        QVERIFY2(lab.tekild({"workspace", "restore", file}, &errors).exitCode == 0, errors.c_str());
         lab.restart();
         QCOMPARE(
             lab.sql("select string_agg(status || ' ' || amount_minor, ', ' order by invoice_id) from tekil.payment"),
             "Completed 10000, Failed 500000, Unknown 700");
-        const Reply replay = lab.send(
-            "POST", "/payments",
-            {"Authorization: Bearer example", "Content-Type: application/json", "Idempotency-Key: order-1"},
-            R"({"invoiceId":1,"amount":"100.00","currency":"TRY"})");
+        const Reply replay = repeatFirstPayment(lab);
         QCOMPARE(replay.status, 201);
         QCOMPARE(replay.header("Idempotent-Replayed"), "true");
+    }
+
+private Q_SLOTS:
+    void aSchema27BackupIsMigratedAndReplays()
+    {
+        EngineLab lab({.config = R"(roles = ["api", "recovery", "metrics"])"});
+        restoreAndReplay(lab, "schema27.backup");
+        if (QTest::currentTestFailed())
+            return;
         QVERIFY(
             lab.becomes("select max(outbox_backlog) || ' ' || max(unknown_payments) from tekil.metric_sample", "5 1"));
 
@@ -43,6 +57,27 @@ private Q_SLOTS:
         QVERIFY(lab.becomes("select count(*) from tekil.outbox_message", "0"));
         QCOMPARE(lab.count("webhook_delivery") + lab.count("queue_message") + receiver.connections(), 0);
         QCOMPARE(lab.count("provider_attempt"), attempts);
+        QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
+    }
+
+    void aSchema43BackupReplaysItsPaymentAndRefundByteForByte()
+    {
+        EngineLab lab({.config = R"(roles = ["api", "recovery"])"});
+        restoreAndReplay(lab, "schema43.backup");
+        if (QTest::currentTestFailed())
+            return;
+        const std::string payment = "01a2bad7-d6b0-711a-a658-72fc17dad909";
+        QCOMPARE(repeatFirstPayment(lab).body,
+                 R"({"operationId":")" + payment
+                     + R"(","status":"Completed","invoiceId":1,"amount":"100.00","currency":"TRY",)"
+                       R"("providerReference":"BNK-0000000001","createdAt":"2026-12-28T04:10:37.119056Z",)"
+                       R"("completedAt":"2026-12-28T04:10:37.179619Z"})");
+        const Reply refund = post(lab, "/payments/" + payment + "/refunds", "refund-1", R"({"amount":"30.00"})");
+        QCOMPARE(refund.header("Idempotent-Replayed"), "true");
+        QCOMPARE(refund.body, R"({"refundId":"01a2bad8-1618-712e-ae79-ba89fe3b3fd2","operationId":")" + payment
+                                  + R"(","status":"Completed","amount":"30.00","currency":"TRY",)"
+                                    R"("providerReference":"BNK-0000000003","createdAt":"2026-12-28T04:10:53.340340Z",)"
+                                    R"("completedAt":"2026-12-28T04:10:53.385331Z"})");
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
     }
 };
