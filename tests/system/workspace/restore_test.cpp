@@ -152,7 +152,11 @@ void RestoreTest::whatCannotBeBroughtBackChangesNothing()
     asOwner(lab.engine().dsn(),
             "update tekil.account set available_minor = available_minor - 1 where account_id = " + lab.account());
     const std::string cut = (lab.directory() / "cut.dump").string();
-    std::ofstream(cut, std::ios::binary) << contentOf(good).substr(0, fs::file_size(good) - 4000);
+    // After the data, pg_dump 17 writes a second table of contents, which no restore reads. The cut must lose data.
+    const std::string archive = contentOf(good);
+    const std::size_t lastContents = archive.rfind("SET client_encoding");
+    const std::size_t dataEnd = lastContents == archive.find("SET client_encoding") ? archive.size() : lastContents;
+    std::ofstream(cut, std::ios::binary) << archive.substr(0, dataEnd - 4000);
     const std::string text = (lab.directory() / "text.dump").string();
     std::ofstream(text) << "dear diary";
 
