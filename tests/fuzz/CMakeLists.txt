@@ -19,11 +19,12 @@ set(fuzz_sources
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
-list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs") # what needs a database
+list(FILTER settlement_sources EXCLUDE REGEX "settlement_import|line_batch|line_identity|profile_store|schema27_imports|upload_jobs|mapping_jobs|progress_text") # what needs a database
 list(APPEND fuzz_sources ${settlement_sources} ${adapter_sources})
 list(TRANSFORM fuzz_sources PREPEND "${CMAKE_SOURCE_DIR}/")
 
-add_library(tekil_fuzz STATIC ${fuzz_sources})
+add_library(tekil_fuzz STATIC)
+tekil_sources(tekil_fuzz ${fuzz_sources})
 tekil_embed_profiles(tekil_fuzz)
 target_include_directories(tekil_fuzz PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/generated")
 target_compile_options(tekil_fuzz PUBLIC -O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined
@@ -31,14 +32,23 @@ target_compile_options(tekil_fuzz PUBLIC -O1 -g1 -fno-omit-frame-pointer -fsanit
 target_compile_definitions(tekil_fuzz PUBLIC _GLIBCXX_ASSERTIONS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS)
 target_link_libraries(tekil_fuzz PUBLIC Boost::boost Boost::json OpenSSL::Crypto Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP)
 
-foreach(target http_request idempotency_key money_text provider_answer
-    settlement_bai2 settlement_camt settlement_csv settlement_file settlement_swift settlement_workbook)
-  add_executable(fuzz_${target} ${target}.cpp)
-  target_link_libraries(fuzz_${target} PRIVATE tekil_fuzz)
-  target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer,address,undefined)
-  set_target_properties(fuzz_${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/fuzz")
-  # A few seconds with one seed, so that CI does not fail by chance.
-  file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/${target}")
-  add_test(NAME fuzz.${target}
-    COMMAND fuzz_${target} -seed=1 -max_total_time=4 ${target} "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${target}")
-endforeach()
+# tekil_fuzz_target(<name> <runs>): CI tries a fixed number of inputs, which takes a few seconds.
+function(tekil_fuzz_target name runs)
+  add_executable(fuzz_${name} ${name}.cpp)
+  target_link_libraries(fuzz_${name} PRIVATE tekil_fuzz)
+  target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer,address,undefined)
+  set_target_properties(fuzz_${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/fuzz")
+  add_test(NAME fuzz.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" $<TARGET_FILE:fuzz_${name}>
+    "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}" ${runs})
+endfunction()
+
+tekil_fuzz_target(http_request 20000)
+tekil_fuzz_target(idempotency_key 100000)
+tekil_fuzz_target(money_text 100000)
+tekil_fuzz_target(provider_answer 10000)
+tekil_fuzz_target(settlement_bai2 5000)
+tekil_fuzz_target(settlement_camt 2000)
+tekil_fuzz_target(settlement_csv 200)
+tekil_fuzz_target(settlement_file 200)
+tekil_fuzz_target(settlement_swift 2000)
+tekil_fuzz_target(settlement_workbook 1500)
