@@ -121,11 +121,11 @@ foreach(noun crash weather refunds)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
     ENVIRONMENT "QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=3000000")
 endforeach()
-# The longest start first. Programs that keep every core busy take turns, so that the others' leases do not run out.
-set_tests_properties(system.payments system.workspace PROPERTIES COST 1000)
+# The longest start first.
+set_tests_properties(system.payments system.workspace db.reconciliation PROPERTIES COST 1000)
 set_tests_properties(system.crash system.refunds system.weather system.bench model.payment
-  PROPERTIES COST 900 RESOURCE_LOCK processors)
-set_tests_properties(system.providers system.messages system.reconciliation system.people db.reconciliation PROPERTIES COST 800)
+  PROPERTIES COST 900)
+set_tests_properties(system.providers system.messages system.reconciliation system.people PROPERTIES COST 800)
 set_tests_properties(system.amqp system.cache system.metrics system.restore system.server system.audit db.payments db.db db.ledger PROPERTIES COST 500)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
@@ -146,8 +146,8 @@ if(TEKIL_UI)
   tekil_tests(ui engine tekil_test_ui tekil_console_engine)
   add_dependencies(test_ui_engine tekild)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
-  set_tests_properties(ui.pages PROPERTIES COST 800)
+  set_tests_properties(ui.pages PROPERTIES COST 1000)
   set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)
-  set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell db.people db.audit PROPERTIES COST 300)
+  set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell ui.reports ui.setup db.people db.audit PROPERTIES COST 300)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()

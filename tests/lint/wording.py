@@ -10,7 +10,7 @@ TURKISH = "resources/translations/tekil_tr.ts"
 ENTRY = re.compile(r'\{"(\w+)",\s*(?:QT_TRANSLATE_NOOP\(\s*"Reasons",\s*)?((?:"(?:\\.|[^"\\])*"\s*)+)')
 # Phrases that docs/glossary.md has a standard term for, and that have no other use in the console.
 RETIRED = re.compile(r"\b(give[ns]? back|gave back|hand(ed)? over|take(n| it)? back|kept aside"
-                     r"|deciders?|two people|the books"
+                     r"|deciders?|two people|dual approval|the books"
                      r"|what follows|unclean end|shelved?|süzge[cç]\w*|karar veren|üye iş yeri)\b", re.IGNORECASE)
 
 
