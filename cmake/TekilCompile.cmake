@@ -9,6 +9,15 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
 
+# With a warm ccache, linking and moc are nearly all of a build.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=mold TEKIL_HAS_MOLD)
+if(TEKIL_HAS_MOLD)
+  add_link_options(-fuse-ld=mold)
+endif()
+set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
+set(CMAKE_CXX_ARCHIVE_FINISH "")
+
 add_library(tekil_options INTERFACE)
 target_compile_options(tekil_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Wswitch
@@ -62,6 +71,7 @@ endfunction()
 # tekil_sources(<target> <absolute path…>): adds sources, which with TEKIL_UNITY are compiled several at a time.
 function(tekil_sources target)
   target_sources(${target} PRIVATE ${ARGN})
+  set_target_properties(${target} PROPERTIES AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
   if(NOT TEKIL_UNITY)
     return()
   endif()

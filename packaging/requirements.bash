@@ -28,7 +28,7 @@ build|libcurl4-openssl-dev|libcurl 7.87 or later, with headers|has_library libcu
 build|libhiredis-dev|hiredis, with headers|has_library hiredis
 build|librabbitmq-dev|rabbitmq-c, with headers|has_library librabbitmq
 build|libsodium-dev|libsodium, with headers|has_library libsodium
-build|git curl ca-certificates tzdata locales fonts-lato fonts-hack qt6-translations-l10n||
+build|mold git curl ca-certificates tzdata locales fonts-lato fonts-hack qt6-translations-l10n||
 package|debhelper|debhelper|has_program dh
 check|spin|Spin|has_program spin
 check|xvfb|Xvfb|has_program Xvfb
