@@ -1,7 +1,7 @@
 // An engine is killed at every named place of a refund, before providers of every class and banks of every behaviour;
-// another one is started, the merchant retries with its key, and the bookkeeper judges. A database for each scenario,
-// so that exactly this refund is at exactly that place. Enumerated, not sampled (one in five, all with
-// TEKIL_CRASH_ALL).
+// another one is started, the merchant retries with its key, and the bookkeeper judges. A database has one open refund
+// at a time, so that exactly this refund is at exactly that place. One scenario in five is played, or all with
+// TEKIL_CRASH_ALL.
 #include "tests/support/crash_sample.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -11,7 +11,6 @@
 #include <signal.h>
 
 #include <atomic>
-#include <cstdlib>
 #include <future>
 #include <mutex>
 #include <set>
@@ -83,10 +82,9 @@ private Q_SLOTS:
     void whereverItIsKilledARefundIsGivenBackOnce();
 
 private:
-    std::string play(const Scenario& scenario) const;
-    std::string goOn(const Site& site, const Scenario& scenario, const std::string& target, const std::string& key,
+    std::string play(const Site& site, std::uint16_t shopPort, const Scenario& scenario) const;
+    std::string goOn(const Site& site, const Scenario& scenario, const std::string& operation, const std::string& key,
                      const Reply& first) const;
-    bool isSettled(const Site& site, const ProviderClass& provider) const;
 
     std::unique_ptr<Banks> m_banks;
 };
@@ -96,83 +94,80 @@ std::string bodyOf(const Scenario& scenario)
     return std::string("{\"amount\":\"") + kBehaviours[scenario.behaviour].amount + "\"}";
 }
 
-Reply ask(std::uint16_t port, const Scenario& scenario, const std::string& target, const std::string& key,
+Reply ask(std::uint16_t port, const Scenario& scenario, const std::string& operation, const std::string& key,
           bool waits = true)
 {
     Texts headers = Site::headers(scenario.provider, key);
     if (!waits)
         headers.emplace_back("Prefer: respond-async");
-    return exchange(port, "POST", target, headers, bodyOf(scenario));
+    return exchange(port, "POST", "/payments/" + operation + "/refunds", headers, bodyOf(scenario));
 }
 
-// "" where all is well.
-std::string RefundCrashTest::play(const Scenario& scenario) const
+// "" where all is well. The engine at `shopPort` takes requests, but sends no refund.
+std::string RefundCrashTest::play(const Site& site, std::uint16_t shopPort, const Scenario& scenario) const
 {
-    const ProviderClass& provider = providerClass(scenario.provider);
-    const Site site(*m_banks, {.hasAdapters = provider.hasAdapter});
-    site.sql("update tekil.merchant set refunds_allowed = true");
+    const Reply paid = Site::post(shopPort, scenario.provider, paymentFor(providerClass(scenario.provider), "100.00"),
+                                  freshKey());
+    if (paid.status != 201)
+        return "not paid: " + paid.body;
+    const std::string operation = paid.member("operationId"), key = freshKey();
     const bool dies = scenario.place.starts_with("refund.take"); // before anybody can ask it
-    const std::string key = freshKey();
-    std::string target;
-    {
-        const auto before = site.startWithLongLease("api");
-        if (!before)
-            return "no engine starts";
-        const Reply paid = Site::post(before->port(), scenario.provider, paymentFor(provider, "100.00"), freshKey());
-        if (paid.status != 201)
-            return "not paid: " + paid.body;
-        target = "/payments/" + paid.member("operationId") + "/refunds";
-        if (dies && ask(before->port(), scenario, target, key, false).status != 202)
-            return "the refund was not taken";
-        if (before->terminate() != 0)
-            return "the first engine does not end in order";
-    }
+    if (dies && ask(shopPort, scenario, operation, key, false).status != 202)
+        return "the refund was not taken";
     const auto killed = site.start("api,recovery", scenario.place.find(':') == std::string::npos
                                                        ? scenario.place + ":crash"
                                                        : scenario.place.substr(0, scenario.place.find(':')) + ":crash"
                                                              + scenario.place.substr(scenario.place.find(':')));
     Reply first;
     if (!dies && killed)
-        first = ask(killed->port(), scenario, target, key);
+        first = ask(killed->port(), scenario, operation, key);
     if (killed && killed->process().wait(kPatience) != -SIGKILL)
         return "the place was never reached";
-    return goOn(site, scenario, target, key, first);
+    return goOn(site, scenario, operation, key, first);
 }
 
-bool RefundCrashTest::isSettled(const Site& site, const ProviderClass& provider) const
+std::string ofRefunds(const Site& site, const std::string& operation, const std::string& aggregate)
 {
-    const std::string state = site.sql("select coalesce(max(status), 'None') from tekil.refund");
+    return site.sql("select " + aggregate + " from tekil.refund where operation_id = '" + operation + "'");
+}
+
+bool isSettled(const Site& site, const ProviderClass& provider, const std::string& operation)
+{
+    const std::string state = ofRefunds(site, operation, "max(status)");
     if (state == "Completed" || state == "Failed")
         return true;
     if (state != "Unknown" || provider.canIdempotent || provider.notFoundFinal)
         return false;
-    return !provider.canInquiry || site.sql("select max(recovery_tries) > 0 from tekil.refund") == "t";
+    return !provider.canInquiry || ofRefunds(site, operation, "max(recovery_tries) > 0") == "t";
 }
 
-std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, const std::string& target,
+std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, const std::string& operation,
                                   const std::string& key, const Reply& first) const
 {
     const ProviderClass& provider = providerClass(scenario.provider);
-    const auto second = site.start();
+    const auto second = site.start("api,recovery");
     if (!second)
         return "the second engine does not start";
     const auto until = std::chrono::steady_clock::now() + kPatience;
     Reply last;
     while (true) {
-        last = ask(second->port(), scenario, target, key);
-        if (last.status == 201 || last.status == 402 || (last.status == 409 && isSettled(site, provider)))
+        last = ask(second->port(), scenario, operation, key);
+        if (last.status == 201 || last.status == 402 || (last.status == 409 && isSettled(site, provider, operation)))
             break;
         if (last.status != 409 && last.status != 202)
             return "a retry was answered " + std::to_string(last.status) + " " + last.body;
         if (std::chrono::steady_clock::now() > until)
-            return "it does not end: " + site.sql("select max(status) from tekil.refund");
+            return "it does not end: " + ofRefunds(site, operation, "max(status)");
         std::this_thread::sleep_for(200ms);
     }
     if ((first.status == 201 || first.status == 402) && first.body != last.body)
         return "the merchant was told two ends: " + first.body + " and " + last.body;
-    if (site.sql("select count(*) from tekil.refund") != "1")
+    if (ofRefunds(site, operation, "count(*)") != "1")
         return "there is not one refund";
-    const int sent = std::atoi(site.sql("select count(*) from tekil.refund_attempt where state <> 'not_sent'").c_str());
+    const int sent = std::stoi(
+        site.sql("select count(*) from tekil.refund_attempt a join tekil.refund r using (refund_id) "
+                 "where a.state <> 'not_sent' and r.operation_id = '"
+                 + operation + "'"));
     if (!provider.canIdempotent && sent > 1)
         return "it was sent " + std::to_string(sent) + " times to a provider that cannot tell";
     if (second->terminate() != 0)
@@ -188,8 +183,13 @@ void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
     std::mutex mutex;
     QStringList wrong;
     const auto work = [&] {
+        const Site site(*m_banks, {.hasAdapters = true});
+        site.sql("update tekil.merchant set refunds_allowed = true");
+        const auto shop = site.startWithLongLease("api");
         for (std::size_t i = next++; i < scenarios.size(); i = next++) {
-            const std::string complaint = play(scenarios[i]);
+            const std::string complaint = shop ? play(site, shop->port(), scenarios[i]) : "no engine starts";
+            // A refund that stays Unknown must not come due in the next scenario.
+            site.sql("update tekil.refund set locked_until = 'infinity' where status = 'Unknown'");
             const std::lock_guard lock(mutex);
             if (complaint.empty())
                 continue;
