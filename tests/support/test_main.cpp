@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QTest>
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <vector>
@@ -38,8 +39,12 @@ int runAll(int argc, char** argv)
     std::string noHandler = "-nocrashhandler";
     arguments.push_back(noHandler.data());
     const QByteArray only = qgetenv("TEKIL_TEST_CLASS"); // one class, so that its functions can be named as arguments
-    int failed = 0, matched = 0;
+    const int parts = std::max(1, qEnvironmentVariableIntValue("TEKIL_TEST_PARTS"));
+    const int part = qEnvironmentVariableIntValue("TEKIL_TEST_PART") % parts;
+    int failed = 0, matched = 0, index = 0;
     for (const MakeTest make : registered()) {
+        if (++index % parts != part)
+            continue;
         const std::unique_ptr<QObject> test(make());
         if (!only.isEmpty() && only != QByteArray(test->metaObject()->className()).split(':').back())
             continue;
