@@ -86,11 +86,12 @@ std::unique_ptr<Process> startServer(const fs::path& data, const fs::path& socke
 {
     ProcessOptions options = asOwner();
     options.errorFile = (socketDirectory / "server.log").string();
-    // Tests open many short connections. A heap of huge pages means fewer page faults in each new backend.
+    // Tests open many short connections. Huge pages for the heap and a preloaded PL/pgSQL make each one cheaper.
     options.environment = {"GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=2097152"};
-    auto server = std::make_unique<Process>(
-        std::vector<std::string>{postgresProgram("postgres"), "-D", data.string(), "-k", socketDirectory.string()},
-        options);
+    auto server = std::make_unique<Process>(std::vector<std::string>{postgresProgram("postgres"), "-D", data.string(),
+                                                                     "-k", socketDirectory.string(), "-c",
+                                                                     "shared_preload_libraries=plpgsql"},
+                                            options);
     const std::string where = "host=" + socketDirectory.string() + " port=5432 dbname=postgres user=postgres";
     for (int i = 0; i < 3000; ++i) {
         if (PQping(where.c_str()) == PQPING_OK)
@@ -134,47 +135,63 @@ void removeLeftovers()
     }
 }
 
-void makeTemplate(const fs::path& target)
+std::string templateMaker()
 {
-    const fs::path work = makeTemporary();
-    const fs::path data = work / "data";
+    return buildDirectory() + "/tests/make_test_template";
+}
+
+void makeCluster(const fs::path& data)
+{
     mustRun({postgresProgram("initdb"), "-D", data.string(), "-U", "postgres", "--encoding=UTF8", "--locale=C.UTF-8",
              "--auth=trust", "--no-sync", "--no-instructions"});
     std::ofstream(data / "postgresql.conf", std::ios::app)
         << "fsync = off\nfull_page_writes = off\nlisten_addresses = ''\nport = 5432\nshared_buffers = 64MB\n"
            "max_connections = 100\nmin_wal_size = 32MB\nautovacuum = on\nlog_min_messages = warning\n"
            "log_statement = none\nlc_messages = 'C'\ntimezone = 'UTC'\n";
-    {
-        const std::unique_ptr<Process> server = startServer(data, work);
-        mustRun({buildDirectory() + "/tests/make_test_template", "make", work.string(), kTemplateDatabase}, asSelf());
-        stopServer(*server, SIGINT);
-    }
-    mustRun({"/bin/cp", "-a", data.string(), target.string() + ".new"});
-    fs::rename(target.string() + ".new", target);
-    fs::remove_all(work);
+    const std::unique_ptr<Process> server = startServer(data, data.parent_path());
+    mustRun({templateMaker(), "database", data.parent_path(), kTemplateDatabase}, asSelf());
+    stopServer(*server, SIGINT);
 }
 
-// Copies the template of this build's schema, which whichever executable comes first makes. Another one may replace it
-// at any time, so the lock is held until the copy is done.
-void copyTemplate(const fs::path& to)
+void makeWorkspace(const fs::path& directory)
+{
+    mustRun({templateMaker(), "workspace", directory}, asSelf());
+    // These save processor time in short-lived servers, and change no result.
+    std::ofstream(directory / "data/postgresql.auto.conf", std::ios::app)
+        << "shared_preload_libraries = plpgsql\nshared_buffers = 64MB\nwal_compression = off\n";
+}
+
+// Copies this build's template of one kind, which the first program to need it makes. Another one may replace it at any
+// time, so the lock is held until the copy is done.
+void copyTemplate(const std::string& kind, void (*make)(const fs::path&), const fs::path& to)
 {
     const fs::path base = templatesDirectory();
-    const std::string schema = mustRun({buildDirectory() + "/tests/make_test_template", "key"}, asSelf()).substr(0, 24);
-    const fs::path target = base / (schema + "-" + std::to_string(std::hash<std::string>()(postgresProgram("initdb"))));
-    const int lock = open((base / "lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    const auto built = fs::last_write_time(templateMaker()).time_since_epoch().count();
+    const std::size_t version = std::hash<std::string>()(postgresProgram("initdb") + std::to_string(built));
+    const fs::path target = base / (kind + "-" + std::to_string(version));
+    const int lock = open((base / (kind + ".lock")).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0)
         die("cannot lock " + base.string());
     if (!fs::exists(target)) {
         for (const fs::directory_entry& old : fs::directory_iterator(base))
-            if (old.is_directory())
+            if (old.path().filename().string().starts_with(kind + "-"))
                 fs::remove_all(old.path());
-        makeTemplate(target);
+        const fs::path work = makeTemporary();
+        make(work / kind);
+        mustRun({"/bin/cp", "-a", work / kind, target.string() + ".new"});
+        fs::rename(target.string() + ".new", target);
+        fs::remove_all(work);
     }
-    mustRun({"/bin/cp", "-a", "--reflink=auto", target.string(), to.string()});
+    mustRun({"/bin/cp", "-a", "--reflink=auto", target, to}, asSelf());
     close(lock);
 }
 
 } // namespace
+
+void copyEmptyWorkspace(const std::string& to)
+{
+    copyTemplate("workspace", makeWorkspace, to);
+}
 
 TestCluster& TestCluster::instance()
 {
@@ -186,7 +203,7 @@ TestCluster::TestCluster()
 {
     removeLeftovers();
     m_directory = makeTemporary();
-    copyTemplate(m_directory + "/data");
+    copyTemplate("cluster", makeCluster, m_directory + "/data");
     start();
 }
 

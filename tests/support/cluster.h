@@ -1,5 +1,5 @@
 // A throw-away PostgreSQL cluster for each test executable, and a database for each test. The cluster is copied from a
-// template that is made once per build and schema; it runs without fsync, ends with the executable, and trusts every
+// template that is made once per build; it runs without fsync, ends with the executable, and trusts every
 // login. It needs nothing of core/, so that ui tests can use it.
 #pragma once
 
@@ -10,6 +10,9 @@
 #include <string_view>
 
 namespace tekil::test {
+
+// Creates a migrated workspace in a directory that does not exist yet, from a template: making one takes seconds.
+void copyEmptyWorkspace(const std::string& to);
 
 class TestCluster {
 public:

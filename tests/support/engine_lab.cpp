@@ -2,6 +2,7 @@
 
 #include "core/base/json.h"
 #include "core/base/uuid.h"
+#include "tests/support/cluster.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/paths.h"
 #include "tests/support/sql_pool.h"
@@ -84,20 +85,6 @@ fs::path makeDirectory()
     return pattern;
 }
 
-// Creating and migrating a workspace takes seconds, so a test program does it once and copies the result.
-struct EmptyWorkspace {
-    EmptyWorkspace()
-    {
-        if (runToEnd({buildDirectory() + "/tests/make_test_template", "workspace", directory / "ws"}, {.errorFile = ""})
-                .exitCode
-            != 0)
-            die("cannot create a workspace");
-    }
-    ~EmptyWorkspace() { fs::remove_all(directory); }
-
-    const fs::path directory = makeDirectory();
-};
-
 constexpr auto kPatience = 40s; // longer than any wait a merchant may ask for
 
 } // namespace
@@ -159,11 +146,8 @@ std::optional<int> Engine::terminate(std::chrono::milliseconds within)
 
 EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_directory(makeDirectory())
 {
-    if (options.environment.empty()) { // otherwise the creation is part of the test
-        static const EmptyWorkspace empty;
-        if (runToEnd({"cp", "-a", empty.directory / "ws", workspace()}).exitCode != 0)
-            die("cannot copy the workspace");
-    }
+    if (options.environment.empty()) // otherwise the creation is part of the test
+        copyEmptyWorkspace(workspace());
     m_bankPort = options.providerPort;
     if (m_bankPort == 0) {
         m_bank = std::make_unique<Process>(Texts{program("tekil-bank")}, ProcessOptions{.errorFile = ""});

@@ -2,6 +2,7 @@
 // console.
 #pragma once
 
+#include "core/base/password.h"
 #include "core/people/operators.h"
 #include "tests/db/refunds/refund_books.h"
 
@@ -84,11 +85,14 @@ public:
     explicit ActionDesk(std::string prefix, std::int64_t paidMinor = 10'000)
         : RefundBooks(paidMinor), m_prefix(std::move(prefix))
     {
+        static const std::string verifier = passwordVerifier("correct-horse-9").value(); // slow by design
         for (const auto& [name, role] :
              {std::pair("ops1", "operations"), std::pair("ops2", "operations"), std::pair("fin1", "finance"),
               std::pair("fin2", "finance"), std::pair("fin3", "finance"), std::pair("sup1", "support"),
               std::pair("aud1", "auditor"), std::pair("adm1", "admin")})
-            if (const auto added = people::addOperator(owner, loginOf(name), role, "correct-horse-9"); !added)
+            if (const auto added = owner.exec("select tekil.make_operator('" + loginOf(name) + "', '" + role + "', '"
+                                              + verifier + "')");
+                !added)
                 qFatal("%s", added.error().detail.c_str());
     }
 

@@ -1,7 +1,5 @@
-// Makes the template database that tests copy: "key" prints what its content depends on, "make SOCKETDIR DATABASE"
-// makes it on a running cluster. "workspace DIR" creates an empty workspace.
+// Makes the templates that tests copy: "database SOCKETDIR NAME" on a running cluster, or "workspace DIR".
 // A program of its own, so that tests of the window need nothing of core/.
-#include "core/base/digest.h"
 #include "core/db/migrator.h"
 #include "core/workspace/workspace.h"
 
@@ -16,15 +14,6 @@ int fail(const Error& error)
 {
     std::fprintf(stderr, "test template: %s\n", error.detail.c_str());
     return 1;
-}
-
-std::string key(const db::Schema& schema)
-{
-    std::string all(schema.routinesDigest);
-    all += schema.bootstrapRoles;
-    for (const sql::Migration& migration : schema.migrations)
-        all += migration.checksum;
-    return hex(sha256(all));
 }
 
 int make(const std::string& host, const std::string& database, const db::Schema& schema)
@@ -53,16 +42,12 @@ int main(int argc, char** argv)
 {
     const db::Schema schema = db::embeddedSchema();
     const std::string verb = argc > 1 ? argv[1] : "";
-    if (verb == "key" && argc == 2) {
-        std::puts(key(schema).c_str());
-        return 0;
-    }
-    if (verb == "make" && argc == 4)
+    if (verb == "database" && argc == 4)
         return make(argv[2], argv[3], schema);
     if (verb == "workspace" && argc == 3) {
         const auto made = workspace::Workspace::open(argv[2]);
         return made ? 0 : fail(made.error());
     }
-    std::fputs("usage: make_test_template key | make SOCKETDIR DATABASE | workspace DIR\n", stderr);
+    std::fputs("usage: make_test_template database SOCKETDIR NAME | workspace DIR\n", stderr);
     return 2;
 }
