@@ -223,6 +223,7 @@ void SignInPage::buildSheet()
     line->setSpacing(px(4));
     line->addWidget(m_dot);
     m_foot->setElided(true);
+    m_foot->setSelectable();
     line->addWidget(m_foot, 1);
     m_retry->hide();
     line->addWidget(m_retry);
@@ -233,7 +234,9 @@ void SignInPage::buildSheet()
         connect(choice, &Button::clicked, this, [language] { setLanguage(language); });
         line->addWidget(choice);
     }
-    whole->addWidget(foot, 0, Qt::AlignHCenter);
+    auto* row = new QHBoxLayout; // with an alignment instead, wrapped text would be measured at the page's width
+    row->addWidget(foot);
+    whole->addLayout(row);
     whole->addStretch(1);
 }
 
@@ -593,6 +596,8 @@ void SignInPage::onEngine()
 {
     m_foot->setText(footText());
     m_foot->setToolTip(footText());
+    // A startup error may end with a command to copy.
+    m_foot->setWordWrap(m_engine && !m_elsewhere && m_engine->status().phase == EngineStatus::Phase::Failed);
     if (!m_engine || m_elsewhere) {
         m_retry->hide();
         return m_dot->setKind(StateDot::Kind::Runs);

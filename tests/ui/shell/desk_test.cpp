@@ -307,6 +307,21 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!band->isVisible() || band->sentence() != u"The local engine is draining."_s, kWait);
     }
 
+    void theSignInPageShowsAWholeStartupErrorThatCanBeCopied()
+    {
+        open();
+        const QString command = u"run: sudo install-postgres 15 && tekild workspace upgrade"_s;
+        m_engine->become(EngineStatus::Phase::Failed, u"The workspace is old. "_s.repeated(14) + command);
+        const auto labels = m_window->signInPage()->findChildren<QLabel*>();
+        const auto shown = std::ranges::find_if(labels, [&](QLabel* label) { return label->text().contains(command); });
+        QVERIFY(shown != labels.end());
+        const QLabel* label = *shown;
+        QVERIFY(label->wordWrap());
+        QVERIFY(label->textInteractionFlags().testFlag(Qt::TextSelectableByMouse));
+        QTRY_VERIFY(label->height() > 2 * label->fontMetrics().height());
+        QVERIFY(label->height() >= label->heightForWidth(label->width()));
+    }
+
     void aWrongPasswordKeepsTheWindowAndTheLogin()
     {
         open();
