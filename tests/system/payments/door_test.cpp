@@ -310,7 +310,7 @@ void DoorTest::aPreferenceIsReadInAnyForm()
         BankHold next(*m_lab);
         auto reply = std::async(std::launch::async, [&] { return m_lab->post(payment("33.00"), freshKey(), lines); });
         QVERIFY(next.reaches(1));
-        QVERIFY(reply.wait_for(100ms) == std::future_status::timeout);
+        QVERIFY(reply.wait_for(1500ms) == std::future_status::timeout);
         next.release();
         QCOMPARE(reply.get().status, 201);
     }

@@ -94,7 +94,9 @@ void LifetimeTest::sigtermHandsOverWhatTakesTooLong()
     auto sent = sendMany(*m_lab, 3, "12.00");
     QVERIFY(m_lab->becomes("select count(*) from tekil.provider_attempt where state = 'open'", "3"));
     QVERIFY(hold.reaches(3));
+    const auto before = std::chrono::steady_clock::now();
     QVERIFY(m_lab->engine().terminate(10s) == 0);
+    QVERIFY2(std::chrono::steady_clock::now() - before >= 5s, "it did not wait for the open calls");
     for (Sent& each : sent) {
         const Reply reply = each.reply.get();
         QVERIFY2(reply.status == 202 || reply.status == 503 || reply.status == 0, reply.head.c_str());

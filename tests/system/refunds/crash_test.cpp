@@ -196,6 +196,10 @@ void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
             wrong << QString::fromStdString(scenarios[i].name() + ": " + complaint);
             qInfo("%s", qPrintable(wrong.last())); // at once: a run may be cut short
         }
+        if (shop && shop->terminate() != 0) {
+            const std::lock_guard lock(mutex);
+            wrong << QStringLiteral("the engine that took the payments does not shut down cleanly");
+        }
     };
     std::vector<std::thread> workers;
     for (std::size_t i = 0; i < std::min(kWorkers, scenarios.size()); ++i)

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void whatIsNotRefundableIsRefusedWithoutAKeyBurned();
     void aDeclinedRefundGivesAllBack();
     void silenceIsUnknownThenTheProviderIsAsked();
+    void aRefundThatTimesOutIsFoundByInquiry();
     void aPaymentInYenIsGivenBackInYen();
     void badRequestsAreRefused_data();
     void badRequestsAreRefused();
@@ -278,6 +279,22 @@ void RefundsTest::silenceIsUnknownThenTheProviderIsAsked()
     QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + waiting.member("refundId") + "'",
                            "Completed"));
     QCOMPARE(refundsOf(waiting.member("refundId")), std::string("1"));
+}
+
+void RefundsTest::aRefundThatTimesOutIsFoundByInquiry()
+{
+    m_lab->admin({"provider", "add", "--name", "impatient", "--url", m_lab->bankUrl(), "--capability", "inquiry",
+                  "--timeout", "3s", "--inquiry-grace", "1s"},
+                 "providerId");
+    const std::string body = payment("100.00", "TRY", "\"provider\":\"impatient\"");
+    const std::string operation = m_lab->post(body, freshKey()).member("operationId");
+    QVERIFY(m_lab->becomes("select status from tekil.payment where operation_id = '" + operation + "'", "Completed"));
+
+    const BankHold hold(*m_lab, R"({"rules":[{"when":{"kind":"refund"},"do":"capture","hold":"after"}]})");
+    const std::string id = refund("5.00", freshKey(), {"Prefer: respond-async"}, operation).member("refundId");
+    QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + id + "'", "Completed"));
+    QCOMPARE(count("refund_attempt where state = 'no_answer' and refund_id = '" + id + "'"), std::string("1"));
+    QCOMPARE(refundsOf(id), std::string("1"));
 }
 
 void RefundsTest::aPaymentInYenIsGivenBackInYen()
