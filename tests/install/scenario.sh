@@ -95,6 +95,7 @@ debian12_workspace() {
   apt-get install -y --no-install-recommends sudo
   echo 'user ALL=(root) NOPASSWD: /usr/share/tekil-server/install-postgres' >/etc/sudoers.d/user
   /usr/share/tekil-server/install-postgres 15
+  [ ! -e /etc/postgresql/15/main ] # no system server of the old version
 
   as_user tekil-bank --listen 127.0.0.1:18090 &
   as_user TEKIL_PG_BIN=/usr/lib/postgresql/15/bin "${engine[@]}" &
