@@ -1,6 +1,9 @@
 # How everything is compiled: one dialect, the same warnings, and no path of the machine in the objects.
 # CMAKE_COMPILE_WARNING_AS_ERROR, which the developer presets and CI set, makes the warnings errors.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# A version manager's launcher takes longer than the scripts, of which one runs for each target.
+execute_process(COMMAND "${Python3_EXECUTABLE}" -c "import sys; print(sys.executable, end='')"
+  OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
