@@ -108,6 +108,15 @@ if [ "${1:-}" = --one ]; then
 fi
 
 command -v spin >/dev/null || { echo "the model needs spin: packaging/setup --check" >&2; exit 1; }
+# The searches are deterministic, so with TEKIL_MODEL_CACHE a pass holds until the model, this script or spin changes.
+stamp=
+if [ -n "${TEKIL_MODEL_CACHE:-}" ] && [ $# = 0 ]; then
+  stamp=$TEKIL_MODEL_CACHE/$({ spin -V; cat "${model%/*}"/*.pml "${BASH_SOURCE[0]}"; } | sha256sum | cut -d' ' -f1)
+  if [ -e "$stamp" ]; then
+    echo "unchanged since it passed: $stamp"
+    exit
+  fi
+fi
 work=$(mktemp -d)
 if [ -n "${KEEP:-}" ]; then echo "trails: $work"; else trap 'rm -rf "$work"' EXIT; fi
 wanted=$(runs | grep -F -- "${1:-|}") || { echo "there is no run of this name" >&2; exit 1; }
@@ -121,3 +130,4 @@ total=$(wc -l <<<"$wanted")
 good=$(grep -c '^as expected' "$work/report.txt" || true)
 echo "$total runs, $good as expected"
 [ "$good" -eq "$total" ]
+if [ -n "$stamp" ]; then install -D -m 644 "$work/report.txt" "$stamp"; fi
