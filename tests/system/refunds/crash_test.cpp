@@ -170,9 +170,7 @@ std::string RefundCrashTest::goOn(const Site& site, const Scenario& scenario, co
                  + operation + "'"));
     if (!provider.canIdempotent && sent > 1)
         return "it was sent " + std::to_string(sent) + " times to a provider that cannot tell";
-    if (second->terminate() != 0)
-        return "the second engine does not end in order";
-    return site.judge(m_banks->charges(), m_banks->refunds());
+    return second->terminate() == 0 ? "" : "the second engine does not end in order";
 }
 
 void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
@@ -196,10 +194,14 @@ void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
             wrong << QString::fromStdString(scenarios[i].name() + ": " + complaint);
             qInfo("%s", qPrintable(wrong.last())); // at once: a run may be cut short
         }
-        if (shop && shop->terminate() != 0) {
-            const std::lock_guard lock(mutex);
+        const bool shutDown = !shop || shop->terminate() == 0;
+        // One check covers every scenario that used this database.
+        const std::string books = site.judge(m_banks->charges(), m_banks->refunds());
+        const std::lock_guard lock(mutex);
+        if (!shutDown)
             wrong << QStringLiteral("the engine that took the payments does not shut down cleanly");
-        }
+        if (!books.empty())
+            wrong << QString::fromStdString(books);
     };
     std::vector<std::thread> workers;
     for (std::size_t i = 0; i < std::min(kWorkers, scenarios.size()); ++i)
