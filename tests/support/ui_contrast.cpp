@@ -128,9 +128,15 @@ private:
         if (text.trimmed().isEmpty() || at.isEmpty())
             return false;
         QHash<QRgb, int> colors;
-        for (int y = at.top(); y <= at.bottom(); ++y)
-            for (int x = at.left(); x <= at.right(); ++x)
-                ++colors[m_sheet.pixel(x, y)];
+        for (int y = at.top(); y <= at.bottom(); ++y) {
+            const auto* const row = reinterpret_cast<const QRgb*>(m_sheet.constScanLine(y));
+            for (int x = at.left(), end = at.right() + 1; x < end;) {
+                const int start = x;
+                while (x < end && row[x] == row[start])
+                    ++x;
+                colors[row[start]] += x - start;
+            }
+        }
         const auto most = std::max_element(colors.begin(), colors.end());
         PaintedText painted{text, m_painter.pen().color(), QColor::fromRgb(most.key()), at};
         painted.contrast = contrastOf(over(painted.ink, painted.ground, m_painter.opacity()), painted.ground);
