@@ -11,9 +11,6 @@
 
 namespace tekil::test {
 
-// Creates a migrated workspace in a directory that does not exist yet, from a template: making one takes seconds.
-void copyEmptyWorkspace(const std::string& to);
-
 class TestCluster {
 public:
     // Started at the first call. Aborts with one line why where it cannot be.

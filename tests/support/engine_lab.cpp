@@ -2,10 +2,10 @@
 
 #include "core/base/json.h"
 #include "core/base/uuid.h"
-#include "tests/support/cluster.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/paths.h"
 #include "tests/support/sql_pool.h"
+#include "tests/support/templates.h"
 
 #include <signal.h>
 #include <unistd.h>
