@@ -138,6 +138,9 @@ set_tests_properties(system.crash system.refunds system.weather system.bench mod
   PROPERTIES COST 900)
 set_tests_properties(system.providers system.messages system.reconciliation system.people PROPERTIES COST 800)
 set_tests_properties(system.amqp system.cache system.metrics system.restore system.server system.audit db.payments db.db db.ledger PROPERTIES COST 500)
+# These mostly wait, so they should overlap with busy tests and not run last.
+set_tests_properties(unit.http db.refunds db.storage db.messages db.metrics PROPERTIES COST 400)
+set_tests_properties(unit.reconciliation db.people db.audit db.overview PROPERTIES COST 300)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
   tekil_tests(ui db tekil_test_ui)
@@ -159,6 +162,7 @@ if(TEKIL_UI)
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 1000)
   set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)
-  set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell ui.reports ui.setup db.people db.audit PROPERTIES COST 300)
+  set_tests_properties(ui.db ui.first_run ui.engine ui.messages PROPERTIES COST 400)
+  set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell ui.reports ui.setup PROPERTIES COST 300)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()
