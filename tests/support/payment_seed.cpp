@@ -31,9 +31,9 @@ PaymentSeed::PaymentSeed(const TestDatabase& database) : m_database(database)
                    "insert into tekil.merchant (name, api_key_hash, default_account_id, default_provider_id)"
                    " values ('shop', sha256('shop'), 101, 1), ('market', sha256('market'), 101, 1);"
                    "insert into tekil.merchant_account values (1, 101), (2, 101);"
-                   "insert into tekil.engine_instance (instance_id, program, version, host, pid, roles)"
+                   "insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, heartbeat_at)"
                    " values ("
-                   + kInstance + ", 'tekild', '0', 'host', 1, '{}')");
+                   + kInstance + ", 'tekild', '0', 'host', 1, '{}', clock_timestamp() + interval '1 h')");
     for (const auto& [login, role] :
          {std::pair("operations1", "operations"), std::pair("operations2", "operations"),
           std::pair("support1", "support"), std::pair("finance1", "finance"), std::pair("finance2", "finance"),

@@ -25,7 +25,7 @@ public:
     std::string request(const std::string& login, const std::string& kind, const std::string& payment,
                         std::int64_t amountMinor = 0);
     void approve(const std::string& login, const std::string& requestId);
-    // Whether an engine gives signs of life, with all its roles. Until then none does.
+    // Gives the engine its roles and starts or stops it. Before this call it has no roles and stays alive.
     void runEngine(bool runs);
     // Nothing of what was sent can be under way any more.
     void letSendsPass();
