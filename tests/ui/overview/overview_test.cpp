@@ -41,11 +41,6 @@ class OverviewTest : public ConsoleTest {
     TileFace face(Tile which) const { return page()->tile(which)->face(); }
     StandingBand* engineBand() const { return m_window->engineBand(); }
     StandingBand* connectionBand() const { return m_window->connectionBand(); }
-    // Alive for as long as a test takes.
-    void beat()
-    {
-        m_console->sql("update tekil.engine_instance set heartbeat_at = clock_timestamp() + interval '5 minutes'");
-    }
     void checkBooks()
     {
         m_console->sql("set search_path = pg_catalog; update tekil.books_turn set next_at = 'epoch';"
@@ -67,7 +62,6 @@ private Q_SLOTS:
     {
         seedSome();
         checkBooks();
-        beat();
         signIn();
         QCOMPARE(m_window->page(), page()); // it is where a person lands
         QCOMPARE(face(Tile::Unknown).value, u"2"_s);
@@ -104,7 +98,6 @@ private Q_SLOTS:
 
     void nothingYetReadsAsNothingAndNotAsAnError()
     {
-        beat();
         signIn();
         QCOMPARE(face(Tile::Unknown).value, u"0"_s);
         QVERIFY(!face(Tile::Unknown).asks);
@@ -149,7 +142,6 @@ private Q_SLOTS:
         seedSome();
         m_console->sql("update tekil.account set available_minor = available_minor + 7 where account_id = 101");
         checkBooks();
-        beat();
         signIn();
         QCOMPARE(page()->books()->state(), BooksState::Wrong);
         QCOMPARE(page()->books()->headline(), u"Ledger out of balance"_s);
@@ -225,7 +217,7 @@ private Q_SLOTS:
                  qPrintable(engineBand()->sentence()));
         QVERIFY(engineBand()->sentence().contains(u"3 min"_s));
         shootScreens(*m_window, u"overview-no-engine"_s);
-        beat();
+        m_console->seed().runEngine(true);
         QTRY_VERIFY_WITH_TIMEOUT(!engineBand()->isVisible(), kWait);
         m_console->sql("update tekil.engine_instance set draining_at = clock_timestamp(), heartbeat_at = "
                        "clock_timestamp() + interval '1 minute'");
@@ -257,7 +249,6 @@ private Q_SLOTS:
     void aCutWireKeepsTheDataSaysSinceWhenAndHealsByItself()
     {
         seedSome();
-        beat();
         CuttingProxy wire(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
         signIn(u"operations1"_s, u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(wire.port())
                                      .arg(QString::fromStdString(m_console->database().name())));
