@@ -71,7 +71,7 @@ ApprovalsPage::ApprovalsPage(Session* session)
                              [session](const Row& row) { return requestRow(headOf(row), session->serverNowUs()); }),
                          .detail = new RequestDetail(session),
                          .listWidth = 340,
-                         .reading = ListSpec::Reading::EvenWhileHidden,
+                         .reading = ListSpec::Reading::OnWorkChanges,
                          .adjustExport = [this](TableExport& list) { adjustRequestExport(list, slotOf(tab())); }}),
       m_tabs(new CountTabs), m_footnote(new Label({}, Face::Second, QFont::Normal, Ink::Second))
 {

@@ -5,7 +5,6 @@
 #include "ui/db/list_query.h"
 
 #include <QRandomGenerator>
-#include <QSqlDriver>
 #include <QThread>
 
 #include <algorithm>
@@ -60,6 +59,19 @@ void Listener::checkNow()
         feel();
 }
 
+void Listener::setQuiet(bool quiet)
+{
+    m_quiet = quiet;
+    if (!quiet)
+        checkFacts();
+}
+
+void Listener::onNotification(const QString& /*channel*/, QSqlDriver::NotificationSource /*source*/,
+                              const QVariant& payload)
+{
+    Q_EMIT notified(payload.toString());
+}
+
 void Listener::end()
 {
     m_heart.stop();
@@ -92,7 +104,7 @@ void Listener::settle()
     const std::optional<SessionFacts> facts = readFacts();
     if (!facts)
         return;
-    connect(m_connection->driver(), &QSqlDriver::notification, this, &Listener::doorbell, Qt::UniqueConnection);
+    connect(m_connection->driver(), &QSqlDriver::notification, this, &Listener::onNotification, Qt::UniqueConnection);
     m_hears = m_connection->driver()->subscribeToNotification(u"tekil_changed"_s);
     m_role = facts->role;
     m_attempt = 0;
@@ -138,6 +150,8 @@ std::optional<SessionFacts> Listener::readFacts()
 
 void Listener::feel()
 {
+    if (m_quiet && m_connection->isOpen())
+        return;
     if (++m_beats % kFactsBeats == 0)
         return checkFacts();
     const Result<Rows> now = m_connection->run(statement(sql::console::session::heartbeat));

@@ -4,6 +4,7 @@
 #include "ui/db/connection.h"
 
 #include <QObject>
+#include <QSqlDriver>
 #include <QTimer>
 
 #include <atomic>
@@ -45,6 +46,8 @@ public:
     void retryNow();
     void checkNow(); // a reader lost its connection: feel at once
     void checkFacts(); // a reader was refused: the contract or the role may have changed
+    // Stops the heartbeat's queries. A closed socket is still noticed, and TCP keepalives close that of a dead server.
+    void setQuiet(bool quiet);
     void end();
 
 Q_SIGNALS:
@@ -55,12 +58,13 @@ Q_SIGNALS:
     void lost(const QString& why);
     void waiting(int attempt, int delayMs, const QString& why);
     void alive(qint64 serverNowUs);
-    void doorbell();
+    void notified(const QString& topic); // empty for payments and the ledger
 
 private:
     void tryOpen();
     void settle();
     std::optional<SessionFacts> readFacts();
+    void onNotification(const QString& channel, QSqlDriver::NotificationSource source, const QVariant& payload);
     void feel();
     void fail(const QString& why);
     void waitToTry(const QString& why);
@@ -75,6 +79,7 @@ private:
     int m_attempt = 0;
     QString m_role; // as the session knows it
     bool m_hears = false;
+    bool m_quiet = false;
     bool m_wasOpen = false; // once signed in, a refusal is a state of the server and is tried again
     int m_beats = 0;
 };

@@ -5,6 +5,7 @@
 #include "ui/db/problem.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace tekil::ui {
 
@@ -18,6 +19,7 @@ constexpr auto kFeed = 250ms;
 constexpr auto kPatience = 5s; // with questions that are not answered yet
 constexpr int kNetMs = 10'000;
 constexpr int kPollMs = 2'000;
+constexpr int kMinimizedNetMs = 60'000;
 // A heartbeat comes every 2 s and may take 5 s; a request may connect (5 s) and run (5 s).
 constexpr auto kSilence = 8s;
 constexpr auto kStuck = 12s;
@@ -35,10 +37,10 @@ Session::Session(const Profile& profile, const QString& password, QObject* paren
         connect(one, &Worker::answered, this, &Session::onAnswer);
     }
     connectListener();
-    connect(m_acts, &Acts::ended, this, &Session::onDoorbell);
+    connect(m_acts, &Acts::ended, this, [this] { onNotified(u"work"_s); });
     m_feed.setSingleShot(true);
     connect(&m_feed, &QTimer::timeout, this, &Session::ring);
-    connect(&m_net, &QTimer::timeout, this, &Session::ring);
+    connect(&m_net, &QTimer::timeout, this, &Session::onSilence);
     connect(&m_watch, &QTimer::timeout, this, &Session::watch);
     m_watch.start(500);
 }
@@ -88,7 +90,32 @@ void Session::connectListener()
         m_aliveAtUs = wallClockUs();
         m_clockAheadUs = serverNowUs - m_aliveAtUs;
     });
-    connect(m_listener, &Listener::doorbell, this, &Session::onDoorbell);
+    connect(m_listener, &Listener::notified, this, &Session::onNotified);
+}
+
+void Session::onNotified(const QString& topic)
+{
+    m_workChanged = m_workChanged || topic == u"work"_s;
+    m_alarmsChanged = m_alarmsChanged || topic == u"alarms"_s;
+    if (m_minimized)
+        restartNet();
+    onDoorbell();
+}
+
+// Some alarms come with time alone. If no engine runs, nothing announces them to a minimized window.
+void Session::onSilence()
+{
+    m_workChanged = m_workChanged || m_state.kind == ConnectionState::Kind::Polling;
+    m_alarmsChanged = m_alarmsChanged || m_minimized;
+    ring();
+}
+
+void Session::restartNet()
+{
+    if (m_state.kind == ConnectionState::Kind::Polling)
+        m_net.start(kPollMs);
+    else if (m_state.kind == ConnectionState::Kind::Live)
+        m_net.start(m_minimized ? kMinimizedNetMs : kNetMs);
 }
 
 void Session::onDoorbell()
@@ -129,7 +156,8 @@ void Session::onOpened(const SessionFacts& facts, bool hears)
     ConnectionState next;
     next.kind = hears ? ConnectionState::Kind::Live : ConnectionState::Kind::Polling;
     setState(next);
-    m_net.start(hears ? kNetMs : kPollMs);
+    restartNet();
+    m_workChanged = m_alarmsChanged = true;
     ring(); // what happened while nobody listened
 }
 
@@ -247,21 +275,40 @@ void Session::setPaused(bool paused)
         ring();
 }
 
+void Session::setMinimized(bool minimized)
+{
+    if (std::exchange(m_minimized, minimized) == minimized)
+        return;
+    m_heardAt = bootTime();
+    QMetaObject::invokeMethod(
+        m_listener, [listener = m_listener, minimized] { listener->setQuiet(minimized); }, Qt::QueuedConnection);
+    restartNet();
+    if (!minimized)
+        ring();
+}
+
 void Session::ring()
 {
     // Pages drop their question and ask anew at each ring: over a slow wire the last one is answered first.
     if (!m_waiting.isEmpty() && bootTime() - m_rangAt < kPatience)
         return m_feed.start(kFeed);
     m_rangAt = bootTime();
-    if (!m_paused && m_state.reads())
-        Q_EMIT changed();
+    if (!m_state.reads())
+        return;
+    if (std::exchange(m_alarmsChanged, false))
+        Q_EMIT alarmsChanged();
+    if (m_paused || m_minimized)
+        return;
+    Q_EMIT changed();
+    if (std::exchange(m_workChanged, false))
+        Q_EMIT workChanged();
 }
 
 // A server that is silent rather than gone raises no error anywhere: its wires are cut here.
 void Session::watch()
 {
     const auto now = bootTime();
-    if (m_state.reads() && now - m_heardAt > kSilence) {
+    if (m_state.reads() && !m_minimized && now - m_heardAt > kSilence) {
         onLost(tr("no response for 8 s"));
         m_listener->wire().breakOff();
     }

@@ -76,6 +76,9 @@ public:
     void setPaused(bool paused);
     bool isIdle() const { return m_waiting.isEmpty() && m_acts->isIdle(); } // no read or action is under way
     bool isPaused() const { return m_paused; }
+    // While its window is minimized, a session signals only alarmsChanged() and sends no heartbeat.
+    void setMinimized(bool minimized);
+    bool isMinimized() const { return m_minimized; }
 
     // The server's clock, as far as it is known.
     std::int64_t serverNowUs() const;
@@ -86,6 +89,8 @@ public:
 Q_SIGNALS:
     void stateChanged();
     void changed(); // something may have changed: read again. At most every kFeedMs
+    void workChanged(); // approval requests or cases changed; follows changed()
+    void alarmsChanged(); // also while paused or minimized
 
 private:
     friend class Task; // opens its own connections
@@ -104,6 +109,9 @@ private:
     void onLost(const QString& why);
     void onWaiting(int attempt, int delayMs, const QString& why);
     void onAnswer(const Answer& answer);
+    void onNotified(const QString& topic);
+    void onSilence();
+    void restartNet();
     void onDoorbell();
     void ring();
     void watch();
@@ -120,6 +128,8 @@ private:
     QHash<quint64, Waiting> m_waiting;
     quint64 m_nextId = 1;
     bool m_paused = false;
+    bool m_minimized = false;
+    bool m_workChanged = false, m_alarmsChanged = false; // since they were last signalled
     std::int64_t m_clockAheadUs = 0; // the server's clock less ours
     std::int64_t m_aliveAtUs = 0;
     std::int64_t m_readAtUs = 0; // when the last list that has come began to be read

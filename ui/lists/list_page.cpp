@@ -26,7 +26,8 @@ ListPage::ListPage(Session* session, ListSpec spec)
     connectDetail();
     m_update.setSingleShot(true);
     connect(&m_update, &QTimer::timeout, this, &ListPage::updateState);
-    connect(session, &Session::changed, this, &ListPage::refreshIfShown);
+    connect(session, m_spec.reading == ListSpec::Reading::OnWorkChanges ? &Session::workChanged : &Session::changed,
+            this, &ListPage::refreshIfShown);
     connect(session, &Session::stateChanged, this, &ListPage::updateState);
     connect(m_actions, &ActionBar::triggered, this, [this](const QString& action) {
         focusContent(); // the button is about to be disabled, which would pass its focus to the search field
@@ -227,7 +228,7 @@ void ListPage::requery()
 void ListPage::refreshIfShown()
 {
     m_missed = !m_started || !m_session->state().reads()
-               || (!isVisible() && m_spec.reading != ListSpec::Reading::EvenWhileHidden);
+               || (!isVisible() && m_spec.reading != ListSpec::Reading::OnWorkChanges);
     if (m_missed)
         return;
     m_model->setNow(m_session->serverNowUs());

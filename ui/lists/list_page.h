@@ -17,7 +17,8 @@ namespace tekil::ui {
 struct TableExport;
 
 struct ListSpec {
-    enum class Reading : std::uint8_t { FromFirstShow, FromSignIn, EvenWhileHidden };
+    // OnWorkChanges: from sign-in, also while hidden, but only after Session::workChanged.
+    enum class Reading : std::uint8_t { FromFirstShow, FromSignIn, OnWorkChanges };
 
     QString id; // of the page, and of its stored columns and views
     QVector<Column> (*columns)();

@@ -98,9 +98,13 @@ PolledPage::Read MetricsPage::nextRead()
     const TimeRange range = m_zooms.isEmpty() ? charts::latest(m_range->seconds(), session()->serverNowUs())
                                               : m_zooms.last();
     const auto breakdown = static_cast<Breakdown>(m_breakdown->currentIndex());
-    return {charts::historyQueries(range, breakdown), [this, range, breakdown](const QVector<Rows>& rows) {
-                m_history = charts::historyOf(range, breakdown, rows);
-            }};
+    return {m_reader.queries(range, breakdown), [this](const QVector<Rows>& rows) { m_history = m_reader.take(rows); }};
+}
+
+void MetricsPage::refreshNow()
+{
+    m_reader.reset();
+    PolledPage::refreshNow();
 }
 
 void MetricsPage::present()

@@ -1,6 +1,7 @@
 // The Metrics page: charts, alarm history and thresholds.
 #pragma once
 
+#include "ui/charts/history_reader.h"
 #include "ui/charts/range_box.h"
 #include "ui/metrics/alarms_panel.h"
 #include "ui/metrics/charts_panel.h"
@@ -24,6 +25,7 @@ public:
     Icon icon() const override { return Icon::Metrics; }
     QStringList statusParts() const override;
     void focusContent() override;
+    void refreshNow() override;
     // "METRIC [all|merchant|provider [RANGE_SECONDS [ZOOM_FROM ZOOM_UNTIL]]]", with the zoom in Unix seconds.
     void showFiltered(const QString& filter) override;
     bool clearFilter() override; // zooms out one step
@@ -60,6 +62,7 @@ private:
     MessageBand* m_saveFailure;
     Button* m_dismiss;
     QVector<charts::TimeRange> m_zooms;
+    charts::HistoryReader m_reader;
     charts::MetricHistory m_history;
     std::optional<Rows> m_alarmRows, m_thresholdRows;
     QString m_savedFile;

@@ -161,28 +161,30 @@ void OverviewPage::focusContent()
 
 void OverviewPage::refreshNow()
 {
-    if (m_session->state().reads() && m_asked == 0)
-        ask();
+    m_history.reset();
+    ask();
 }
 
 void OverviewPage::wake()
 {
-    if (isVisible() && !m_session->isPaused() && bootTime() - m_askedAt >= kLeast)
-        refreshNow();
+    if (isVisible() && !m_session->isPaused() && !m_session->isMinimized() && bootTime() - m_askedAt >= kLeast)
+        ask();
 }
 
 void OverviewPage::ask()
 {
+    if (!m_session->state().reads() || m_asked != 0)
+        return;
     m_askedAt = bootTime();
     const charts::TimeRange range = charts::latest(m_range->seconds(), m_session->serverNowUs());
-    const QVector<Query> queries = readingQueries() + charts::historyQueries(range, charts::Breakdown::None);
-    m_asked = m_session->ask(Lane::Read, queries, this, [this, range](const Answer& answer) {
+    const QVector<Query> queries = readingQueries() + m_history.queries(range, charts::Breakdown::None);
+    m_asked = m_session->ask(Lane::Read, queries, this, [this](const Answer& answer) {
         if (answer.id == m_asked)
-            take(answer, range);
+            take(answer);
     });
 }
 
-void OverviewPage::take(const Answer& answer, charts::TimeRange range)
+void OverviewPage::take(const Answer& answer)
 {
     m_asked = 0;
     m_failed = answer.failed();
@@ -198,7 +200,7 @@ void OverviewPage::take(const Answer& answer, charts::TimeRange range)
         m_failure->hide();
         const qsizetype own = readingQueries().size();
         m_reading = readingOf(answer.rows.first(own));
-        const auto history = charts::historyOf(range, charts::Breakdown::None, answer.rows.mid(own));
+        const auto history = m_history.take(answer.rows.mid(own));
         for (charts::MetricChart* chart : std::as_const(m_charts))
             chart->setHistory(history);
         m_readAtUs = answer.askedAtUs;

@@ -1,6 +1,7 @@
 // The page Overview: one reading a second while it is seen, and from each figure the list that it counts.
 #pragma once
 
+#include "ui/charts/history_reader.h"
 #include "ui/charts/metric_chart.h"
 #include "ui/charts/range_box.h"
 #include "ui/db/session.h"
@@ -55,7 +56,7 @@ private:
     void addKeys();
     void wake();
     void ask();
-    void take(const Answer& answer, charts::TimeRange range);
+    void take(const Answer& answer);
     void show();
     void retranslate();
     std::int64_t shownAtUs() const;
@@ -70,6 +71,7 @@ private:
     charts::RangeBox* m_range;
     QVector<charts::MetricChart*> m_charts;
     Hatch* m_hatch;
+    charts::HistoryReader m_history;
     QTimer m_poll;
     quint64 m_asked = 0; // the question that is under way
     std::chrono::nanoseconds m_askedAt{0};

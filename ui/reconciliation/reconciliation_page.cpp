@@ -38,7 +38,14 @@ ReconciliationPage::ReconciliationPage(Session* session)
     m_toImport->setShortcut({}); // it is the window's
     header().row->addWidget(m_toImport);
     setTabs({m_cases, m_proposals, m_payouts, m_files, m_profiles, m_import});
-    connect(session, &Session::changed, this, &ReconciliationPage::onLive);
+    connect(session, &Session::changed, this, [this] {
+        if (isVisible())
+            onLive();
+    });
+    connect(session, &Session::workChanged, this, [this] {
+        if (!isVisible())
+            m_cases->readCounts(); // for the badge
+    });
     connect(session, &Session::stateChanged, this, [this] {
         showScope();
         if (m_session->state().reads())

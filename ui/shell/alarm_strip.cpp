@@ -135,7 +135,11 @@ AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
     }
     connect(m_shelve, &Button::clicked, this, &AlarmStrip::shelveFirst);
     connect(m_menu, &QMenu::aboutToShow, this, [this] { allMenu(); });
-    connect(&m_timer, &QTimer::timeout, this, &AlarmStrip::ask);
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        if (!m_session->isMinimized())
+            ask();
+    });
+    connect(session, &Session::alarmsChanged, this, &AlarmStrip::ask);
     connect(session, &Session::changed, this, &AlarmStrip::ask);
     connect(session, &Session::stateChanged, this, &AlarmStrip::showAlarms);
     m_timer.start(kEveryMs);
@@ -152,7 +156,7 @@ void AlarmStrip::ask()
         return;
     }
     m_isAsking = true;
-    m_session->ask(Lane::Inspector, {alarmsQuery()}, this, [this](const Answer& answer) { take(answer); });
+    m_session->ask(Lane::Inspector, kept({alarmsQuery()}), this, [this](const Answer& answer) { take(answer); });
 }
 
 void AlarmStrip::take(const Answer& answer)

@@ -154,6 +154,7 @@ void MainWindow::enter(Session* session)
     }
     m_idle->touch();
     m_session.reset(session);
+    m_session->setMinimized(isMinimized());
     m_band->setEnvironment(m_signIn->place().environment);
     markEnvironment(this, m_signIn->place().environment);
     m_signIn->setEnabled(false);
@@ -614,6 +615,8 @@ void MainWindow::tick()
         return;
     if (const auto limit = IdleWatch::limit(); limit.count() > 0 && m_idle->idleFor() > limit)
         lock();
+    if (isMinimized())
+        return;
     m_top->tick();
     m_alarms->tick();
     for (DeskPage* page : std::as_const(m_pages))
@@ -723,6 +726,8 @@ void MainWindow::keyPressEvent(QKeyEvent* event)
 void MainWindow::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
+    if (event->type() == QEvent::WindowStateChange && m_session)
+        m_session->setMinimized(isMinimized());
     if (event->type() != QEvent::LanguageChange)
         return;
     fillRail();

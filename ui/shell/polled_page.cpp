@@ -37,6 +37,11 @@ PolledPage::PolledPage(Session* session, QWidget* parent)
 
 void PolledPage::refreshNow()
 {
+    poll();
+}
+
+void PolledPage::poll()
+{
     if (!m_session->state().reads())
         return;
     const Read read = nextRead();
@@ -63,7 +68,7 @@ void PolledPage::tick()
     if (!isVisible())
         return;
     if (m_request == 0 && (!m_session->isPaused() || m_readAtUs == 0))
-        refreshNow();
+        poll();
     showState();
 }
 

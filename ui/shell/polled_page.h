@@ -38,6 +38,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
+    void poll();
     void showState();
 
     Session* m_session;

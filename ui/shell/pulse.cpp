@@ -22,11 +22,11 @@ Pulse::Pulse(Session* session, QObject* parent) : QObject(parent), m_session(ses
 
 void Pulse::ask()
 {
-    if (m_isAsking || !m_session->state().reads())
+    if (m_isAsking || m_session->isMinimized() || !m_session->state().reads())
         return;
     m_isAsking = true;
     m_session->ask(Lane::Inspector,
-                   {statement(sql::console::overview::now), statement(sql::console::overview::unknown)}, this,
+                   kept({statement(sql::console::overview::now), statement(sql::console::overview::unknown)}), this,
                    [this](const Answer& answer) { take(answer); });
 }
 

@@ -7,7 +7,8 @@ with counted as (
 select s.status, c.currency,
        sum(case when c.to_status = s.status then c.payments else -c.payments end)::bigint as payments,
        sum(case when c.to_status = s.status then c.amount_minor else -c.amount_minor end) as amount_minor
-  from tekil.payment_status s
-  join counted c on s.status in (c.from_status, c.to_status)
+  from counted c
+ cross join lateral (values (c.from_status), (c.to_status)) s (status)
+ where s.status <> 'New'
  group by s.status, c.currency;
 grant select on tekil.counted_payments to tekil_engine;

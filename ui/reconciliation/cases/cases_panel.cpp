@@ -69,7 +69,7 @@ void CasesPanel::readCounts()
     session()->cancel(m_countsRequest);
     m_countsAt = bootTime();
     m_countsRequest = session()->ask(Lane::Inspector,
-                                     {caseCountsQuery(), statement(sql::console::reconciliation::anyFile)}, this,
+                                     kept({caseCountsQuery(), statement(sql::console::reconciliation::anyFile)}), this,
                                      [this](const Answer& got) {
                                          m_countsTook = bootTime() - m_countsAt;
                                          if (got.failed())

@@ -97,7 +97,7 @@ std::int64_t Reading::payments(PaymentState state) const
 
 QVector<Query> booksQueries()
 {
-    return {statement(sql::console::overview::books), statement(sql::console::overview::problems)};
+    return kept({statement(sql::console::overview::books), statement(sql::console::overview::problems)});
 }
 
 Reading booksOf(const QVector<Rows>& rows, std::int64_t serverNowUs)
@@ -116,7 +116,7 @@ QVector<Query> readingQueries()
     QVector<Query> queries;
     for (const tekil::sql::Statement& one : {sql::counts, sql::now, sql::flow, sql::engines, sql::books, sql::problems})
         queries << statement(one);
-    return queries;
+    return kept(queries);
 }
 
 Reading readingOf(const QVector<Rows>& rows)

@@ -1,12 +1,16 @@
 -- needs: console/version alarms/alarm_conditions
 -- The alarms that are active now. The value is a metric's reading, or the number of affected items.
 -- Metric alarms that no engine has evaluated for a minute are out of date. If engines run, the alarm 'evaluation' replaces them.
+-- PL/pgSQL keeps the plan, which takes longer to make than to run.
 create function console.active_alarms()
     returns table (kind text, subject text, priority int, value numeric, began_us bigint, worsened_us bigint, threshold bigint,
         cause text)
-    language sql stable security definer rows 10
+    language plpgsql stable security definer rows 10
     set search_path = pg_catalog
 as $$
+#variable_conflict use_column
+begin
+    return query
     with evaluation as (
         select t.ran_at, t.ran_at > statement_timestamp() - interval '1 minute' as is_current
           from tekil.metric_task t where t.task = 'thresholds')
@@ -26,7 +30,8 @@ as $$
               from evaluation e
               join tekil.engine_instance i on i.ended_at is null and i.started_at < statement_timestamp() - interval '1 minute'
                                           and i.heartbeat_at > statement_timestamp() - interval '5 seconds'
-             where not e.is_current group by e.ran_at) a
+             where not e.is_current group by e.ran_at) a;
+end
 $$;
 revoke all on function console.active_alarms() from public;
 grant execute on function console.active_alarms() to tekil_support, tekil_auditor, tekil_admin;

@@ -1,11 +1,15 @@
 -- needs: console/engine/engine_instance
 -- One row: the oldest open payments by their index, what is taken up again after an engine's end, which engines live.
+-- PL/pgSQL keeps the plan, which takes longer to make than to run.
 create function console.overview()
     returns table (oldest_processing uuid, processing_us bigint, oldest_unknown uuid, unknown_us bigint,
         recovering bigint, alive bigint, draining bigint, last_beat_us bigint, server_now_us bigint)
-    language sql stable security definer
+    language plpgsql stable security definer
     set search_path = pg_catalog
 as $$
+#variable_conflict use_column
+begin
+    return query
     with live as materialized (
         select i.instance_id, i.state from console.engine_instance i where i.state in ('running', 'draining')),
     taken_up as (
@@ -27,7 +31,8 @@ as $$
                                                order by r.locked_until limit 20000) o
                           order by o.created_at, o.operation_id limit 1) p on true
       left join lateral (select r.operation_id, r.created_at from tekil.idempotency_record r
-                          where r.kind = 'payment' and r.status = 'Unknown' order by r.created_at, r.operation_id limit 1) u on true
+                          where r.kind = 'payment' and r.status = 'Unknown' order by r.created_at, r.operation_id limit 1) u on true;
+end
 $$;
 revoke all on function console.overview() from public;
 grant execute on function console.overview() to tekil_support, tekil_auditor, tekil_admin;

@@ -1,0 +1,175 @@
+// What a console asks of the database while nobody uses it.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
+#include "ui/charts/history_reader.h"
+#include "ui/shell/alarm_notifier.h"
+
+#include <QSignalSpy>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+QVector<Rows> resultOf(Session& session, Lane lane, const QVector<Query>& queries)
+{
+    std::optional<Answer> result;
+    QObject context;
+    session.ask(lane, queries, &context, [&](const Answer& answer) { result = answer; });
+    TEKIL_CHECK(QTest::qWaitFor([&] { return result.has_value(); }, 30'000) && !result->failed());
+    return result->rows;
+}
+
+// How often the statements that are prepared on the inspector's connection have read the cases.
+std::int64_t caseReads(Session& session)
+{
+    const Query count{u"test"_s,
+                      u"select coalesce(sum(generic_plans + custom_plans), 0)::bigint from pg_prepared_statements"
+                      " where statement like '%console.reconciliation' || '_case c%'"_s,
+                      {}};
+    return resultOf(session, Lane::Inspector, {count}).front().front().int64(0);
+}
+
+} // namespace
+
+class IdleTest : public ConsoleTest {
+    Q_OBJECT
+
+    std::string lastQuery(const std::string& login, const std::string& connection = "%")
+    {
+        return m_console->sql("select max(query_start) from pg_stat_activity where usename = '" + login
+                              + "' and application_name like 'tekil console, " + connection + "'");
+    }
+
+    void notifyPayments() { m_console->sql("select pg_notify('tekil_changed', '')"); }
+
+    void addSamples(std::int64_t from, std::int64_t to, int accepted)
+    {
+        m_console->sql("insert into tekil.metric_sample (step_seconds, scope, at, subject_id, seconds, accepted)"
+                       " select 1, 'all', to_timestamp(s), 0, 1, "
+                       + std::to_string(accepted) + " from generate_series(" + std::to_string(from) + ", "
+                       + std::to_string(to) + ") s");
+    }
+
+private Q_SLOTS:
+    void hiddenPagesReadNothingAfterAPayment()
+    {
+        m_console->seedDay();
+        m_window = m_console->signInAt(u"overview"_s, u"finance1"_s);
+        for (const DeskPage* page : m_window->findChildren<DeskPage*>())
+            if (m_window->page(page->id()) == page)
+                m_window->showPage(page->id());
+        m_window->showPage(u"reports"_s);
+        Session& session = *m_window->session();
+        QSignalSpy changed(&session, &Session::changed);
+        notifyPayments();
+        QVERIFY(changed.wait(30'000));
+        settle();
+        const std::string lists = lastQuery("finance1", "lists");
+        const std::int64_t cases = caseReads(session);
+        QVERIFY(!lists.empty() && cases > 0);
+        for (int i = 0; i < 5; ++i) {
+            notifyPayments();
+            QVERIFY(changed.wait(30'000));
+        }
+        settle();
+        QCOMPARE(lastQuery("finance1", "lists"), lists);
+        QCOMPARE(caseReads(session), cases);
+    }
+
+    void badgesOfHiddenPagesFollowRequestsAndCases()
+    {
+        m_window = m_console->signInAt(u"reports"_s, u"finance2"_s);
+        settle();
+        QCOMPARE(m_window->page(u"approvals"_s)->badge(), 0);
+        QCOMPARE(m_window->page(u"reconciliation"_s)->badge(), 0);
+        m_console->seedDay();
+        QTRY_VERIFY(m_window->page(u"approvals"_s)->badge() > 0);
+        m_console->seedSettlementDay();
+        QTRY_VERIFY(m_window->page(u"reconciliation"_s)->badge() > 0);
+    }
+
+    void aMinimizedWindowReadsNothingUntilItIsRestored_data()
+    {
+        QTest::addColumn<QString>("page");
+        QTest::newRow("its own timer") << u"overview"_s;
+        QTest::newRow("the window's timer") << u"metrics"_s;
+    }
+    void aMinimizedWindowReadsNothingUntilItIsRestored()
+    {
+        QFETCH(QString, page);
+        m_console->seedDay();
+        m_window = m_console->signInAt(page, u"operations1"_s);
+        m_window->showMinimized();
+        // Another window's heartbeats measure the time in which this one would have sent its own.
+        m_console->signIn(u"finance1"_s);
+        const auto awaitHeartbeat = [this] {
+            const std::string last = lastQuery("finance1", "listener");
+            QTRY_VERIFY(lastQuery("finance1", "listener") != last);
+        };
+        settle();
+        awaitHeartbeat();
+        const std::string before = lastQuery("operations1");
+        notifyPayments();
+        m_console->sql("update tekil.action_request set version = version");
+        awaitHeartbeat();
+        QCOMPARE(lastQuery("operations1"), before);
+
+        const std::string lists = lastQuery("operations1", "lists");
+        QSignalSpy work(m_window->session(), &Session::workChanged);
+        m_window->showNormal();
+        QTRY_COMPARE(work.count(), 1);
+        QTRY_VERIFY(lastQuery("operations1", "lists") != lists);
+        QVERIFY(m_window->session()->state().reads());
+    }
+
+    void anAlarmReachesAMinimizedWindowAlsoAfterALostConnection()
+    {
+        m_window = m_console->signInAt(u"overview"_s, u"operations1"_s);
+        m_window->showMinimized();
+        settle();
+        QSignalSpy states(m_window->session(), &Session::stateChanged);
+        m_console->sql("select count(pg_terminate_backend(pid)) from pg_stat_activity where usename = 'operations1'");
+        QTRY_VERIFY(!states.isEmpty() && m_window->session()->state().reads());
+        settle();
+
+        const QSignalSpy raised(&AlarmNotifier::instance(), &AlarmNotifier::raised);
+        m_console->sql("insert into tekil.books_problem values ('account', 'account 1', 'differs', now(), now())");
+        m_console->sql("select count(*) from tekil.evaluate_conditions(clock_timestamp())");
+        QTRY_COMPARE(raised.count(), 1);
+    }
+
+    void aChartReadsOnlyItsNewestSamplesBetweenRollups()
+    {
+        m_window = m_console->signInAt(u"reports"_s, u"operations1"_s);
+        Session& session = *m_window->session();
+        const std::int64_t until = session.serverNowUs() / 10'000'000 * 10 - 8;
+        addSamples(until - 400, until - 2, 1);
+        charts::HistoryReader reader;
+        qsizetype rowsRead = 0;
+        const auto read = [&](std::int64_t end) {
+            const QVector<Rows> rows = resultOf(session, Lane::Read,
+                                                reader.queries({end - 300, end}, charts::Breakdown::None));
+            rowsRead = rows.value(1).size();
+            return reader.take(rows).total;
+        };
+        QCOMPARE(read(until).size(), 299);
+
+        addSamples(until - 1, until + 9, 7); // the first of these is late
+        const QVector<charts::Sample> samples = read(until + 1);
+        QVERIFY(rowsRead < 20);
+        QCOMPARE(samples.size(), 300);
+        for (qsizetype i = 0; i < samples.size(); ++i) {
+            QCOMPARE(samples.at(i).at, until - 299 + i);
+            QCOMPARE(samples.at(i)[charts::Value::Tps], std::optional<std::int64_t>(i < 298 ? 1'000 : 7'000));
+        }
+        read(until + 10);
+        QCOMPARE(rowsRead, 300);
+    }
+};
+
+TEKIL_TEST(IdleTest)
+
+#include "idle_test.moc"
