@@ -1,5 +1,5 @@
 # Embeds sql/ as named constants: sql/queries/payments/claim.sql becomes tekil::sql::payments::claim.
-# tekil_embed_sql(<target> <queries|console|bench|schema>): "schema" embeds migrations and routines as an ordered list.
+# tekil_embed_sql(<target> <queries|console|bench|demo|schema>): "schema" embeds migrations and routines as an ordered list.
 # The header names the statements, a source holds their text: a text that changes compiles one file.
 function(tekil_embed_sql target kind)
   file(GLOB_RECURSE files CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/sql/*.sql")

@@ -111,7 +111,7 @@ tekil_tests(db reconciliation tekil_reconciliation tekil_people tekil_recovery t
 tekil_tests(db messages tekil_messages tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db metrics tekil_payments tekil_ledger tekil_test_lab)
-tekil_tests(system metrics tekil_test_lab tekil_sandbox)
+tekil_tests(system metrics tekil_test_lab tekil_sandbox tekil_workspace)
 tekil_tests(system payments tekil_test_lab OpenSSL::SSL)
 tekil_tests(system messages tekil_test_lab tekil_db)
 tekil_tests(system providers tekil_test_lab tekil_providers)

@@ -171,17 +171,20 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     if (!secretsKey)
         return fail(secretsKey.error());
     starting.secretsKey = *secretsKey;
+    std::unique_ptr<sandbox::Demo> demo;
+    if (options.demo) {
+        auto opened = sandbox::Demo::open(
+            {.ownerDsn = target->dsn("tekil_owner"), .directory = target->workspace()->directory()});
+        if (!opened)
+            return fail(opened.error());
+        demo = *std::move(opened);
+    }
     auto engine = engine::Engine::start(std::move(starting));
     if (!engine)
         return engine.error().code == ErrorCode::InvalidArgument ? usage(engine.error().detail) : fail(engine.error());
-    std::unique_ptr<sandbox::Demo> demo;
-    if (options.demo) {
-        auto started = sandbox::Demo::start({.ownerDsn = target->dsn("tekil_owner"),
-                                             .engineUrl = (*engine)->httpUrl(),
-                                             .directory = target->workspace()->directory()});
-        if (!started)
+    if (demo) {
+        if (const auto started = demo->startTraffic((*engine)->httpUrl()); !started)
             return fail(started.error());
-        demo = *std::move(started);
         spdlog::info("demo: the simulated bank listens on {}; logins are in {}/demo-logins", demo->bankUrl(),
                      target->workspace()->directory().string());
     }

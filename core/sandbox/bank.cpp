@@ -301,6 +301,15 @@ BankCounts Bank::counts() const
     return m_impl->books.counts;
 }
 
+std::string Bank::takePast(const BankOperation& operation, const BankRule& rule, std::int64_t atUs)
+{
+    const std::lock_guard lock(m_impl->mutex);
+    const BankEntry& entry = m_impl->books.take(operation, rule, atUs);
+    if (m_impl->journal)
+        m_impl->journal->write(entry);
+    return entryJson(entry);
+}
+
 Result<std::string> Bank::settlementFile(std::int64_t fromUs, std::int64_t untilUs) const
 {
     const std::lock_guard lock(m_impl->mutex);

@@ -14,6 +14,9 @@
 
 namespace tekil::sandbox {
 
+struct BankOperation;
+struct BankRule;
+
 struct BankOptions {
     std::string listen = "127.0.0.1:0";
     std::string script = "{}"; // JSON; see POST /script
@@ -58,6 +61,8 @@ public:
     std::size_t release(); // as POST /release; the number of holds that ended
     std::vector<BankBooking> ledger() const; // every capture, duplicates included
     BankCounts counts() const;
+    // Takes an operation as if it had arrived at `atUs`, and returns the response's body.
+    std::string takePast(const BankOperation& operation, const BankRule& rule, std::int64_t atUs);
     Result<std::string> settlementFile(std::int64_t fromUs, std::int64_t untilUs) const; // for a past period
     bool drain(std::chrono::milliseconds within);
 

@@ -145,7 +145,7 @@ BankEntry& BankBooks::add(BankEntry entry)
     return kept;
 }
 
-BankEntry& BankBooks::take(const BankOperation& operation, const BankRule& rule)
+BankEntry& BankBooks::take(const BankOperation& operation, const BankRule& rule, std::int64_t atUs)
 {
     const std::chrono::nanoseconds now = bootTime();
     BankEntry entry{.operation = operation,
@@ -171,7 +171,7 @@ BankEntry& BankBooks::take(const BankOperation& operation, const BankRule& rule)
     if (rule.act == BankAct::Pending || rule.act == BankAct::LateCapture)
         ++counts.pending;
     else
-        book(taken);
+        book(taken, atUs);
     return taken;
 }
 

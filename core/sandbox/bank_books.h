@@ -2,6 +2,7 @@
 // bank asks it under its own lock.
 #pragma once
 
+#include "core/base/clock.h"
 #include "core/base/result.h"
 #include "core/sandbox/bank.h"
 #include "core/sandbox/bank_request.h"
@@ -50,7 +51,7 @@ public:
 
     // Takes the operation up by the rule: booked at once, declined, or pending. A refund of what was not captured, or
     // of more than is left of it, is declined whatever the rule says. References to entries stay valid.
-    BankEntry& take(const BankOperation& operation, const BankRule& rule);
+    BankEntry& take(const BankOperation& operation, const BankRule& rule, std::int64_t atUs = wallClockUs());
     // Books a pending entry: the end of a late capture.
     void book(BankEntry& entry);
     // Enters what was taken up before the bank's last end, in the order in which it happened: first as it was taken up,

@@ -2,6 +2,7 @@
 
 #include "core/base/clock.h"
 #include "core/jobs/periodic_task.h"
+#include "core/sandbox/demo_history.h"
 #include "core/sandbox/settlement_feed.h"
 #include "core/sandbox/traffic.h"
 #include "core/sandbox/webhook_receiver.h"
@@ -37,9 +38,10 @@ constexpr const char* kOldBankScript = R"({
   ]
 })";
 
-// Charges are booked but every response is lost, so only a settlement file can resolve them.
+// The bank closes every connection without booking. Only operators, or the files that lack these payments, resolve
+// them.
 constexpr const char* kOutageScript = R"({
-  "idempotent": false, "inquiry": false, "rules": [ { "do": "drop", "how": "rst", "ms": 400 } ]
+  "idempotent": false, "inquiry": false, "rules": [ { "do": "close", "how": "rst", "ms": 400 } ]
 })";
 
 // Books one charge twice. The settlement file reveals it, and the engine opens a case.
@@ -60,22 +62,30 @@ std::string withFirstRule(std::string script, std::string_view rule)
 } // namespace
 
 struct Demo::Impl {
-    explicit Impl(std::chrono::milliseconds settlementPeriod)
-        : scenarios({.name = "demo scenarios"}, [this] { return playScenarios(); }),
+    explicit Impl(DemoOptions given)
+        : options(std::move(given)), scenarios({.name = "demo scenarios"}, [this] { return playScenarios(); }),
           reversal({.name = "demo reversal", .period = 3s}, [this] { return requestReversal(); }),
-          settlement({.name = "demo settlement", .period = settlementPeriod}, [this] { return deliverFiles(); })
+          settlement({.name = "demo settlement", .period = options.settlementPeriod},
+                     [this] { return deliverFiles(); }),
+          salaries({.name = "demo salaries", .period = 15s}, [this] { return refillAccounts(); })
     {
     }
 
-    Result<void> prepareWork(db::Connection& owner, const DemoOptions& options, const DemoWorld& world);
+    Result<void> seed();
+    Result<void> startBank(std::unique_ptr<Bank>& slot, const char* script, const char* books);
+    Result<void> prepareWork();
     Result<void> playScenarios();
     Result<void> requestReversal();
     Result<void> deliverFiles();
+    Result<void> refillAccounts();
     std::atomic<std::chrono::nanoseconds>& endOf(DemoScenario scenario)
     {
         return ends.at(static_cast<std::size_t>(scenario));
     }
 
+    const DemoOptions options;
+    std::optional<db::Connection> owner; // belongs to `salaries` once the traffic runs
+    DemoWorld world;
     http::Loop loop{{.name = "demo", .threads = 1}};
     std::unique_ptr<Bank> bank;
     std::unique_ptr<Bank> oldBank;
@@ -85,23 +95,46 @@ struct Demo::Impl {
     std::optional<std::string> requesterDsn; // until a reversal waits for approval
     std::array<std::atomic<std::chrono::nanoseconds>, 4> ends{};
     bool inOutage = false;
-    jobs::PeriodicTask scenarios, reversal, settlement;
+    jobs::PeriodicTask scenarios, reversal, settlement, salaries;
 };
 
-// A restart adds no second case or reversal while the first is still open.
-Result<void> Demo::Impl::prepareWork(db::Connection& owner, const DemoOptions& options, const DemoWorld& world)
+Result<void> Demo::Impl::seed()
 {
-    for (const auto& [provider, source] : {std::pair(kModernBank, bank.get()), std::pair(kOldBank, oldBank.get())}) {
-        auto feed = SettlementFeed::open(owner, *source, provider, options.directory / "demo-settlement");
+    const std::int64_t beganUs = wallClockUs();
+    auto seeded = seedDemo(*owner, options.directory, {{kModernBank, bank.get()}, {kOldBank, oldBank.get()}});
+    if (!seeded)
+        return seeded.error();
+    world = *std::move(seeded);
+    auto receiver = startWebhookReceiver(loop, *owner, "bilet");
+    if (!receiver)
+        return receiver.error();
+    webhooks = *std::move(receiver);
+    return options.withHistory ? seedHistory(options.ownerDsn, options.directory, world, beganUs) : Result<void>();
+}
+
+Result<void> Demo::Impl::startBank(std::unique_ptr<Bank>& slot, const char* script, const char* books)
+{
+    auto started = Bank::start(loop, {.listen = "127.0.0.1:0", .script = script, .books = options.directory / books});
+    if (!started)
+        return started.error();
+    slot = *std::move(started);
+    return {};
+}
+
+// A restart adds no second case or reversal while the first is still open.
+Result<void> Demo::Impl::prepareWork()
+{
+    for (const auto& [provider, source] : world.banks) {
+        auto feed = SettlementFeed::open(*owner, *source, provider, settlementFolder(options.directory));
         if (!feed)
             return feed.error();
         feeds.push_back(*std::move(feed));
     }
-    const auto open = owner.run(sql::demo::openWork, {}, db::Mode::Reads);
+    const auto open = owner->run(sql::demo::openWork, {}, db::Mode::Reads);
     if (!open)
         return open.error();
     if (!open->boolean(0, 1))
-        requesterDsn = options.ownerDsn + " " + world.operationsLogin; // later keywords override earlier ones
+        requesterDsn = options.ownerDsn + " " + world.logins["operations1"]; // later keywords override earlier ones
     if (!open->boolean(0, 0))
         if (auto scripted = bank->setScript(withFirstRule(kBankScript, kDoubleBookingRule)); !scripted)
             return scripted;
@@ -157,6 +190,14 @@ Result<void> Demo::Impl::deliverFiles()
     return {};
 }
 
+Result<void> Demo::Impl::refillAccounts()
+{
+    if (!owner->healthy())
+        if (auto connected = owner->reconnect(); !connected)
+            return connected;
+    return paySalaries(*owner, world.customers);
+}
+
 Demo::Demo(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 
 Demo::~Demo()
@@ -164,39 +205,36 @@ Demo::~Demo()
     stop();
 }
 
-Result<std::unique_ptr<Demo>> Demo::start(DemoOptions options)
+Result<std::unique_ptr<Demo>> Demo::open(DemoOptions options)
 {
-    auto impl = std::make_unique<Impl>(options.settlementPeriod);
-    auto bank = Bank::start(
-        impl->loop, {.listen = "127.0.0.1:0", .script = kBankScript, .books = options.directory / "demo-bank-books"});
-    if (!bank)
-        return bank.error();
-    impl->bank = *std::move(bank);
-    auto oldBank = Bank::start(
-        impl->loop,
-        {.listen = "127.0.0.1:0", .script = kOldBankScript, .books = options.directory / "demo-old-bank-books"});
-    if (!oldBank)
-        return oldBank.error();
-    impl->oldBank = *std::move(oldBank);
-    auto owner = db::Connection::open(options.ownerDsn, {.applicationName = "tekil demo"});
+    std::unique_ptr<Demo> demo(new Demo(std::make_unique<Impl>(std::move(options))));
+    Impl& impl = *demo->m_impl;
+    auto owner = db::Connection::open(impl.options.ownerDsn, {.applicationName = "tekil demo"});
     if (!owner)
         return owner.error();
-    auto world = seedDemo(*owner, options.directory, {.modern = impl->bank->url(), .old = impl->oldBank->url()});
-    if (!world)
-        return world.error();
-    if (const auto prepared = impl->prepareWork(*owner, options, *world); !prepared)
+    impl.owner.emplace(*std::move(owner));
+    if (const auto started = impl.startBank(impl.bank, kBankScript, "demo-bank-books"); !started)
+        return started.error();
+    if (const auto started = impl.startBank(impl.oldBank, kOldBankScript, "demo-old-bank-books"); !started)
+        return started.error();
+    if (const auto seeded = impl.seed(); !seeded)
+        return seeded.error();
+    if (const auto prepared = impl.prepareWork(); !prepared)
         return prepared.error();
-    auto webhooks = startWebhookReceiver(impl->loop, *owner, "bilet");
-    if (!webhooks)
-        return webhooks.error();
-    impl->webhooks = *std::move(webhooks);
-    auto traffic = Traffic::start(impl->loop, options.engineUrl, *std::move(world), options.gap);
+    return demo;
+}
+
+Result<void> Demo::startTraffic(const std::string& engineUrl)
+{
+    if (m_impl->traffic)
+        return {};
+    auto traffic = Traffic::start(m_impl->loop, engineUrl, m_impl->world, m_impl->options.gap);
     if (!traffic)
         return traffic.error();
-    impl->traffic = *std::move(traffic);
-    for (jobs::PeriodicTask* task : {&impl->scenarios, &impl->reversal, &impl->settlement})
+    m_impl->traffic = *std::move(traffic);
+    for (jobs::PeriodicTask* task : {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries})
         task->start();
-    return std::unique_ptr<Demo>(new Demo(std::move(impl)));
+    return {};
 }
 
 std::string Demo::bankUrl() const
@@ -211,19 +249,22 @@ void Demo::play(DemoScenario scenario)
 
 void Demo::stopTraffic()
 {
-    for (jobs::PeriodicTask* task : {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement})
+    for (jobs::PeriodicTask* task : {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries})
         task->stop();
-    m_impl->traffic->stop();
+    if (m_impl->traffic)
+        m_impl->traffic->stop();
 }
 
 void Demo::stop()
 {
-    if (!m_impl->traffic)
+    if (!m_impl->bank)
         return;
     stopTraffic();
-    m_impl->bank->drain(1s);
-    m_impl->oldBank->drain(1s);
-    m_impl->webhooks->drain(1s);
+    for (Bank* bank : {m_impl->bank.get(), m_impl->oldBank.get()})
+        if (bank)
+            bank->drain(1s);
+    if (m_impl->webhooks)
+        m_impl->webhooks->drain(1s);
     m_impl->loop.stop();
     m_impl->traffic.reset();
     m_impl->webhooks.reset();

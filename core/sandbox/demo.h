@@ -14,18 +14,21 @@ namespace tekil::sandbox {
 
 struct DemoOptions {
     std::string ownerDsn;            // tekil_owner: seeds what is missing
-    std::string engineUrl;           // the merchant API that the traffic goes to
     std::filesystem::path
         directory; // the workspace: DIR/demo-logins, DIR/demo-merchants and the banks' books (each 0600) are kept here
     std::chrono::milliseconds gap{180}; // between two payments, on average
     std::chrono::milliseconds settlementPeriod{40'000}; // between a bank's settlement files
+    bool withHistory = true; // a month of it, if the workspace has no payments yet
 };
 
 class Demo {
 public:
-    // Seeds merchants, accounts, the bank and the people that are missing, starts the bank and the traffic.
-    static Result<std::unique_ptr<Demo>> start(DemoOptions options);
+    // Seeds what is missing and starts the banks. Call it before the engine starts, which must not see a partial
+    // history.
+    static Result<std::unique_ptr<Demo>> open(DemoOptions options);
     ~Demo(); // stop()
+
+    Result<void> startTraffic(const std::string& engineUrl); // to the merchant API; a second call does nothing
 
     std::string bankUrl() const;
     // Plays an incident for kDemoScenarioDuration, through real requests and bank faults. From any thread.

@@ -2,7 +2,6 @@
 
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
-#include "core/ledger/accounts.h"
 #include "core/payments/merchant_store.h"
 #include "core/people/operators.h"
 #include "core/providers/provider_store.h"
@@ -34,17 +33,6 @@ constexpr std::array<std::pair<const char*, const char*>, 6> kPeople{{{"support1
                                                                       {"auditor1", "auditor"},
                                                                       {"admin1", "admin"}}};
 constexpr std::array<const char*, 4> kMerchants{"shop", "market", "bilet", "kargo"};
-
-struct PayerSeed {
-    const char* owner;
-    const char* currency;
-    std::int64_t minor;
-};
-// The last one is poor, so that some of its payments are declined here.
-constexpr std::array kPayers{
-    PayerSeed{"demo payer C-20418", "TRY", 90'000'000'000}, PayerSeed{"demo payer C-20977", "TRY", 90'000'000'000},
-    PayerSeed{"demo payer C-40112", "EUR", 9'000'000'000},  PayerSeed{"demo payer C-51530", "JPY", 9'000'000'000},
-    PayerSeed{"demo payer C-61877", "KWD", 9'000'000'000},  PayerSeed{"demo payer C-31004", "TRY", 400'000}};
 
 Result<std::vector<Secret>> readSecrets(const std::filesystem::path& file)
 {
@@ -107,48 +95,23 @@ Result<void> seedBank(db::Connection& owner, const char* name, const std::string
     return added ? Result<void>() : added.error();
 }
 
-Result<std::vector<DemoPayer>> seedPayers(db::Connection& owner)
-{
-    auto rows = owner.run(sql::setup::demoAccounts, {}, db::Mode::Reads);
-    if (!rows)
-        return rows.error();
-    for (std::size_t i = static_cast<std::size_t>(rows->count()); i < kPayers.size(); ++i) {
-        const PayerSeed& seed = kPayers[i];
-        const auto currency = Currency::fromCode(seed.currency);
-        TEKIL_CHECK(currency.ok());
-        const auto id = ledger::openAccount(owner, *currency, std::string(seed.owner), ledger::AccountKind::Customer);
-        if (!id)
-            return id.error();
-        if (const auto funded = ledger::fundAccount(owner, Uuid::next(), *id, seed.minor, "demo"); !funded)
-            return funded.error();
-    }
-    rows = owner.run(sql::setup::demoAccounts, {}, db::Mode::Reads);
-    if (!rows)
-        return rows.error();
-    std::vector<DemoPayer> payers;
-    for (int row = 0; row < rows->count(); ++row)
-        payers.push_back({rows->int64(row, 0), *Currency::fromCode(rows->text(row, 1))});
-    return payers;
-}
-
 Result<void> seedMerchants(db::Connection& owner, const std::vector<Secret>& merchants,
-                           const std::vector<DemoPayer>& payers)
+                           const std::vector<DemoCustomer>& customers)
 {
+    std::vector<std::string> names;
     for (const Secret& merchant : merchants) {
         const auto added = payments::addMerchant(
             owner, {.name = merchant.name,
-                    .defaultAccountId = payers.front().accountId,
+                    .defaultAccountId = customers.front().accountId,
                     .provider = merchant.name == kOldBanksMerchant ? kOldBank : kModernBank,
                     .limit = std::nullopt,
                     .ratePerSecond = std::nullopt,
                     .apiKey = merchant.secret});
         if (!added && added.error().code != ErrorCode::AlreadyExists)
             return added.error();
-        for (const DemoPayer& payer : payers)
-            if (const auto granted = payments::grantAccount(owner, merchant.name, payer.accountId); !granted)
-                return granted.error();
+        names.push_back(merchant.name);
     }
-    return {};
+    return grantCustomers(owner, names, customers);
 }
 
 } // namespace
@@ -176,22 +139,26 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
         if (!added && added.error().code != ErrorCode::AlreadyExists)
             return added.error();
     }
-    if (const auto bank = seedBank(owner, kModernBank, banks.modern, true); !bank)
+    if (const auto bank = seedBank(owner, kModernBank, banks.at(kModernBank)->url(), true); !bank)
         return bank.error();
-    if (const auto bank = seedBank(owner, kOldBank, banks.old, false); !bank)
+    if (const auto bank = seedBank(owner, kOldBank, banks.at(kOldBank)->url(), false); !bank)
         return bank.error();
-    auto payers = seedPayers(owner);
-    if (!payers)
-        return payers.error();
-    if (const auto seeded = seedMerchants(owner, *merchants, *payers); !seeded)
+    auto customers = seedCustomers(owner);
+    if (!customers)
+        return customers.error();
+    if (const auto seeded = seedMerchants(owner, *merchants, *customers); !seeded)
         return seeded.error();
-    DemoWorld world{.merchants = {}, .payers = *std::move(payers)};
+    DemoWorld world{.banks = banks, .merchants = {}, .customers = *std::move(customers)};
     for (const Secret& merchant : *merchants)
         world.merchants.push_back({merchant.name, merchant.secret});
     for (const Secret& login : *logins)
-        if (login.role == "operations")
-            world.operationsLogin = "user=" + login.name + " password=" + login.secret;
+        world.logins[login.name] = "user=" + login.name + " password=" + login.secret;
     return world;
+}
+
+std::filesystem::path settlementFolder(const std::filesystem::path& directory)
+{
+    return directory / "demo-settlement";
 }
 
 } // namespace tekil::sandbox

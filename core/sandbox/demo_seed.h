@@ -1,17 +1,20 @@
-// What the demonstration stands on: its banks' rows, payers, merchants and people; each is made once and kept.
+// What the demonstration stands on: its banks' rows, customers, merchants and people; each is made once and kept.
 #pragma once
 
-#include "core/base/currency.h"
 #include "core/base/result.h"
 #include "core/db/connection.h"
+#include "core/sandbox/bank.h"
+#include "core/sandbox/demo_customers.h"
 
-#include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
 namespace tekil::sandbox {
 
+// The modern bank answers inquiries and honours idempotency keys. The old one does neither, so its unanswered payments
+// stay Unknown until operators or a settlement file resolve them.
 inline constexpr const char* kModernBank = "bank";
 inline constexpr const char* kOldBank = "oldbank";
 inline constexpr std::string_view kOldBanksMerchant = "kargo";
@@ -21,26 +24,19 @@ struct DemoMerchant {
     std::string apiKey;
 };
 
-struct DemoPayer {
-    std::int64_t accountId = 0;
-    Currency currency;
-};
-
-// Where the two simulated banks listen: one that can be asked and repeats nothing, and an old one that can do neither,
-// so that what it leaves unanswered stays Unknown until people or a settlement file end it.
-struct DemoBanks {
-    std::string modern;
-    std::string old;
-};
+using DemoBanks = std::map<std::string, Bank*>; // by provider
 
 struct DemoWorld {
+    DemoBanks banks;
     std::vector<DemoMerchant> merchants;
-    std::vector<DemoPayer> payers;
-    std::string operationsLogin = {}; // user and password, as conninfo keywords
+    std::vector<DemoCustomer> customers;
+    std::map<std::string, std::string> logins = {}; // each operator's user and password, as conninfo keywords
 };
 
 // Makes what is missing. DIR/demo-logins and DIR/demo-merchants (both 0600, a line "name<TAB>role or
 // nothing<TAB>secret" each) are written before the rows, so that a start that was cut off goes on where it stopped.
 Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& directory, const DemoBanks& banks);
+
+std::filesystem::path settlementFolder(const std::filesystem::path& directory);
 
 } // namespace tekil::sandbox

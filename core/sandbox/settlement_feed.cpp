@@ -51,6 +51,23 @@ Result<SettlementFeed> SettlementFeed::open(db::Connection& owner, const Bank& b
     return SettlementFeed(bank, folder);
 }
 
+Result<void> SettlementFeed::skipTo(const std::filesystem::path& directory, const std::string& provider,
+                                    std::int64_t fromUs)
+{
+    std::error_code ignored; // writing reports it
+    std::filesystem::create_directories(directory, ignored);
+    return writeAtomically(directory / (provider + ".draft"), directory / (provider + ".cursor"),
+                           std::to_string(fromUs));
+}
+
+std::string SettlementFeed::fileName(const std::string& provider, std::int64_t untilUs)
+{
+    std::string stamp = rfc3339(untilUs);
+    stamp.resize(stamp.find('.'));
+    std::erase(stamp, ':');
+    return provider + "-" + stamp + ".csv";
+}
+
 Result<void> SettlementFeed::deliver(std::int64_t untilUs)
 {
     if (untilUs <= m_fromUs)
@@ -58,11 +75,8 @@ Result<void> SettlementFeed::deliver(std::int64_t untilUs)
     const auto csv = m_bank->settlementFile(m_fromUs, untilUs);
     if (!csv)
         return csv.error();
-    std::string stamp = rfc3339(untilUs);
-    stamp.resize(stamp.find('.'));
-    std::erase(stamp, ':');
     const std::filesystem::path draft = m_folder.string() + ".draft";
-    if (auto written = writeAtomically(draft, m_folder / (m_folder.filename().string() + "-" + stamp + ".csv"), *csv);
+    if (auto written = writeAtomically(draft, m_folder / fileName(m_folder.filename().string(), untilUs), *csv);
         !written)
         return written;
     m_fromUs = untilUs;

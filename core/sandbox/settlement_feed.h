@@ -12,6 +12,11 @@ public:
     static Result<SettlementFeed> open(db::Connection& owner, const Bank& bank, const std::string& provider,
                                        const std::filesystem::path& directory);
 
+    // Lets the provider's next file begin at `fromUs`.
+    static Result<void> skipTo(const std::filesystem::path& directory, const std::string& provider,
+                               std::int64_t fromUs);
+    static std::string fileName(const std::string& provider, std::int64_t untilUs);
+
     // Writes the file for the bookings from the end of the last period up to `untilUs`.
     Result<void> deliver(std::int64_t untilUs);
 

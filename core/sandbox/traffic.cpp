@@ -90,14 +90,8 @@ void Traffic::surge(std::string_view merchant, int payments, int repeatsEach)
 
 Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
 {
-    // Most payments are in the first payers' currency.
-    const std::int64_t choice = below(10);
-    const std::int64_t payers = std::ssize(m_world.payers);
-    const auto payer = static_cast<std::size_t>(choice < 7 ? below(std::min<std::int64_t>(2, payers)) : below(payers));
-    const DemoPayer& from = m_world.payers[payer];
-    std::int64_t minor = (1 + below(400)) * (1 + below(60)) * 10;
-    if (from.currency.exponent() == 3)
-        minor = minor / 10 * 10 + 5;
+    const DemoCustomer& from = m_world.customers[static_cast<std::size_t>(below(std::ssize(m_world.customers)))];
+    const std::int64_t minor = from.typicalMinor / 10 * (5 + below(100)) * (10 + below(100)) / 3'200 * 10;
     const std::string number = std::to_string(m_nextInvoice++);
     const std::string invoice = below(3) == 0 ? "FTR-2026-" + number : number;
     Payment payment;
@@ -109,7 +103,7 @@ Traffic::Payment Traffic::makePayment(const DemoMerchant& merchant)
     else
         body.member("invoiceId", invoice);
     body.raw("amount", decimalFromMinor(minor, from.currency.exponent())).member("currency", from.currency.code());
-    body.number("accountId", from.accountId).member("customerId", "C-" + std::to_string(20'000 + below(900)));
+    body.number("accountId", from.accountId).member("customerId", from.id);
     payment.body = body.take();
     return payment;
 }

@@ -7,8 +7,8 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"\n]+)"|<([^>\n]+)>)', 
 QT_MODULES = re.compile(r"Qt(Charts|Concurrent|Core|DBus|Gui|Network|OpenGL|PrintSupport|Sql|Svg|Test|Widgets|Xml)(/Qt\w+)?")
 MAX_BEAST_FILES = 6
 # Generated headers, and who may see them; None is everybody.
-GENERATED = {"sql_queries.h": "core", "sql_schema.h": "core", "sql_bench.h": "core", "sql_console.h": "ui", "openapi_json.h": "core",
-             "settlement_profiles.h": "core", "schema27_profiles.h": "core", "tekil_version.h": None}
+GENERATED = {"sql_queries.h": "core", "sql_schema.h": "core", "sql_bench.h": "core", "sql_demo.h": "core", "sql_console.h": "ui",
+             "openapi_json.h": "core", "settlement_profiles.h": "core", "schema27_profiles.h": "core", "tekil_version.h": None}
 # core/ is free of Qt, except where it may serve behind a reader.
 QT_IN_CORE = ("core/reconciliation",)
 

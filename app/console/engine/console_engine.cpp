@@ -325,18 +325,17 @@ bool ConsoleEngine::startEngine()
     return true;
 }
 
-bool ConsoleEngine::startDemo()
+bool ConsoleEngine::openDemo()
 {
     if (!m_demo || m_demonstration)
         return true;
-    auto started = sandbox::Demo::start({.ownerDsn = m_workspace->dsn("tekil_owner"),
-                                         .engineUrl = m_engine->httpUrl(),
-                                         .directory = m_workspace->directory()});
-    if (!started) {
-        fail(started.error());
+    auto opened = sandbox::Demo::open(
+        {.ownerDsn = m_workspace->dsn("tekil_owner"), .directory = m_workspace->directory()});
+    if (!opened) {
+        fail(opened.error());
         return false;
     }
-    m_demonstration = std::move(started).value();
+    m_demonstration = std::move(opened).value();
     return true;
 }
 
@@ -371,9 +370,12 @@ void ConsoleEngine::takeOverIfAlone()
 
 void ConsoleEngine::runEngine()
 {
-    if (!followSetup(true) || !startEngine() || !startDemo())
+    if (!followSetup(true) || !openDemo() || !startEngine())
         return;
     const std::string url = m_engine->httpUrl();
+    if (m_demonstration)
+        if (const auto started = m_demonstration->startTraffic(url); !started)
+            return fail(started.error());
     spdlog::info("the engine accepts payments at {}", url);
     set([&](ui::EngineStatus& now) {
         now.phase = ui::EngineStatus::Phase::Running;

@@ -52,7 +52,7 @@ private:
     void stopEngine();
     bool startEngine();
     bool followSetup(bool runsBank);
-    bool startDemo();
+    bool openDemo();
     void set(const std::function<void(ui::EngineStatus&)>& change);
     void fail(const Error& error);
     void count();

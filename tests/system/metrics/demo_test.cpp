@@ -11,11 +11,13 @@ namespace {
 
 std::unique_ptr<sandbox::Demo> startDemo(EngineLab& lab)
 {
-    return sandbox::Demo::start({.ownerDsn = lab.engine().dsn() + " user=tekil_owner",
-                                 .engineUrl = "http://127.0.0.1:" + std::to_string(lab.engine().port()),
-                                 .directory = lab.directory(),
-                                 .settlementPeriod = 3s})
-        .value();
+    auto demo = sandbox::Demo::open({.ownerDsn = lab.engine().dsn() + " user=tekil_owner",
+                                     .directory = lab.directory(),
+                                     .settlementPeriod = 3s,
+                                     .withHistory = false})
+                    .value();
+    TEKIL_CHECK(demo->startTraffic("http://127.0.0.1:" + std::to_string(lab.engine().port())).ok());
+    return demo;
 }
 
 } // namespace

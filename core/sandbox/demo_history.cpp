@@ -1,0 +1,371 @@
+#include "core/sandbox/demo_history.h"
+
+#include "core/base/clock.h"
+#include "core/base/money.h"
+#include "core/sandbox/bank_books.h"
+#include "core/sandbox/history_writer.h"
+#include "core/sandbox/settlement_feed.h"
+#include "sql_demo.h"
+#include "tekil_version.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <future>
+#include <memory>
+
+namespace tekil::sandbox {
+
+namespace {
+
+using namespace std::chrono_literals;
+using Age = std::chrono::microseconds;
+using Days = std::chrono::days;
+namespace history = sql::demo::history;
+
+constexpr std::int64_t kHistoryPayments = 4'000;
+constexpr int kHistoryDays = 30;
+constexpr int kOldBankDays = 3; // in one of its files
+constexpr Age kOutageBegan = Days(9) + 16h, kOutageEnded = kOutageBegan - 40min;
+constexpr Age kUnknownRefund = 1h + 40min;
+
+constexpr const char* kPayoutProfile = "bank-payouts";
+constexpr const char* kPayoutToml = R"(# The bank's weekly report of its payouts.
+title = "Bank payouts"
+kind = "transactions"
+charsets = ["utf-8"]
+separator = ","
+zone = "UTC"
+dates = ["yyyy-MM-dd"]
+sign = "kind"
+ignore = []
+
+[columns]
+required = ["type", "payout", "gross", "currency", "value_date"]
+key = ["payout"]
+type = "entry"
+payout = "payout_reference"
+gross = "paid"
+currency = "currency"
+value_date = "value_date"
+
+[kinds]
+payout = "payout"
+)";
+
+// The events of the month. Ages count back from the start of the seeding; sql/demo/history/plan.sql has the payments.
+class Story {
+public:
+    Story(HistoryWriter& writer, std::int64_t nowUs) : m_writer(writer), m_nowUs(nowUs) {}
+
+    std::int64_t us(Age age) const { return m_nowUs - age.count(); }
+    std::string time(Age age) const { return rfc3339(us(age)); }
+    // The banks close their day on the hour, six to seven hours before the start.
+    Age cutOff(int daysAgo) const { return Age(m_nowUs) % 1h + 6h + Days(daysAgo); }
+    // The file that resolves the outage's payments.
+    Age afterOutage() const { return cutOff(9) - 30min; }
+
+    static constexpr Age kLastCutOff = 12min; // of the modern bank
+
+    void play()
+    {
+        addSettlementFiles();
+        addPayouts();
+        addRefunds();
+        addUnknownPayments();
+        addCases();
+        for (const auto& [age, step] : m_steps) {
+            m_writer.beginStep(us(age));
+            step();
+        }
+    }
+
+private:
+    using Step = std::function<void()>;
+    using MakeRequest = std::function<HistoryRequest()>;
+
+    void at(Age age, Step step) { m_steps.emplace(age, std::move(step)); }
+
+    // The request at `age`, and what becomes of it `after` that.
+    void requestAt(Age age, MakeRequest make, Age after, std::function<void(const std::string& id)> then)
+    {
+        const auto id = std::make_shared<std::string>();
+        at(age, [this, id, make = std::move(make)] { *id = m_writer.request(make()); });
+        if (then)
+            at(age - after, [id, then = std::move(then)] { then(*id); });
+    }
+    void pendingAt(Age age, MakeRequest make) { requestAt(age, std::move(make), {}, {}); }
+    void approvedAt(Age age, const char* approver, MakeRequest make)
+    {
+        requestAt(age, std::move(make), 23min,
+                  [this, approver](const std::string& id) { m_writer.approve(id, approver); });
+    }
+
+    std::string payment(const char* tag) { return m_writer.textOf(history::tagged, db::Params().add(tag)); }
+    std::string caseOf(const char* tagOrKind) { return m_writer.textOf(history::caseOf, db::Params().add(tagOrKind)); }
+    std::string day(Age age) const { return time(age).substr(0, 10); }
+
+    MakeRequest refund(const char* tag, int percent, const char* code, const char* reason,
+                       const char* by = "operations1")
+    {
+        return [=, this] {
+            const auto paid = m_writer.run(history::tagged, db::Params().add(tag));
+            return HistoryRequest{.by = by,
+                                  .kind = "reverse_payment",
+                                  .object = payment(tag),
+                                  .amountMinor = paid ? paid->int64(0, 1) * percent / 100 : 0,
+                                  .reasonCode = code,
+                                  .reason = reason};
+        };
+    }
+
+    MakeRequest onCase(const char* kind, const char* tagOrKind, const char* reason, const char* evidence = "")
+    {
+        return [=, this] {
+            return HistoryRequest{.kind = kind,
+                                  .object = caseOf(tagOrKind),
+                                  .reasonCode = "investigated",
+                                  .reason = reason,
+                                  .evidence = evidence};
+        };
+    }
+
+    HistoryFile fileOf(const std::string& provider, Age from, Age until)
+    {
+        return {.provider = provider,
+                .name = SettlementFeed::fileName(provider, us(until)),
+                .content = m_writer.settlementCsv(provider, us(from), us(until))};
+    }
+
+    void addSettlementFiles();
+    void addPayouts();
+    void importPayouts(int newest, int oldest);
+    void addRefunds();
+    void addUnknownPayments();
+    void addCases();
+
+    HistoryWriter& m_writer;
+    std::int64_t m_nowUs;
+    std::multimap<Age, Step, std::greater<>> m_steps;
+};
+
+// No complete file of oldbank covers the payments that stay Unknown: one file is cut off, and the last one is held.
+void Story::addSettlementFiles()
+{
+    for (int days = 0; days < kHistoryDays; ++days)
+        at(cutOff(days) - 30min, [this, days] {
+            m_writer.import(fileOf(kModernBank, cutOff(days + 1), cutOff(days)));
+            if (days % kOldBankDays != 0)
+                return;
+            HistoryFile old = fileOf(kOldBank, cutOff(days + kOldBankDays), cutOff(days));
+            if (days == 3)
+                old.content.resize(std::min(old.content.size(), old.content.find("trailer,")));
+            m_writer.import(old);
+        });
+    at(cutOff(6) - 10min, [this] {
+        HistoryFile damaged = fileOf(kModernBank, cutOff(7), cutOff(6));
+        if (const std::size_t line = damaged.content.find("charge,"); line != std::string::npos)
+            damaged.content.erase(line, damaged.content.find('\n', line) + 1 - line);
+        m_writer.import(damaged);
+    });
+    at(kLastCutOff - 2min, [this] { m_writer.import(fileOf(kModernBank, cutOff(0), kLastCutOff)); });
+    pendingAt(40s, [this] {
+        HistoryFile uploaded = fileOf(kOldBank, cutOff(0), 1min);
+        uploaded.channel = reconciliation::Channel::Hand;
+        return HistoryRequest{.kind = "apply_settlement",
+                              .object = m_writer.import(uploaded),
+                              .reasonCode = "proved",
+                              .reason = "The bank's file transfer was down, so its support sent this file by email."};
+    });
+}
+
+// One payout a day. The newest are still expected, one deposit has no reference, and one is short.
+void Story::importPayouts(int newest, int oldest)
+{
+    constexpr int kShortDay = 16, kUnnamedDay = 3, kFirstArrived = 2;
+    constexpr std::int64_t kShortMinor = 3'500;
+    std::string payouts = "entry,payout_reference,paid,currency,value_date\n";
+    std::string deposits = "Booking Date;Amount;Currency;Reference;Details\n";
+    for (int days = oldest; days >= newest; --days) {
+        const auto settled = m_writer.run(history::settled,
+                                          db::Params().add(time(cutOff(days + 1))).add(time(cutOff(days))));
+        const std::int64_t minor = settled ? settled->int64(0, 0) : 0;
+        const std::string paysOn = day(cutOff(days < kFirstArrived ? days - kFirstArrived : days));
+        const std::string reference = "PO" + std::to_string(48'230 - days);
+        payouts += csvLine({"payout", reference, decimalFromMinor(minor, 2), "TRY", paysOn});
+        if (days < kFirstArrived)
+            continue;
+        std::string arrived = decimalFromMinor(minor - (days == kShortDay ? kShortMinor : 0), 2);
+        std::ranges::replace(arrived, '.', ',');
+        deposits.append(paysOn).append(";").append(arrived).append(";TRY;EFT").append(std::to_string(771'900 - days));
+        deposits.append(days == kUnnamedDay ? ";Card sales" : ";Card sales " + reference).append("\n");
+    }
+    const std::string suffix = day(cutOff(newest)) + ".csv";
+    m_writer.import({kModernBank, "payouts-" + suffix, payouts, kPayoutProfile, reconciliation::Channel::Command});
+    m_writer.import({kModernBank, "statement-" + suffix, deposits, "statement-csv", reconciliation::Channel::Command});
+}
+
+void Story::addPayouts()
+{
+    at(Days(kHistoryDays) - 2h, [this] { m_writer.saveProfile(kPayoutProfile, kPayoutToml); });
+    for (int newest = 0; newest < kHistoryDays; newest += 7)
+        at(cutOff(newest) - 1h, [this, newest] { importPayouts(newest, std::min(newest + 6, kHistoryDays - 1)); });
+    approvedAt(cutOff(14) - 4h, "finance2",
+               onCase("write_off", "payout_short", "The bank deducted its annual terminal fee from this payout.",
+                      "Fee notice 2291 from the bank's merchant desk."));
+}
+
+void Story::addRefunds()
+{
+    const auto startRefund = [this](std::optional<std::string> tag, Age from, Age until) {
+        m_writer.run(history::startRefund,
+                     db::Params().add(m_writer.engine()).add(tag).add(time(from)).add(time(until)));
+    };
+    for (int days = 0; days < kHistoryDays - 2; ++days) {
+        const Age age = Days(days) + 50min + days * 7 % 20 * 1h;
+        at(age, [this, startRefund, days] {
+            startRefund(std::nullopt, Days(days + 2), Days(days + 1));
+            m_writer.sendRefunds();
+        });
+    }
+    at(kUnknownRefund, [this, startRefund] {
+        startRefund("unknown refund", {}, {});
+        m_writer.sendRefunds(false);
+    });
+    approvedAt(Days(23), "finance1",
+               refund("cancelled order", 100, "customer_request", "The order was never shipped."));
+    approvedAt(Days(10), "finance2", refund("damaged goods", 40, "merchant_request", "Two items arrived damaged."));
+    approvedAt(22h, "finance1", refund("cancelled event", 100, "merchant_request", "The concert was cancelled."));
+    requestAt(Days(14) + 3h,
+              refund("disputed refund", 100, "customer_request", "The customer says the ticket never arrived."), 50min,
+              [this](const std::string& id) {
+                  m_writer.reject(id, "finance1", "The merchant's log shows that the ticket was used at the gate.");
+              });
+    requestAt(Days(4) + 20h, refund("forgotten refund", 50, "wrong_amount", "A discount was not applied.", "finance2"),
+              24h, [this](const std::string& id) { m_writer.run(history::expireRequest, db::Params().add(id)); });
+    pendingAt(35min,
+              refund("pending refund", 100, "customer_request", "The customer cancelled the order before it shipped."));
+}
+
+void Story::addUnknownPayments()
+{
+    const auto resolution = [this](const char* kind, const char* tag, const char* reason, const char* evidence) {
+        return [=, this] {
+            return HistoryRequest{.kind = kind,
+                                  .object = payment(tag),
+                                  .reasonCode = "provider_answer",
+                                  .reason = reason,
+                                  .evidence = evidence};
+        };
+    };
+    approvedAt(kOutageEnded - 1h, "finance1",
+               resolution("resolve_not_charged", "outage 1", "The customer wants to pay again.",
+                          "Ticket 88412: the bank has no record of this charge."));
+    approvedAt(kOutageEnded - 2h, "finance2",
+               resolution("resolve_charged", "outage 3", "The parcel is waiting for this payment.",
+                          "Ticket 88415: the bank confirms the charge."));
+    approvedAt(Days(8), "finance1", [] {
+        return HistoryRequest{.by = "admin1",
+                              .kind = "change_limit",
+                              .object = "alarm_unknown_count",
+                              .amountMinor = 20,
+                              .reasonCode = "policy",
+                              .reason = "oldbank has no status inquiry, so about ten Unknown payments are normal."};
+    });
+    at(3h, [this] {
+        m_writer.note("operations1", "payment", payment("oldest unknown"),
+                      "That day's settlement file was cut off. The bank has now confirmed by phone that it never "
+                      "received this charge (ticket 90177).");
+    });
+}
+
+void Story::addCases()
+{
+    approvedAt(cutOff(18) - 3h, "finance1",
+               onCase("return_charge", "returned duplicate", "The bank booked the charge twice and has reversed one.",
+                      "Ticket 86930: the second charge was returned to the card."));
+    approvedAt(cutOff(13) - 2h, "finance2",
+               onCase("book_difference", "posted difference", "The bank captured less than was requested."));
+    pendingAt(4min, onCase("book_difference", "open difference", "The bank captured less than was requested."));
+    at(6min, [this] {
+        m_writer.note("operations1", "case", caseOf("open duplicate"),
+                      "The customer called: the card shows two charges.");
+    });
+}
+
+db::Params planParams(const Story& story, const DemoWorld& world)
+{
+    std::vector<std::int64_t> accounts, typical;
+    std::vector<std::string> ids, currencies;
+    for (const DemoCustomer& customer : world.customers) {
+        accounts.push_back(customer.accountId);
+        ids.push_back(customer.id);
+        currencies.emplace_back(customer.currency.code());
+        typical.push_back(customer.typicalMinor);
+    }
+    db::Params params;
+    params.add(story.time({})).add(kHistoryPayments).add(story.time(kOutageBegan)).add(story.time(kOutageEnded));
+    params.add(accounts).add(ids).add(currencies).add(typical);
+    return params;
+}
+
+db::Params outageParams(const Story& story)
+{
+    db::Params params;
+    params.add(story.time({})).add(story.time(kOutageBegan)).add(story.time(kOutageEnded));
+    params.add(story.time(story.afterOutage()));
+    return params;
+}
+
+Result<void> writeMetrics(const std::string& ownerDsn, const db::Params& params)
+{
+    auto owner = db::Connection::open(ownerDsn, historySettings());
+    if (!owner)
+        return owner.error();
+    if (const auto made = owner->run(history::rhythm); !made)
+        return made.error();
+    const auto written = owner->run(history::metrics, params);
+    return written ? Result<void>() : written.error();
+}
+
+} // namespace
+
+Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::path& directory, const DemoWorld& world,
+                         std::int64_t worldBeganUs)
+{
+    auto owner = db::Connection::open(ownerDsn, historySettings());
+    if (!owner)
+        return owner.error();
+    if (const auto wanted = owner->run(history::isWanted, {}, db::Mode::Reads); !wanted || !wanted->boolean(0, 0))
+        return wanted ? Result<void>() : wanted.error();
+
+    HistoryWriter writer(*std::move(owner), ownerDsn, world);
+    Story story(writer, worldBeganUs / 1'000'000 * 1'000'000);
+    for (const sql::Statement& statement :
+         {history::rhythm, history::rewriteTimes, history::timeline, history::planTable})
+        writer.run(statement);
+    writer.run(history::beginStep, db::Params().add(story.time(Days(kHistoryDays) + 5h)).add(rfc3339(worldBeganUs)));
+    writer.run(history::engine, db::Params().add(writer.engine()).add(story.time({})).add(TEKIL_VERSION));
+    writer.run(history::plan, planParams(story, world));
+    writer.run(history::allowRefunds);
+
+    db::Params metrics = outageParams(story);
+    metrics.add(writer.textOf(history::unknownSince)).add(story.time(kUnknownRefund));
+    auto metricsWritten = std::async(std::launch::async, writeMetrics, ownerDsn, metrics);
+
+    writer.processPlannedPayments();
+    story.play();
+    writer.run(history::backdateSteps);
+    writer.run(history::parkWebhooks, db::Params().add(story.time({})));
+    writer.run(history::alarms, outageParams(story));
+    for (const Result<void>& done :
+         {writer.result(), metricsWritten.get(),
+          SettlementFeed::skipTo(settlementFolder(directory), kModernBank, story.us(Story::kLastCutOff)),
+          SettlementFeed::skipTo(settlementFolder(directory), kOldBank, story.us({}))})
+        if (!done)
+            return Error{done.error().code, "cannot seed the demo's history: " + done.error().detail};
+    spdlog::info("demo: seeded a month of history in {} ms", (wallClockUs() - worldBeganUs) / 1'000);
+    return {};
+}
+
+} // namespace tekil::sandbox

@@ -1,0 +1,219 @@
+#include "core/sandbox/history_writer.h"
+
+#include "core/base/clock.h"
+#include "core/base/json.h"
+#include "core/base/money.h"
+#include "core/reconciliation/profile_store.h"
+#include "core/sandbox/bank_script.h"
+#include "sql_demo.h"
+#include "sql_queries.h"
+
+#include <sys/mman.h>
+#include <unistd.h>
+
+namespace tekil::sandbox {
+
+namespace {
+
+// A batch's duration becomes part of its payments' latency.
+constexpr std::int64_t kHistoryBatch = 250;
+
+// How the bank books a planned payment; see sql/demo/history/plan.sql.
+BankRule ruleFor(std::string_view outcome, std::string_view tag, const BankOperation& charge)
+{
+    BankRule rule;
+    if (outcome == "declined")
+        rule.act = BankAct::Decline;
+    rule.twice = tag.ends_with(" duplicate");
+    if (tag.ends_with(" difference"))
+        rule.books = decimalFromMinor(charge.amountMinor / 1'000 * 900, charge.currency.exponent());
+    return rule;
+}
+
+} // namespace
+
+db::ConnectionSettings historySettings()
+{
+    db::ConnectionSettings settings = reconciliation::importSettings();
+    settings.applicationName = "tekil demo";
+    settings.extra = {{"jit", "off"}, {"synchronous_commit", "off"}, {"work_mem", "64MB"}};
+    return settings;
+}
+
+HistoryWriter::HistoryWriter(db::Connection owner, std::string ownerDsn, const DemoWorld& world)
+    : m_owner(std::move(owner)), m_ownerDsn(std::move(ownerDsn)), m_logins(world.logins), m_banks(world.banks)
+{
+}
+
+Result<void> HistoryWriter::result() const
+{
+    if (m_error)
+        return *m_error;
+    return {};
+}
+
+std::optional<db::Rows> HistoryWriter::run(const sql::Statement& statement, const db::Params& params)
+{
+    if (m_error)
+        return std::nullopt;
+    auto rows = m_owner.run(statement, params);
+    return succeeded(rows) ? std::optional(*std::move(rows)) : std::nullopt;
+}
+
+std::string HistoryWriter::textOf(const sql::Statement& statement, const db::Params& params)
+{
+    const auto rows = run(statement, params);
+    if (rows && rows->count() == 0)
+        m_error = Error{ErrorCode::StatementFailed, std::string(statement.name) + " found no row"};
+    return rows && !m_error ? std::string(rows->text(0, 0)) : std::string();
+}
+
+void HistoryWriter::beginStep(std::int64_t atUs)
+{
+    m_stepUs = atUs;
+    run(sql::demo::history::beginStep, db::Params().add(rfc3339(atUs)).addNull());
+}
+
+void HistoryWriter::processPlannedPayments()
+{
+    const auto planned = run(sql::demo::history::planned);
+    for (std::int64_t first = 1; planned && first <= planned->int64(0, 0); first += kHistoryBatch)
+        processBatch(first, first + kHistoryBatch - 1);
+    run(sql::demo::history::backdatePayments);
+}
+
+void HistoryWriter::processBatch(std::int64_t first, std::int64_t last)
+{
+    const db::Params batch = db::Params().add(first).add(last).add(m_engine);
+    run(sql::demo::history::claim, batch);
+    const auto sent = run(sql::demo::history::send, batch);
+    if (!sent)
+        return;
+    std::vector<Uuid> ids;
+    std::vector<std::optional<std::string>> responses;
+    for (int row = 0; row < sent->count(); ++row) {
+        ids.push_back(sent->uuid(row, 0));
+        responses.emplace_back();
+        const std::string_view outcome = sent->text(row, 5), tag = sent->text(row, 6);
+        if (outcome == "unsent")
+            continue;
+        const bool isNamed = tag != "unreferenced";
+        const BankOperation charge{.kind = BankKind::Charge,
+                                   .idempotencyKey = ids.back().text(),
+                                   .operationId = isNamed ? ids.back().text() : "",
+                                   .originalOperationId = {},
+                                   .merchantReference = std::string(isNamed ? sent->text(row, 2) : ""),
+                                   .amountMinor = sent->int64(row, 3),
+                                   .currency = *Currency::fromCode(sent->text(row, 4))};
+        std::string response = m_banks.at(std::string(sent->text(row, 1)))
+                                   ->takePast(charge, ruleFor(outcome, tag, charge), sent->int64(row, 7));
+        if (outcome != "lost")
+            responses.back() = std::move(response);
+    }
+    run(sql::demo::history::finish, db::Params().add(ids).add(responses).add(m_engine));
+}
+
+void HistoryWriter::sendRefunds(bool areAnswered)
+{
+    const auto waiting = run(sql::demo::history::waitingRefunds);
+    for (int row = 0; waiting && row < waiting->count(); ++row) {
+        const Uuid id = waiting->uuid(row, 0);
+        const BankOperation refund{.kind = BankKind::Refund,
+                                   .idempotencyKey = id.text(),
+                                   .operationId = id.text(),
+                                   .originalOperationId = waiting->uuid(row, 1).text(),
+                                   .merchantReference = {},
+                                   .amountMinor = waiting->int64(row, 3),
+                                   .currency = *Currency::fromCode(waiting->text(row, 4))};
+        std::optional<std::string> response;
+        if (areAnswered)
+            response = m_banks.at(std::string(waiting->text(row, 2)))->takePast(refund, {}, m_stepUs);
+        textOf(sql::demo::history::finishRefund, db::Params().add(id).add(response).add(m_engine));
+    }
+}
+
+std::string HistoryWriter::settlementCsv(const std::string& provider, std::int64_t fromUs, std::int64_t untilUs)
+{
+    auto csv = m_banks.at(provider)->settlementFile(fromUs, untilUs);
+    return succeeded(csv) ? *std::move(csv) : std::string();
+}
+
+std::string HistoryWriter::import(const HistoryFile& file)
+{
+    const auto profile = reconciliation::findProfile(m_owner, file.profile);
+    if (!succeeded(profile))
+        return {};
+    const int fd = ::memfd_create("tekil-demo", MFD_CLOEXEC);
+    Result<reconciliation::ImportReport> report = Error{ErrorCode::IoFailed, "cannot buffer " + file.name};
+    if (fd >= 0 && ::pwrite(fd, file.content.data(), file.content.size(), 0) == std::ssize(file.content))
+        report = reconciliation::importFile(
+            m_owner, fd,
+            {.profile = &*profile,
+             .provider = file.provider,
+             .name = file.name,
+             .channel = file.channel,
+             .by = file.channel == reconciliation::Channel::Folder ? "folder" : "operations1"});
+    if (fd >= 0)
+        ::close(fd);
+    if (!succeeded(report) || !succeeded(reconciliation::applyConsequences(m_owner, m_engine)))
+        return {};
+    return std::to_string(report->fileId);
+}
+
+void HistoryWriter::saveProfile(const std::string& name, const std::string& toml)
+{
+    if (act("operations1", sql::demo::operators::saveProfile, db::Params().add(name).add(toml)))
+        succeeded(reconciliation::judgeProfiles(m_owner));
+}
+
+std::optional<db::Rows> HistoryWriter::act(const std::string& login, const sql::Statement& statement,
+                                           const db::Params& params)
+{
+    if (m_error)
+        return std::nullopt;
+    if (!m_operators.contains(login)) {
+        auto opened = db::Connection::open(m_ownerDsn + " " + m_logins[login], historySettings());
+        if (!succeeded(opened))
+            return std::nullopt;
+        m_operators.emplace(login, *std::move(opened));
+    }
+    auto rows = m_operators.at(login).run(statement, params);
+    if (!succeeded(rows))
+        return std::nullopt;
+    if (rows->count() == 1 && rows->text(0, 0) == "done")
+        return *std::move(rows);
+    m_error = Error{ErrorCode::Refused, std::string(statement.name) + " by " + login + " was refused: "
+                                            + std::string(rows->count() == 1 ? rows->text(0, 1) : "no such request")};
+    return std::nullopt;
+}
+
+std::string HistoryWriter::request(const HistoryRequest& request)
+{
+    JsonWriter evidence;
+    if (!request.evidence.empty())
+        evidence.member("kind", "provider_statement").member("text", request.evidence);
+    db::Params params;
+    params.add(request.kind).add(request.object).add(request.amountMinor).add(request.reasonCode).add(request.reason);
+    const auto rows = act(request.by, sql::demo::operators::request, params.add(evidence.take()));
+    return rows ? std::string(rows->text(0, 2)) : std::string();
+}
+
+void HistoryWriter::approve(const std::string& requestId, const std::string& by)
+{
+    act(by, sql::demo::operators::decide, db::Params().add(requestId).add("approve").addNull());
+    textOf(sql::demo::history::executeRequests, db::Params().add(m_engine));
+    sendRefunds();
+    run(sql::actions::follow, db::Params().add(1));
+}
+
+void HistoryWriter::reject(const std::string& requestId, const std::string& by, const std::string& reason)
+{
+    act(by, sql::demo::operators::decide, db::Params().add(requestId).add("reject").add(reason));
+}
+
+void HistoryWriter::note(const std::string& by, const std::string& kind, const std::string& id, const std::string& text)
+{
+    act(by, sql::demo::operators::note, db::Params().add(kind).add(id).add(text));
+}
+
+} // namespace tekil::sandbox

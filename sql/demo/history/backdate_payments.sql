@@ -1,0 +1,19 @@
+-- Moves every row of the planned payments to the payment's time, with its own latency. Their messages count as sent, and
+-- the counters of the last minute become totals.
+do $$
+declare
+    target record;
+begin
+    delete from tekil.outbox_message;
+    perform tekil.fold_flow(interval '-1 minute');
+    for target in
+        select distinct on (c.oid) c.oid, a.attname from pg_class c join pg_attribute a on a.attrelid = c.oid
+         where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r' and a.attname in ('operation_id', 'transaction_id')
+    loop
+        perform pg_temp.rewrite_times(target.oid,
+            $t$p.at + (t.%1$I - p.claimed_at) + case when t.%1$I > p.sent_at then p.latency else '0' end$t$,
+            format('from plan p where p.operation_id = t.%I', target.attname));
+    end loop;
+    analyze tekil.payment, tekil.idempotency_record, tekil.payment_state_change, tekil.provider_attempt, tekil.ledger_entry;
+end
+$$

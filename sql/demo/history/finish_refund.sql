@@ -1,0 +1,12 @@
+-- Sends the refund $1 as the engine $3 and books the bank's response $2. Without a response it becomes Unknown.
+select f.status
+  from tekil.refund r
+  join tekil.currency c on c.code = r.currency
+ cross join lateral tekil.open_refund_attempt(r.refund_id, r.lease_epoch,
+           json_build_object('operationId', r.refund_id, 'originalOperationId', r.operation_id,
+               'amount', tekil.amount_text(r.amount_minor, c.exponent), 'currency', r.currency)::text,
+           $3::uuid, '30 seconds', '0.5 seconds') a
+ cross join lateral tekil.finish_refund(r.refund_id, r.lease_epoch, a.attempt, coalesce($2::text::jsonb ->> 'status', 'unknown'),
+           $2::text::jsonb ->> 'providerReference', case when $2::text is null then 'no_answer' end,
+           case when $2::text is not null then 201 end, $2::text, $3::uuid, false) f
+ where r.refund_id = $1::uuid

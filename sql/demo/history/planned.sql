@@ -1,0 +1,2 @@
+-- How many payments are planned.
+select count(*) from plan
