@@ -29,8 +29,8 @@ struct Query {
     QString name; // "payments.list", for logs and error reports
     QString text;
     QVector<std::pair<QString, QVariant>> values; // ":name" and value
-    // Prepared once a connection: for statements of one record, whose planning takes longer than their work. Not where
-    // the best way depends on the values, as it does in lists.
+    // Prepared once a connection: for statements whose planning takes longer than their work. Not where the best plan
+    // depends on the values, as it does in filtered lists.
     bool isKept = false;
 };
 // The same ones, kept.

@@ -1,6 +1,8 @@
 // Parses a list statement's file and puts the chosen fragments in place.
 #include "ui/db/list_query.h"
 
+#include <algorithm>
+
 namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
@@ -52,6 +54,7 @@ ListQuery& ListQuery::put(const QString& slot, const QString& name, QVector<std:
     TEKIL_CHECK(m_fragments.contains(key) && !m_used.contains(key));
     m_used << key;
     m_chosen[slot] << m_fragments.value(key).trimmed();
+    m_hasFilterValues = m_hasFilterValues || !values.isEmpty();
     m_values += values;
     return *this;
 }
@@ -83,7 +86,8 @@ Query ListQuery::build() const
     for (const QString& slot : {u"where"_s, u"after"_s, u"order"_s})
         text.replace(u"{{"_s + slot + u"}}"_s, m_chosen.value(slot).join(u'\n'));
     TEKIL_CHECK(!text.contains(u"{{"_s));
-    return {m_name, text.trimmed(), m_values};
+    const bool isList = std::ranges::count(m_values, u":limit"_s, &std::pair<QString, QVariant>::first) > 0;
+    return {m_name, text.trimmed(), m_values, isList && !m_hasFilterValues};
 }
 
 } // namespace tekil::ui

@@ -42,6 +42,7 @@ private:
     QMap<QString, QString> m_fragments; // "where state" → text
     QMap<QString, QStringList> m_chosen; // slot → fragment texts
     QStringList m_used;
+    bool m_hasFilterValues = false; // of a filter or a cursor: the best plan then depends on them
     QVector<std::pair<QString, QVariant>> m_values;
 };
 

@@ -16,6 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kFeed = 250ms;
+constexpr auto kThrottle = 1s;
 constexpr auto kPatience = 5s; // with questions that are not answered yet
 constexpr int kNetMs = 10'000;
 constexpr int kPollMs = 2'000;
@@ -40,6 +41,13 @@ Session::Session(const Profile& profile, const QString& password, QObject* paren
     connect(m_acts, &Acts::ended, this, [this] { onNotified(u"work"_s); });
     m_feed.setSingleShot(true);
     connect(&m_feed, &QTimer::timeout, this, &Session::ring);
+    m_throttle.setSingleShot(true);
+    connect(&m_throttle, &QTimer::timeout, this, [this] {
+        if (m_throttledChange && m_waiting.isEmpty())
+            ringThrottled();
+        else if (m_throttledChange)
+            onDoorbell(); // ring() waits for the answers
+    });
     connect(&m_net, &QTimer::timeout, this, &Session::onSilence);
     connect(&m_watch, &QTimer::timeout, this, &Session::watch);
     m_watch.start(500);
@@ -300,8 +308,19 @@ void Session::ring()
     if (m_paused || m_minimized)
         return;
     Q_EMIT changed();
+    m_throttledChange = true;
+    if (m_workChanged || !m_throttle.isActive())
+        ringThrottled();
     if (std::exchange(m_workChanged, false))
         Q_EMIT workChanged();
+}
+
+void Session::ringThrottled()
+{
+    if (m_paused || m_minimized || !m_state.reads() || !std::exchange(m_throttledChange, false))
+        return;
+    m_throttle.start(kThrottle);
+    Q_EMIT changedThrottled();
 }
 
 // A server that is silent rather than gone raises no error anywhere: its wires are cut here.

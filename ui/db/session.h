@@ -89,6 +89,7 @@ public:
 Q_SIGNALS:
     void stateChanged();
     void changed(); // something may have changed: read again. At most every kFeedMs
+    void changedThrottled(); // as changed(), but payments cause it at most once a second
     void workChanged(); // approval requests or cases changed; follows changed()
     void alarmsChanged(); // also while paused or minimized
 
@@ -114,6 +115,7 @@ private:
     void restartNet();
     void onDoorbell();
     void ring();
+    void ringThrottled();
     void watch();
     Worker* worker(Lane lane) const { return m_workers[static_cast<std::size_t>(lane)]; }
 
@@ -129,13 +131,14 @@ private:
     quint64 m_nextId = 1;
     bool m_paused = false;
     bool m_minimized = false;
-    bool m_workChanged = false, m_alarmsChanged = false; // since they were last signalled
+    bool m_workChanged = false, m_alarmsChanged = false, m_throttledChange = false; // since they were last signalled
     std::int64_t m_clockAheadUs = 0; // the server's clock less ours
     std::int64_t m_aliveAtUs = 0;
     std::int64_t m_readAtUs = 0; // when the last list that has come began to be read
     std::chrono::nanoseconds m_heardAt{0};
     std::chrono::nanoseconds m_rangAt{0};
     QTimer m_feed; // one refresh for many notifications
+    QTimer m_throttle; // runs for a second after changedThrottled()
     QTimer m_net; // reads again even if nothing was heard
     QTimer m_watch;
 };

@@ -26,8 +26,9 @@ ListPage::ListPage(Session* session, ListSpec spec)
     connectDetail();
     m_update.setSingleShot(true);
     connect(&m_update, &QTimer::timeout, this, &ListPage::updateState);
-    connect(session, m_spec.reading == ListSpec::Reading::OnWorkChanges ? &Session::workChanged : &Session::changed,
-            this, &ListPage::refreshIfShown);
+    const auto changed = m_spec.followsPayments ? &Session::changed : &Session::changedThrottled;
+    connect(session, m_spec.reading == ListSpec::Reading::OnWorkChanges ? &Session::workChanged : changed, this,
+            &ListPage::refreshIfShown);
     connect(session, &Session::stateChanged, this, &ListPage::updateState);
     connect(m_actions, &ActionBar::triggered, this, [this](const QString& action) {
         focusContent(); // the button is about to be disabled, which would pass its focus to the search field

@@ -33,6 +33,7 @@ struct ListSpec {
     bool selectsMany = false;
     int listWidth = 0; // if set, the detail view takes the rest of the page instead of the window's inspector
     Reading reading = Reading::FromFirstShow;
+    bool followsPayments = false; // reads after Session::changed, not only after changedThrottled
     std::function<void(TableExport&)> adjustExport = {}; // replaces cells that are only for display
 };
 

@@ -38,7 +38,7 @@ ReconciliationPage::ReconciliationPage(Session* session)
     m_toImport->setShortcut({}); // it is the window's
     header().row->addWidget(m_toImport);
     setTabs({m_cases, m_proposals, m_payouts, m_files, m_profiles, m_import});
-    connect(session, &Session::changed, this, [this] {
+    connect(session, &Session::changedThrottled, this, [this] {
         if (isVisible())
             onLive();
     });

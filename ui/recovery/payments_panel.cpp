@@ -49,6 +49,7 @@ PaymentsPanel::PaymentsPanel(Session* session)
                          .actions = {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,
+                         .followsPayments = true,
                          .adjustExport = adjustUnknownExport}),
       m_risk(new RiskLine), m_causes(new CauseList), m_order(new Button({}))
 {

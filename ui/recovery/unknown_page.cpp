@@ -10,7 +10,7 @@ UnknownPage::UnknownPage(Session* session)
     header().row->insertWidget(1, tabs());
     setTabs({m_payments, m_refunds});
     connect(this, &DeskPage::statusChanged, this, &UnknownPage::showCounts);
-    connect(session, &Session::changed, this, &UnknownPage::refreshOtherTab);
+    connect(session, &Session::changedThrottled, this, &UnknownPage::refreshOtherTab);
     connect(tabs(), &QTabBar::currentChanged, this, [this] { Q_EMIT inspectorWanted(false); });
 }
 

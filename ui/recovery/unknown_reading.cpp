@@ -26,7 +26,7 @@ QString Cause::key() const
 
 QVector<Query> unknownQueries()
 {
-    return {statement(sql::console::recovery::ages), statement(sql::console::recovery::causes)};
+    return kept({statement(sql::console::recovery::ages), statement(sql::console::recovery::causes)});
 }
 
 Query engineAsksQuery()

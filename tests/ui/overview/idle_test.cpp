@@ -79,6 +79,21 @@ private Q_SLOTS:
         QCOMPARE(caseReads(session), cases);
     }
 
+    void theLastOfSeveralPaymentsStillReachesAThrottledPage()
+    {
+        m_window = m_console->signInAt(u"reports"_s, u"finance1"_s);
+        bool isPending = false;
+        const QObject context;
+        connect(m_window->session(), &Session::changed, &context, [&] { isPending = true; });
+        connect(m_window->session(), &Session::changedThrottled, &context, [&] { isPending = false; });
+        QSignalSpy changed(m_window->session(), &Session::changed);
+        do {
+            notifyPayments();
+            QVERIFY(changed.wait(30'000));
+        } while (!isPending && changed.count() < 20);
+        QTRY_VERIFY(!isPending);
+    }
+
     void badgesOfHiddenPagesFollowRequestsAndCases()
     {
         m_window = m_console->signInAt(u"reports"_s, u"finance2"_s);
