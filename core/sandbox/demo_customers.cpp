@@ -45,7 +45,7 @@ Result<void> openAccounts(db::Connection& owner)
     std::vector<std::int64_t> balances;
     for (std::size_t i = 0; i < kCustomers; ++i) {
         names.push_back(std::string(kGivenNames.at(i % kGivenNames.size())) + " "
-                        + kFamilyNames.at(i % kFamilyNames.size()) + " (C-" + std::to_string(kFirstNumber + i) + ")");
+                        + kFamilyNames.at(i % kFamilyNames.size()));
         currencies.push_back(currencyOf(i));
         const auto payments = static_cast<std::int64_t>(hasSalary(i) ? 45 + i * 37 % 131 : 2);
         balances.push_back(payments * typicalMinorOf(currencies.back()));
@@ -58,22 +58,22 @@ Result<void> openAccounts(db::Connection& owner)
 
 Result<std::vector<DemoCustomer>> seedCustomers(db::Connection& owner)
 {
-    auto rows = owner.run(sql::setup::demoAccounts, {}, db::Mode::Reads);
+    auto rows = owner.run(sql::setup::demoAccounts, db::Params().add(kCustomers), db::Mode::Reads);
     if (rows && rows->count() == 0) {
         if (const auto opened = openAccounts(owner); !opened)
             return opened.error();
-        rows = owner.run(sql::setup::demoAccounts, {}, db::Mode::Reads);
+        rows = owner.run(sql::setup::demoAccounts, db::Params().add(kCustomers), db::Mode::Reads);
     }
     if (!rows)
         return rows.error();
     std::vector<DemoCustomer> customers;
     for (int row = 0; row < rows->count(); ++row) {
-        const auto number = static_cast<std::size_t>(rows->int64(row, 2));
-        customers.push_back({.id = "C-" + std::to_string(number),
+        const auto index = static_cast<std::size_t>(rows->int64(row, 2));
+        customers.push_back({.id = "C-" + std::to_string(kFirstNumber + index),
                              .accountId = rows->int64(row, 0),
                              .currency = *Currency::fromCode(rows->text(row, 1)),
                              .typicalMinor = typicalMinorOf(rows->text(row, 1)),
-                             .isPaid = hasSalary(number - kFirstNumber)});
+                             .isPaid = hasSalary(index)});
     }
     return customers;
 }

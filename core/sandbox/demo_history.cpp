@@ -179,10 +179,10 @@ void Story::addSettlementFiles()
     });
 }
 
-// One payout a day. The newest are still expected, one deposit has no reference, and one is short.
+// One payout a day. The newest are still expected, one deposit has no reference, and two are short.
 void Story::importPayouts(int newest, int oldest)
 {
-    constexpr int kShortDay = 16, kUnnamedDay = 3, kFirstArrived = 2;
+    constexpr int kWrittenOffDay = 16, kShortDay = 13, kUnnamedDay = 3, kFirstArrived = 2;
     constexpr std::int64_t kShortMinor = 3'500;
     std::string payouts = "entry,payout_reference,paid,currency,value_date\n";
     std::string deposits = "Booking Date;Amount;Currency;Reference;Details\n";
@@ -195,7 +195,8 @@ void Story::importPayouts(int newest, int oldest)
         payouts += csvLine({"payout", reference, decimalFromMinor(minor, 2), "TRY", paysOn});
         if (days < kFirstArrived)
             continue;
-        std::string arrived = decimalFromMinor(minor - (days == kShortDay ? kShortMinor : 0), 2);
+        std::string arrived = decimalFromMinor(minor - (days == kWrittenOffDay || days == kShortDay ? kShortMinor : 0),
+                                               2);
         std::ranges::replace(arrived, '.', ',');
         deposits.append(paysOn).append(";").append(arrived).append(";TRY;EFT").append(std::to_string(771'900 - days));
         deposits.append(days == kUnnamedDay ? ";Card sales" : ";Card sales " + reference).append("\n");
@@ -213,6 +214,11 @@ void Story::addPayouts()
     approvedAt(cutOff(14) - 4h, "finance2",
                onCase("write_off", "payout_short", "The bank deducted its annual terminal fee from this payout.",
                       "Fee notice 2291 from the bank's merchant desk."));
+    at(Days(6), [this] {
+        m_writer.take("operations1", caseOf("payout_short"));
+        m_writer.note("operations1", "case", caseOf("payout_short"),
+                      "Asked the bank whether it took its fee twice (ticket 89240).");
+    });
 }
 
 void Story::addRefunds()
@@ -243,8 +249,8 @@ void Story::addRefunds()
               });
     requestAt(Days(4) + 20h, refund("forgotten refund", 50, "wrong_amount", "A discount was not applied.", "finance2"),
               24h, [this](const std::string& id) { m_writer.run(history::expireRequest, db::Params().add(id)); });
-    pendingAt(35min,
-              refund("pending refund", 100, "customer_request", "The customer cancelled the order before it shipped."));
+    pendingAt(35min, refund("pending refund", 100, "customer_request",
+                            "The customer cancelled the order before it shipped.", "finance2"));
 }
 
 void Story::addUnknownPayments()

@@ -211,6 +211,11 @@ void HistoryWriter::reject(const std::string& requestId, const std::string& by, 
     act(by, sql::demo::operators::decide, db::Params().add(requestId).add("reject").add(reason));
 }
 
+void HistoryWriter::take(const std::string& by, const std::string& caseId)
+{
+    act(by, sql::demo::operators::takeCase, db::Params().add(caseId));
+}
+
 void HistoryWriter::note(const std::string& by, const std::string& kind, const std::string& id, const std::string& text)
 {
     act(by, sql::demo::operators::note, db::Params().add(kind).add(id).add(text));

@@ -50,6 +50,7 @@ public:
     std::string request(const HistoryRequest& request); // returns its id
     void approve(const std::string& requestId, const std::string& by); // also executes it
     void reject(const std::string& requestId, const std::string& by, const std::string& reason);
+    void take(const std::string& by, const std::string& caseId);
     void note(const std::string& by, const std::string& kind, const std::string& id, const std::string& text);
 
 private:

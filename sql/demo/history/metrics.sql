@@ -33,7 +33,7 @@ subject (scope, subject_id, percent, is_old) as (
     select 'provider', v.provider_id, s.percent, v.name = 'oldbank'
       from (values ('bank', 80), ('oldbank', 20)) s (name, percent) join tekil.provider v on v.name = s.name),
 counted as materialized (
-    select b.*, s.*, n.accepted, n.noise, case when s.scope = 'provider' then 0 else (n.accepted * (6 + n.noise % 7) + n.noise % 100) / 100 end as duplicates,
+    select b.*, s.*, n.accepted, n.noise, case when s.scope = 'provider' then 0 else (n.accepted * (9 + b.rate / 4000 + n.noise % 2) + n.noise % 100) / 100 end as duplicates,
            case when s.is_old then b.rate * b.outage_seconds / 5000 else 0 end as timeouts
       from bucket b join subject s on s.scope = 'all' or b.has_subjects
      cross join lateral (select (b.luck * (2 * s.percent + 1) / 64 + b.luck) % 10000 as noise) x
@@ -41,24 +41,25 @@ counted as materialized (
                                           * (100 + (b.luck % 41 - 20) * case when b.step = 1 then 8 when b.step = 10 then 3 else 1 end / 4)
                                           / 100 + x.noise % 1000) / 1000 as accepted) n)
 insert into tekil.metric_sample (step_seconds, scope, at, subject_id, seconds, accepted, requests, duplicates, conflicts, latency,
-    lock_wait_ms, peak_accepted, peak_conflicts, peak_lock_wait_ms, hot_percent, unknown_payments, unknown_refunds,
-    reconcile_age_seconds, outbox_backlog, index_bytes)
+    lock_wait_ms, peak_accepted, peak_conflicts, peak_lock_wait_ms, peak_latency_ms, hot_percent, unknown_payments,
+    unknown_refunds, reconcile_age_seconds, outbox_backlog, index_bytes)
 select c.step, c.scope, c.at, c.subject_id, c.seconds, c.accepted, case when c.scope = 'provider' then 0 else c.accepted + c.duplicates end,
        c.duplicates, c.duplicates,
        -- Cumulative counts for the buckets of tekil.latency_bounds().
        case when c.accepted > 0 then
            array[0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, l.quick * 3 / 10, l.quick * (52 + c.noise % 9) / 100, l.quick * 62 / 100, l.quick * 72 / 100,
-                 l.quick * 78 / 100, l.quick * 96 / 100, l.quick * 98 / 100, l.quick, l.quick, l.quick, l.quick, l.quick, c.accepted,
+                 l.quick * 78 / 100, (l.quick * 96 + 50) / 100, (l.quick * 98 + 50) / 100, l.quick, l.quick, l.quick, l.quick, l.quick, c.accepted,
                  c.accepted, c.accepted, c.accepted, c.accepted, c.accepted, c.accepted] end,
        case c.scope when 'all' then (c.accepted * (c.noise % 5)) / 20 end,
-       case c.step when 1 then c.accepted else c.accepted * 3 / 2 / c.seconds + 2 end,
+       case c.step when 1 then c.accepted else c.accepted * case c.step when 86400 then 5 else 3 end / 2 / c.seconds + 2 end,
        case c.step when 1 then c.duplicates else least(c.duplicates, 1 + c.rate * c.percent / 300000) end,
-       case c.scope when 'all' then case c.step when 1 then (c.accepted * (c.noise % 5)) / 20 else 1 + c.rate / 2500 + c.noise % 2 end end,
+       case c.scope when 'all' then case c.step when 1 then (c.accepted * (c.noise % 5)) / 20 else 1 + (c.rate + c.noise % 500) / 2500 end end,
+       case when c.step >= 300 then case when c.timeouts > 0 then 4800 else 3000 + c.noise % 300 end end,
        case c.scope when 'all' then 25 + c.noise % 4 end,
        case when c.is_old then c.unknown_payments else 0 end, case when c.is_old then c.refunds else 0 end,
        case when c.is_old then c.reconcile_age else 0 end,
-       case c.scope when 'all' then c.rate * (c.noise % 4) / 5000 end,
-       case c.scope when 'all' then 16000 * (1000 - c.age / 36000) end
+       case c.scope when 'all' then (c.rate + c.noise % 700) / 3000 end,
+       case c.scope when 'all' then 14500 * (1000 - c.age / 36000) end
   from counted c
  cross join lateral (select greatest(c.accepted - c.timeouts - (c.accepted * (4 + c.noise % 5) + c.noise % 1000) / 1000, 0) as quick) l
 on conflict do nothing

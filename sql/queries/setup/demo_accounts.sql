@@ -1,4 +1,4 @@
--- The accounts of the demo's customers, whose names end in their number.
-select a.account_id, a.currency, n.number::bigint
-  from tekil.account a, substring(a.owner_name from ' [(]C-(20[0-9]{3})[)]$') n (number)
- where a.kind = 'customer' and not a.is_wallet and a.status = 'open' and n.number is not null order by n.number
+-- The accounts of the demo's $1 customers, each with its index. See sql/demo/customers/open.sql.
+select e.account_id, e.currency, i.index
+  from generate_series(0, $1::bigint - 1) i (index)
+  join tekil.ledger_entry e on e.transaction_id = md5('demo customer ' || i.index)::uuid and e.amount_minor > 0 order by i.index

@@ -114,6 +114,7 @@ private Q_SLOTS:
         row("requests", "array_agg(state) @> '{pending, executed, rejected, expired}' from tekil.action_request");
         row("cases", "array_agg(state) @> '{open, resolved}' and min(resolved_at) < now() - interval '7 days' from "
                      "tekil.reconciliation_case");
+        row("an overdue case", "bool_or(is_overdue) from console.reconciliation_case where state = 'open'");
         row("a recent duplicate",
             "count(*) = 1 from tekil.reconciliation_case c join tekil.payment p using (operation_id)"
             " where c.kind = 'duplicate_charge' and c.state = 'open' and p.created_at > now() - interval '1 hour'");
