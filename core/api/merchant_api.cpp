@@ -135,14 +135,37 @@ void MerchantApi::reply(const Exchange& exchange, http::Response response)
     if (status < m_answers.size())
         ++m_answers[status];
     if (exchange.paymentReceivedAt)
-        m_pipeline.recorder().responded(exchange.merchantId, bootTime() - *exchange.paymentReceivedAt);
+        m_pipeline.recorder().responded(exchange.merchant.id, bootTime() - *exchange.paymentReceivedAt);
     exchange.responder.answer(std::move(response));
 }
 
 void MerchantApi::refuse(const Exchange& exchange, const Error& error)
 {
     spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
+    countRefusal(exchange, http::problemTypeOf(error.code), error.detail);
     reply(exchange, http::problemOf(error));
+}
+
+void MerchantApi::respond(const Exchange& exchange, const Answer& answer)
+{
+    if (answer.kind == Answer::Kind::Refused)
+        countRefusal(exchange, http::problemTypeOf(answer.error.code), answer.error.detail);
+    else if (answer.kind == Answer::Kind::Expired)
+        countRefusal(exchange, ProblemType::KeyExpired, {});
+    reply(exchange, responseOf(answer));
+}
+
+void MerchantApi::countRefusal(const Exchange& exchange, ProblemType type, std::string_view detail)
+{
+    if (!exchange.postKey)
+        return;
+    const http::ProblemRow& row = http::rowOf(type);
+    m_pipeline.recorder().refused({.merchantId = exchange.merchant.id,
+                                   .merchant = exchange.merchant.name,
+                                   .cause = row.name,
+                                   .httpStatus = row.status,
+                                   .key = *exchange.postKey,
+                                   .detail = row.status < 500 ? detail : std::string_view()});
 }
 
 std::map<int, std::uint64_t> MerchantApi::answers() const
@@ -180,28 +203,30 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
         reply(exchange, methodNotAllowed(allowed));
         return;
     }
+    if (!isGet) {
+        auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
+        exchange.postKey = key ? *std::move(key) : std::string();
+    }
     if (m_draining) {
         refuse(exchange, Error{ErrorCode::Draining, "this engine is shutting down; retry"});
         return;
     }
     const auto key = readApiKey(request.headers);
     if (!key) {
-        auto response = http::problemOf(key.error());
-        response.headers.set("WWW-Authenticate", "Bearer");
-        reply(exchange, std::move(response));
+        refuse(exchange, key.error());
         return;
     }
     const std::string apiKey(*key);
     m_directory.find(apiKey, [this, target = std::move(target), request = std::move(request),
                               exchange](const Admitted& admitted) mutable {
-        if (admitted.merchant)
-            exchange.merchantId = admitted.merchant->id;
+        exchange.merchant = admitted.merchant ? *admitted.merchant : admitted.refused;
         if (admitted.merchant || admitted.wait.count() > 0)
             exchange.responder.trust(); // its key is right
         if (admitted.wait.count() > 0)
-            reply(exchange, http::problem(ProblemType::RateLimited, admitted.merchant.error().detail,
-                                          retryAfter(static_cast<int>(
-                                              std::chrono::ceil<std::chrono::seconds>(admitted.wait).count()))));
+            respond(exchange, {.kind = Answer::Kind::Refused,
+                               .retryAfterSeconds = static_cast<int>(
+                                   std::chrono::ceil<std::chrono::seconds>(admitted.wait).count()),
+                               .error = admitted.merchant.error()});
         else if (!admitted.merchant)
             refuse(exchange, admitted.merchant.error());
         else
@@ -269,7 +294,7 @@ void MerchantApi::postAccount(const http::Request& request, const Exchange& exch
                      const auto answer = openWallet(connection, merchant.id, key, id, account, m_pipeline.instance());
                      if (!answer)
                          return answer.error();
-                     reply(exchange, responseOf(*answer));
+                     respond(exchange, *answer);
                      return {};
                  });
 }
@@ -292,7 +317,7 @@ void MerchantApi::post(const http::Request& request, const Exchange& exchange, c
                           .wait = readWait(request.headers.values("Prefer")),
                           .onAnswer = [this, exchange](const Answer& answer) {
                               fault::at(fault::ReplyBefore);
-                              reply(exchange, responseOf(answer));
+                              respond(exchange, answer);
                           }};
     if (m_cache != nullptr)
         submitThroughCache(*m_cache, m_pipeline, std::move(submission), std::string(*readApiKey(request.headers)));
@@ -323,7 +348,7 @@ void MerchantApi::postRefund(const http::Request& request, const Exchange& excha
                       .paymentId = *id,
                       .request = *std::move(refund),
                       .wait = readWait(request.headers.values("Prefer")),
-                      .onAnswer = [this, exchange](const Answer& answer) { reply(exchange, responseOf(answer)); }});
+                      .onAnswer = [this, exchange](const Answer& answer) { respond(exchange, answer); }});
 }
 
 void MerchantApi::getRefund(const Exchange& exchange, const Merchant& merchant, std::string_view payment,

@@ -3,6 +3,7 @@
 
 #include "core/api/merchant_directory.h"
 #include "core/api/target.h"
+#include "core/http/problem.h"
 #include "core/http/server.h"
 #include "core/refunds/refund_door.h"
 
@@ -39,11 +40,14 @@ private:
     struct Exchange {
         http::Responder responder;
         std::optional<std::chrono::nanoseconds> paymentReceivedAt = {}; // only POST /payments is timed
-        std::int64_t merchantId = 0;
+        Merchant merchant = {};
+        std::optional<std::string> postKey = {}; // of a POST to a known route; empty if it has no valid one
     };
 
     void reply(const Exchange& exchange, http::Response response);
+    void respond(const Exchange& exchange, const payments::Answer& answer);
     void refuse(const Exchange& exchange, const Error& error);
+    void countRefusal(const Exchange& exchange, http::ProblemType type, std::string_view detail);
     void route(const Target& target, const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     void postAccount(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     // Responds with the JSON that `read` returns.

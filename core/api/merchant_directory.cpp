@@ -27,13 +27,13 @@ Admitted MerchantDirectory::admit(Entry& entry)
     if (!entry.known)
         return {Error{ErrorCode::Forbidden, "invalid API key"}};
     if (entry.disabled)
-        return {Error{ErrorCode::Forbidden, "this merchant is disabled"}};
+        return {Error{ErrorCode::Forbidden, "this merchant is disabled"}, {}, entry.merchant};
     if (entry.ratePerSecond > 0) {
         const auto wait = entry.bucket.take(entry.ratePerSecond, bootTime());
         if (wait.count() > 0)
             return {Error{ErrorCode::RateLimited,
                           "this merchant may send " + std::to_string(entry.ratePerSecond) + " requests per second"},
-                    wait};
+                    wait, entry.merchant};
     }
     return {entry.merchant};
 }

@@ -24,6 +24,7 @@ struct Merchant {
 struct Admitted {
     Result<Merchant> merchant;
     std::chrono::nanoseconds wait{0};
+    Merchant refused = {}; // whose key it is, if that merchant is disabled or over its rate
 };
 using OnMerchant = std::function<void(Admitted)>;
 

@@ -247,7 +247,8 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
     return {};
 }
 
-// What was refused before a key was claimed leaves no row: it is counted, and told here when the counts have changed.
+// Logs the counts of refusals when they have changed. Unlike the stored ones, they are visible while the database is
+// down.
 Result<void> Engine::Impl::tellRefusals()
 {
     std::string text;

@@ -74,6 +74,12 @@ void Recorder::providerResponded(std::int64_t providerId, const std::string& nam
     ++currentSecond().providers[providerId].latency[bucketOf(duration)];
 }
 
+void Recorder::refused(const Refusal& refusal)
+{
+    m_registry.countRefusal(std::string(refusal.cause), std::string(refusal.merchant));
+    m_refusals.add(refusal, nowUs());
+}
+
 TrafficSeconds Recorder::take(std::int64_t untilSecond)
 {
     TrafficSeconds taken;

@@ -4,6 +4,7 @@
 
 #include "core/base/clock.h"
 #include "core/metrics/histogram.h"
+#include "core/metrics/refusals.h"
 #include "core/metrics/registry.h"
 
 #include <atomic>
@@ -38,7 +39,9 @@ public:
     // merchantId is 0 for a request that was not authenticated.
     void responded(std::int64_t merchantId, std::chrono::nanoseconds duration);
     void providerResponded(std::int64_t providerId, const std::string& name, std::chrono::nanoseconds duration);
+    void refused(const Refusal& refusal);
 
+    RefusalBatch takeRefusals() { return m_refusals.take(); }
     // Removes and returns the seconds before `untilSecond`. Idle seconds are included, so that they are not gaps.
     TrafficSeconds take(std::int64_t untilSecond);
 
@@ -52,6 +55,7 @@ private:
     const std::function<std::int64_t()> m_clockUs;
     std::atomic<std::int64_t> m_offsetUs = 0;
     Registry m_registry;
+    Refusals m_refusals;
     std::mutex m_mutex;
     TrafficSeconds m_seconds;
     std::int64_t m_takenUntil = 0;

@@ -49,11 +49,19 @@ struct Registry::Impl {
         {"tekil_unique_conflicts_total", "Claims that hit an existing idempotency key or business identity."});
     prometheus::Histogram& requests = histogram(
         {"tekil_request_duration_seconds", "Time from POST /payments to its response, replays included."});
+    prometheus::Family<prometheus::Counter>& refusals
+        = prometheus::BuildCounter()
+              .Name("tekil_refused_requests_total")
+              .Help("POST requests refused without a stored outcome, by problem type and merchant.")
+              .Register(registry);
     std::mutex mutex; // guards `providers`, and setting a counter
     std::map<std::string, prometheus::Histogram*> providers;
 };
 
-Registry::Registry() : m_impl(std::make_unique<Impl>()) {}
+Registry::Registry() : m_impl(std::make_unique<Impl>())
+{
+    m_impl->refusals.Add({{"cause", "unauthorized"}, {"merchant", ""}}); // so that the first scrape has the series
+}
 
 Registry::~Registry() = default;
 
@@ -85,6 +93,11 @@ void Registry::countClaim(bool keyExisted)
 void Registry::countConflict()
 {
     m_impl->conflicts.Increment();
+}
+
+void Registry::countRefusal(const std::string& cause, const std::string& merchant)
+{
+    m_impl->refusals.Add({{"cause", cause}, {"merchant", merchant}}).Increment();
 }
 
 void Registry::observeRequest(std::chrono::nanoseconds duration)

@@ -26,6 +26,7 @@ public:
     void countAccepted();
     void countClaim(bool keyExisted);
     void countConflict();
+    void countRefusal(const std::string& cause, const std::string& merchant);
     void observeRequest(std::chrono::nanoseconds duration);
     void observeProvider(const std::string& provider, std::chrono::nanoseconds duration);
 

@@ -89,6 +89,34 @@ private:
     std::vector<std::optional<std::string>> m_latencies;
 };
 
+// The arrays of metrics.record_refusals.
+db::Params refusalParams(const RefusalBatch& batch)
+{
+    std::vector<std::int64_t> seconds, merchants, counts, keyMerchants, statuses, times, moments;
+    std::vector<std::string_view> causes, keys, keyCauses, details;
+    for (const auto& [name, count] : batch.counts) {
+        const auto& [second, cause, merchant] = name;
+        seconds.push_back(second);
+        causes.push_back(cause);
+        merchants.push_back(merchant);
+        counts.push_back(count);
+    }
+    for (const auto& [name, request] : batch.requests) {
+        const auto& [merchant, key, cause] = name;
+        keyMerchants.push_back(merchant);
+        keys.push_back(key);
+        keyCauses.push_back(cause);
+        statuses.push_back(request.httpStatus);
+        details.push_back(request.detail);
+        times.push_back(request.times);
+        moments.push_back(request.firstUs);
+    }
+    db::Params params;
+    params.add(seconds).add(causes).add(merchants).add(counts);
+    params.add(keyMerchants).add(keys).add(keyCauses).add(statuses).add(details).add(times).add(moments);
+    return params;
+}
+
 } // namespace
 
 Sampler::Sampler(Recorder& recorder, Options options)
@@ -112,6 +140,8 @@ void Sampler::stop(bool flush)
         return;
     if (const auto stored = storeTraffic(m_recorder.nowUs() / kSecondUs + 1); !stored)
         spdlog::debug("cannot store the last metric sample: {}", stored.error().detail);
+    if (const auto stored = storeRefusals(); !stored)
+        spdlog::debug("cannot store the last refusals: {}", stored.error().detail);
 }
 
 // Each part is its own transaction and runs even if an earlier one failed: a locked table must not hide the lock
@@ -126,6 +156,7 @@ Result<void> Sampler::sample()
         if (outcome)
             outcome = part;
     };
+    keepFirstError(storeRefusals());
     if (m_options.monitorsDatabase) {
         keepFirstError(runTask(sql::metrics::sampleTransactions));
         keepFirstError(runTask(sql::metrics::sampleSizes));
@@ -160,6 +191,20 @@ Result<void> Sampler::storeTraffic(std::int64_t untilSecond)
     // Counts are added, so repeating a commit that is in doubt could double them.
     if (stored || stored.error().code == ErrorCode::CommitInDoubt)
         m_unstored.clear();
+    return stored ? Result<void>() : stored.error();
+}
+
+// While a batch cannot be stored, the next one waits in the recorder, which bounds it.
+Result<void> Sampler::storeRefusals()
+{
+    if (m_unstoredRefusals.counts.empty())
+        m_unstoredRefusals = m_recorder.takeRefusals();
+    if (m_unstoredRefusals.counts.empty())
+        return {};
+    const auto stored = m_connection.run(sql::metrics::recordRefusals, refusalParams(m_unstoredRefusals));
+    if (stored || stored.error().code == ErrorCode::CommitInDoubt
+        || stored.error().code == ErrorCode::ConstraintViolated)
+        m_unstoredRefusals = {};
     return stored ? Result<void>() : stored.error();
 }
 

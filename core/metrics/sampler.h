@@ -30,6 +30,7 @@ private:
     Result<void> sample();
     Result<void> synchronizeClock();
     Result<void> storeTraffic(std::int64_t untilSecond);
+    Result<void> storeRefusals();
     Result<void> runTask(const sql::Statement& statement);
     Result<void> evaluateAlarms(const sql::Statement& statement);
     Result<void> exportDatabaseSeries();
@@ -38,6 +39,7 @@ private:
     Recorder& m_recorder;
     const Options m_options;
     TrafficSeconds m_unstored;
+    RefusalBatch m_unstoredRefusals;
     jobs::JobConnection m_connection;
     jobs::PeriodicTask m_task;
 };

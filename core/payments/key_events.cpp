@@ -1,51 +1,65 @@
 #include "core/payments/key_events.h"
 
+#include "core/base/clock.h"
 #include "sql_queries.h"
 
+#include <algorithm>
+
 namespace tekil::payments {
+
+void KeyEvents::append(std::vector<Run>& runs, Run run)
+{
+    const auto same = std::find_if(runs.rbegin(), runs.rend(), [&run](const Run& earlier) {
+        return earlier.kind == run.kind && earlier.operationId == run.operationId;
+    });
+    if (same != runs.rend() && (same == runs.rbegin() || runs.size() >= kMaxRuns))
+        same->times += run.times;
+    else
+        runs.push_back(std::move(run));
+}
 
 void KeyEvents::note(std::int64_t merchantId, const std::string& key, Uuid operationId, std::string_view kind)
 {
     const std::lock_guard lock(m_mutex);
-    const Key name(merchantId, key, operationId, std::string(kind));
-    const auto found = m_counts.find(name);
-    if (found != m_counts.end())
-        ++found->second;
-    else if (m_counts.size() < kMaxKeys)
-        m_counts.emplace(name, 1);
+    const Runs::key_type name(merchantId, key);
+    if (m_runs.size() < kMaxKeys || m_runs.contains(name))
+        append(m_runs[name], {.operationId = operationId, .kind = std::string(kind), .firstAt = bootTime()});
 }
 
 Result<void> KeyEvents::flush(db::Connection& connection, Uuid instance)
 {
-    Counts counts;
+    Runs taken;
     {
         const std::lock_guard lock(m_mutex);
-        counts.swap(m_counts);
+        taken.swap(m_runs);
     }
-    if (counts.empty())
+    if (taken.empty())
         return {};
-    std::vector<std::int64_t> merchants;
-    std::vector<std::string> keys;
+    std::vector<std::int64_t> merchants, times, agesUs;
+    std::vector<std::string> keys, kinds;
     std::vector<Uuid> operations;
-    std::vector<std::string> kinds;
-    std::vector<std::int64_t> times;
-    for (const auto& [name, count] : counts) {
-        const auto& [merchant, key, operation, kind] = name;
-        merchants.push_back(merchant);
-        keys.push_back(key);
-        operations.push_back(operation);
-        kinds.push_back(kind);
-        times.push_back(count);
-    }
+    const std::chrono::nanoseconds now = bootTime();
+    for (const auto& [name, runs] : taken)
+        for (const Run& run : runs) {
+            merchants.push_back(name.first);
+            keys.push_back(name.second);
+            operations.push_back(run.operationId);
+            kinds.push_back(run.kind);
+            times.push_back(run.times);
+            agesUs.push_back((now - run.firstAt) / std::chrono::microseconds(1));
+        }
     db::Params params;
-    params.add(merchants).add(keys).add(operations).add(kinds).add(instance).add(times);
+    params.add(merchants).add(keys).add(operations).add(kinds).add(instance).add(times).add(agesUs);
     const auto written = connection.run(sql::payments::recordEvents, params);
     if (written)
         return {};
     // A row too many tells more than a row that is missing: what was in doubt is written again.
     const std::lock_guard lock(m_mutex);
-    for (const auto& [name, count] : counts)
-        m_counts[name] += count;
+    for (auto& [name, runs] : m_runs)
+        if (taken.size() < kMaxKeys || taken.contains(name))
+            for (Run& run : runs)
+                append(taken[name], std::move(run));
+    m_runs = std::move(taken);
     return written.error();
 }
 

@@ -1,16 +1,18 @@
 // What happens to keys outside a batch's own transaction: duplicates, mismatches, replays, calls that were not sent.
-// Counted per key and second, written after the answer, so that a flood of retries is one row a second.
+// They are written after the response, in order, and a run of equal events is one row a second.
 #pragma once
 
 #include "core/base/uuid.h"
 #include "core/db/connection.h"
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <mutex>
 #include <string>
 #include <string_view>
-#include <tuple>
+#include <utility>
+#include <vector>
 
 namespace tekil::payments {
 
@@ -23,12 +25,20 @@ public:
     Result<void> flush(db::Connection& connection, Uuid instance);
 
 private:
-    using Key = std::tuple<std::int64_t, std::string, Uuid, std::string>;
-    using Counts = std::map<Key, std::int64_t>;
+    struct Run {
+        Uuid operationId;
+        std::string kind;
+        std::chrono::nanoseconds firstAt;
+        std::int64_t times = 1;
+    };
+    using Runs = std::map<std::pair<std::int64_t, std::string>, std::vector<Run>>; // by merchant and key
     static constexpr std::size_t kMaxKeys = 50'000; // beyond, new keys are not noted until the next flush
+    static constexpr std::size_t kMaxRuns = 16;     // beyond, an event joins the key's last run of its kind
+
+    static void append(std::vector<Run>& runs, Run run);
 
     std::mutex m_mutex;
-    Counts m_counts;
+    Runs m_runs;
 };
 
 } // namespace tekil::payments

@@ -1,4 +1,4 @@
--- needs: metrics/claim_metric_task metrics/roll_up_resolution
+-- needs: refusals/expire_refusals metrics/claim_metric_task metrics/roll_up_resolution
 -- Rolls up new samples, then deletes expired samples and alarms in bounded batches and compacts the outbox counter.
 create or replace function tekil.roll_up_metrics(moment timestamptz) returns void
     language plpgsql security definer
@@ -24,6 +24,7 @@ begin
                                     where o.step_seconds = resolution.step_seconds and o.scope in ('all', 'merchant', 'provider')
                                       and o.at < moment - resolution.retention limit 5000));
     end loop;
+    perform tekil.expire_refusals(moment);
     delete from tekil.alarm a where a.cleared_at < moment - (select max(r.retention) from tekil.metric_resolution r);
     with changes as (delete from tekil.outbox_backlog_change c returning c.messages)
     insert into tekil.outbox_backlog_change select coalesce(sum(c.messages), 0) from changes c;

@@ -74,6 +74,11 @@ private Q_SLOTS:
               u"tekil_provider_duration_seconds_count{provider=\"bank\"} 8\n"_s})
             QTRY_VERIFY2(scrape(lab, lab.engine()).contains(line), qPrintable(line));
         QVERIFY(scrape(lab, *other).contains(u"tekil_unique_conflicts_total 12\n"_s));
+        QVERIFY(scrape(lab, lab.engine())
+                    .contains(QRegularExpression(
+                        uR"(refused_requests_total\{cause="request-invalid",merchant="\w+"\} 1\n)"_s)));
+        QCOMPARE(lab.owner("select string_agg(cause || ' ' || http_status, ', ') from tekil.refused_request"),
+                 "request-invalid 400");
         QVERIFY(!scrape(lab, *other).contains(u"tekil_unknown_payments"_s));
         QVERIFY(lab.engine().log().find("alarm raised: unknown_count") != std::string::npos);
         const std::string instance = lab.send("GET", "/readyz", {}, {}, other->adminPort()).member("instance");

@@ -1,0 +1,51 @@
+// Refused requests that wait to be stored: every one is counted, and a bounded number keep their key. Thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+namespace tekil::metrics {
+
+struct Refusal {
+    std::int64_t merchantId = 0; // 0: not authenticated
+    std::string_view merchant;
+    std::string_view cause; // the name of the response's problem type
+    int httpStatus = 0;
+    std::string_view key; // empty if the request had no valid one
+    std::string_view detail;
+};
+
+struct RefusalBatch {
+    struct Request {
+        int httpStatus = 0;
+        std::string detail;
+        std::int64_t firstUs = 0, times = 0;
+    };
+    using Counted = std::tuple<std::int64_t, std::string, std::int64_t>; // Unix second, cause, merchant
+    using Keyed = std::tuple<std::int64_t, std::string, std::string>;    // merchant, key, cause
+
+    std::map<Counted, std::int64_t> counts;
+    std::map<Keyed, Request> requests;
+};
+
+class Refusals {
+public:
+    static constexpr std::int64_t kKeysPerSecond = 100; // of one merchant
+    static constexpr std::size_t kMaxRows = 5'000;      // of each kind in a batch
+    static constexpr std::size_t kMaxDetail = 200;
+
+    void add(const Refusal& refusal, std::int64_t nowUs);
+    RefusalBatch take();
+
+private:
+    std::mutex m_mutex;
+    RefusalBatch m_batch;
+    std::int64_t m_second = 0;
+    std::map<std::int64_t, std::int64_t> m_keysThisSecond; // by merchant
+};
+
+} // namespace tekil::metrics

@@ -1,0 +1,31 @@
+-- needs: console/metrics/metric_step
+-- Refused requests per second, for each sampled bucket and subject. The breakdown is 'all', 'cause' or 'merchant'; it returns
+-- the six subjects with the most refusals. The merchant of a request that was not authenticated is ''.
+create function console.refusal_series(since timestamptz, until timestamptz, breakdown text)
+    returns table (at timestamptz, step_seconds int, subject text, requests bigint, rate numeric)
+    language plpgsql stable security definer
+    set search_path = pg_catalog
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    step int := console.metric_step(since, until);
+    first_bucket timestamptz := date_bin(make_interval(secs => step), since, 'epoch');
+begin
+    return query
+    with counted as materialized (
+        select s.at, case breakdown when 'cause' then s.cause collate "default" when 'merchant' then coalesce(m.name, '') else '' end as name,
+               sum(s.requests)::bigint as requests
+          from tekil.refusal_sample s left join tekil.merchant m on m.merchant_id = s.merchant_id
+         where s.step_seconds = step and s.at >= first_bucket and s.at < until group by 1, 2),
+    subjects as (
+        (select c.name from counted c group by c.name order by sum(c.requests) desc, c.name limit 6)
+        union select '' where breakdown = 'all')
+    select t.at, step, n.name, coalesce(c.requests, 0), coalesce(c.requests, 0)::numeric / t.seconds
+      from tekil.metric_sample t cross join subjects n left join counted c on c.at = t.at and c.name = n.name
+     where t.step_seconds = step and t.scope = 'all' and t.at >= first_bucket and t.at < until
+     order by n.name, t.at;
+end
+$$;
+revoke all on function console.refusal_series(timestamptz, timestamptz, text) from public;
+grant execute on function console.refusal_series(timestamptz, timestamptz, text) to tekil_support, tekil_auditor, tekil_admin;

@@ -1,0 +1,41 @@
+-- needs: console/version payments/key_history
+-- The latest 500 events of a key, in no order: its own, its refusals, and those of other keys that were refused because the key's
+-- payment had their invoice. A null merchant means every merchant, and requests that were not authenticated.
+create function console.key_requests(merchant bigint, key text)
+    returns table (kind text, facts jsonb, at_us bigint, event_id bigint, operation_id uuid, instance_id uuid, idempotency_key text,
+                   merchant_name text)
+    language plpgsql stable security definer
+    set search_path = pg_catalog
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    merchants constant bigint[] := case when merchant is null then array(select m.merchant_id from tekil.merchant m) || 0::bigint
+                                        else array[merchant] end;
+begin
+    return query
+    with own as materialized (
+        select k.* from unnest(merchants) m (id)
+         cross join lateral (select * from tekil.key_history x where x.merchant_id = m.id and x.idempotency_key = key
+                              order by x.event_id desc limit 500) k)
+    select e.kind, e.facts, (extract(epoch from e.at) * 1000000)::bigint, e.event_id, e.operation_id, e.instance_id,
+           e.idempotency_key collate "default", m.name
+      from (select k.kind, k.facts, k.at, k.event_id, k.operation_id, k.instance_id, k.idempotency_key, k.merchant_id from own k
+             where k.kind <> 'refused' or k.facts ->> 'code' not in ('exceeds', 'not_completed') -- listed as refusals
+            union all
+            select k.kind, k.facts, k.at, k.event_id, k.operation_id, k.instance_id, k.idempotency_key, k.merchant_id
+              from (select distinct o.operation_id from own o) p
+             cross join lateral (select * from tekil.key_event x
+                                  where x.kind = 'refused' and x.facts ->> 'firstOperationId' = p.operation_id::text
+                                    and x.idempotency_key <> key limit 500) k
+            union all
+            (select 'refusal', jsonb_build_object('cause', r.cause, 'httpStatus', r.http_status, 'detail', r.detail, 'times', r.times),
+                    r.at, 0, null, null, r.idempotency_key, r.merchant_id
+               from tekil.refused_request r where r.idempotency_key = key and r.merchant_id = any (merchants)
+              order by r.at desc limit 500)) e
+      left join tekil.merchant m on m.merchant_id = e.merchant_id
+     order by e.at desc, e.event_id desc limit 500;
+end
+$$;
+revoke all on function console.key_requests(bigint, text) from public;
+grant execute on function console.key_requests(bigint, text) to tekil_support, tekil_auditor, tekil_admin;
