@@ -100,7 +100,7 @@ static_assert(actionLawsHold());
 
 // What an answer's code can be; the first ones are of what was done, all others of what was refused.
 inline constexpr std::size_t kDoneCodes = 2;
-inline constexpr std::array<std::string_view, 59> kActionCodes{"done",
+inline constexpr std::array<std::string_view, 61> kActionCodes{"done",
                                                                "one_more_decider",
                                                                "id_missing",
                                                                "other_content",
@@ -158,6 +158,8 @@ inline constexpr std::array<std::string_view, 59> kActionCodes{"done",
                                                                "brought_it",
                                                                "login_unbound",
                                                                "needs_superuser",
-                                                               "contrary_evidence"};
+                                                               "contrary_evidence",
+                                                               "refund_at_provider",
+                                                               "refund_reported"};
 
 } // namespace tekil

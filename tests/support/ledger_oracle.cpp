@@ -97,7 +97,7 @@ struct Payment {
 struct Refund {
     std::string id, payment, account, currency, status, key;
     std::int64_t amount = 0;
-    bool madeByProvider = false, reversed = false;
+    bool madeByProvider = false, reversed = false, ofExtraCharge = false;
 };
 
 class Bookkeeper {
@@ -112,11 +112,11 @@ public:
             m_payments[row[0]] = {row[0],          row[1],          row[2],         row[3],         row[4],
                                   row[5],          row[6],          row[7],         number(row[8]), number(row[9]),
                                   number(row[10]), number(row[11]), row[12] == "t", row[13] == "t"};
-        for (const Row& row : m_reader.read(
-                 "select refund_id, operation_id, account_id, currency, status, "
-                 "merchant_key, amount_minor, case_id is not null, reversed_at is not null from tekil.refund"))
-            m_refunds[row[0]] = {row[0], row[1],         row[2],        row[3],       row[4],
-                                 row[5], number(row[6]), row[7] == "t", row[8] == "t"};
+        for (const Row& row : m_reader.read("select refund_id, operation_id, account_id, currency, status, "
+                                            "merchant_key, amount_minor, case_id is not null, reversed_at is not null, "
+                                            "charge_reference is not null from tekil.refund"))
+            m_refunds[row[0]] = {row[0], row[1],         row[2],        row[3],        row[4],
+                                 row[5], number(row[6]), row[7] == "t", row[8] == "t", row[9] == "t"};
     }
 
     void judgeLedger();
@@ -267,14 +267,17 @@ void Bookkeeper::judgeRefunds()
     for (const auto& [id, refund] : m_refunds) {
         const std::string name = "refund " + id + " (" + refund.status + ")";
         const bool isEnd = refund.status == "Completed" || refund.status == "Failed";
+        const std::string counted = refund.ofExtraCharge ? "no payment" : refund.payment;
         if (refund.status == "Completed" && !refund.reversed)
-            given[refund.payment] += refund.amount;
+            given[counted] += refund.amount;
         else if (!isEnd)
-            held[refund.payment] += refund.amount;
+            held[counted] += refund.amount;
         const std::string money = refund.account + " " + std::to_string(refund.amount) + " " + refund.currency + " ";
         const std::string has = reservations.contains(id) ? reservations[id] : "";
         const std::string wanted = refund.status == "Completed" ? "Finalized" : isEnd ? "Released" : "Active";
-        expect(has == money + wanted || ((refund.status == "Failed" || refund.madeByProvider) && has.empty()),
+        expect(refund.ofExtraCharge
+                   ? has.empty()
+                   : has == money + wanted || ((refund.status == "Failed" || refund.madeByProvider) && has.empty()),
                name + " has the reservation '" + has + "'");
         Sum taken = 0, put = 0;
         for (const auto& [account, amount, currency] : m_entriesOf[id]) {
@@ -284,7 +287,8 @@ void Bookkeeper::judgeRefunds()
         const Sum moved = refund.status == "Completed" ? Sum{refund.amount} : 0;
         expect(put == moved && taken == -moved && m_entriesOf[id].size() == (moved == 0 ? 0U : 2U),
                name + " moved " + textOf(put));
-        expect(m_payments.contains(refund.payment) && m_payments[refund.payment].status == "Completed",
+        expect(m_payments.contains(refund.payment)
+                   && (refund.ofExtraCharge || m_payments[refund.payment].status == "Completed"),
                name + " gives back what was not taken");
     }
     for (const auto& [id, payment] : m_payments) {

@@ -114,6 +114,13 @@ Report readList(const JsonValue& list, const Subject& subject)
     return ours.size() == 1 ? ours.front() : Report{.providerStatus = "several_objects"};
 }
 
+// An extra charge is known from a report, which may name the charge instead of its intent.
+std::string refundedObject(const Subject& refund)
+{
+    const std::string& id = refund.paymentReference;
+    return id.starts_with("ch_") || id.starts_with("py_") ? "charge" : "payment_intent";
+}
+
 class StripeAdapter : public Adapter {
 public:
     const Kind& kind() const override
@@ -161,7 +168,7 @@ public:
             return post(intentPath(subject) + "/confirm", id,
                         {{"off_session", "true"}, {"error_on_requires_action", "true"}});
         return post("/v1/refunds", id,
-                    {{"payment_intent", subject.paymentReference},
+                    {{refundedObject(subject), subject.paymentReference},
                      {"amount", std::to_string(*amount)},
                      {"metadata[operation_id]", id}});
     }
@@ -171,8 +178,8 @@ public:
         if (subject.call == Call::Refund)
             return {.method = "GET",
                     .path = subject.reference.empty()
-                                ? "/v1/refunds?payment_intent=" + http::percentEncode(subject.paymentReference)
-                                      + "&limit=100"
+                                ? "/v1/refunds?" + refundedObject(subject) + "="
+                                      + http::percentEncode(subject.paymentReference) + "&limit=100"
                                 : "/v1/refunds/" + http::percentEncode(subject.reference)};
         if (!subject.reference.empty())
             return {.method = "GET", .path = intentPath(subject)};

@@ -2,7 +2,7 @@
 -- Each comes with what is known of its attempts, so that this engine can go on from rows alone. Not those this engine
 -- still works on ($3). The last five columns: whether a "not found" that is asked for from now on counts; whether the
 -- refund is inherited (taken over, or its id is older than this engine or server process); its snapshot; the provider's
--- references of the refund and of its payment.
+-- references of the refund and of the charge that it returns.
 with due as (
     select r.refund_id, r.lease_holder from tekil.refund r
      where r.status in ('Processing', 'Unknown') and r.locked_until < clock_timestamp() and r.refund_id <> all ($3::uuid[])
@@ -29,7 +29,7 @@ select t.refund_id, t.lease_epoch, t.status, t.operation_id, t.provider_id, t.am
               < greatest(pg_catalog.pg_postmaster_start_time(),
                          (select i.started_at from tekil.engine_instance i where i.instance_id = $1)),
        tekil.refund_snapshot(t.refund_id), t.provider_reference,
-       (select p.provider_reference from tekil.payment p where p.operation_id = t.operation_id)
+       coalesce(t.charge_reference, (select p.provider_reference from tekil.payment p where p.operation_id = t.operation_id))
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join lateral (

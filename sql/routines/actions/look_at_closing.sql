@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/write_off_effect
+-- needs: cost/owed_warning actions/effect_json ledger/write_off_effect
 -- What ending a case by people's word alone would do: nothing is posted. return_charge: the provider has given back a charge that is no
 -- payment's. These books never had that money, and it is no refund of the payment that the case names: what is left to give back of that
 -- stays. close_case: whatever a person has found out; a payment whose outcome is unknown is resolved first, and what is lost is written off.
@@ -33,7 +33,7 @@ begin
                                   else greatest(found.at_risk_minor, look.amount_minor) end;
     end if;
     look.facts := jsonb_build_object('kind', found.kind, 'state', found.state);
-    look.code := case when found.state <> 'open'
+    look.code := case when found.state <> 'open' and tekil.owed_warning(found, 'due') = '[]'
                            or look_at_closing.kind not in (select unnest(k.ends_by) from tekil.case_kind k where k.kind = found.kind)
                            or look_at_closing.kind = 'close_case' and exists (
                                select from tekil.payment p where p.operation_id = found.operation_id and p.status = 'Unknown')
@@ -41,9 +41,9 @@ begin
                       then 'object_state'
                       when look_at_closing.amount_minor <> look.amount_minor then 'amount_invalid' end;
     if look.code is null then
-        look.effect := tekil.effect_json('{}') || jsonb_build_object('before', jsonb_build_object('case', 'open'),
+        look.effect := tekil.effect_json('{}') || jsonb_build_object('before', jsonb_build_object('case', case found.state when 'open' then 'open' else 'refund_due' end),
             'after', jsonb_build_object('case', 'resolved'), 'caseKind', found.kind, 'told', told);
-        look.warnings := '[]';
+        look.warnings := case look_at_closing.kind when 'close_case' then tekil.owed_warning(found, 'closes_unrefunded') else '[]' end;
     end if;
     return look;
 end

@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/resolution_effect recovery/may_be_under_way evidence/with_evidence
+-- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect recovery/may_be_under_way evidence/with_evidence
 -- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of not charged the amount
 -- is none, zero or the payment's own.
 create or replace function tekil.look_at_resolution(look tekil.action_look, paid tekil.payment, resolution text,
@@ -10,7 +10,7 @@ declare
     charged boolean := resolution = 'charged';
     is_reserved boolean := paid.source = 'account';
 begin
-    look.facts := jsonb_build_object('status', paid.status);
+    look.facts := tekil.outcome_facts(paid.operation_id);
     look.amount_minor := case when charged then coalesce(amount_minor, paid.amount_minor) else paid.amount_minor end;
     look.code := case when paid.status <> 'Unknown' then 'object_state'
                       when look.amount_minor <= 0 or not charged and amount_minor not in (0, paid.amount_minor)

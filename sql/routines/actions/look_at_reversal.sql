@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/reversal_effect ledger/account_balance
+-- needs: cost/payment_cost refunds/may_be_refunded actions/effect_json ledger/reversal_effect ledger/account_balance
 -- What giving back a part of a payment would do. A null amount means all that is left.
 create or replace function tekil.look_at_reversal(look tekil.action_look, paid tekil.payment, amount_minor bigint)
     returns tekil.action_look
@@ -6,8 +6,7 @@ create or replace function tekil.look_at_reversal(look tekil.action_look, paid t
     set search_path = pg_catalog
 as $$
 declare
-    remains bigint := coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor - paid.refunded_minor
-                      - paid.charged_back_minor;
+    remains bigint := (tekil.payment_cost(paid)).refundable_minor;
     free bigint;
 begin
     look.facts := jsonb_build_object('status', paid.status, 'leftMinor', remains);
@@ -24,12 +23,11 @@ begin
                     'refundedMinor', paid.refunded_minor + look.amount_minor, 'refundHeldMinor', paid.refund_held_minor));
         select a.available_minor into free from tekil.account_balance a where a.account_id = paid.collection_account_id;
         look.warnings := case when free < look.amount_minor then '["insufficient"]' else '[]' end::jsonb;
-        if exists (select from tekil.action_request q
-                    where q.operation_id = paid.operation_id and q.kind = 'reverse_payment' and q.facts ? 'restored'
-                      and not exists (select from tekil.refund r where r.refund_id = q.refund_id))
-           or exists (select from tekil.reconciliation_case c
-                       where c.operation_id = paid.operation_id and c.kind = 'unexpected_refund' and c.state = 'open') then
+        if tekil.may_be_refunded(paid.operation_id) then
             look.warnings := look.warnings || '["possibly_refunded"]';
+        end if;
+        if exists (select from tekil.extra_charges(paid) x where x.status = 'due') then
+            look.warnings := look.warnings || '["extra_charge_due"]';
         end if;
     end if;
     return look;

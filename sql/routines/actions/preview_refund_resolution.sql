@@ -1,4 +1,4 @@
--- needs: people/uuid_of actions/effect_json ledger/reversal_effect evidence/with_evidence refunds/refund_may_be_under_way
+-- needs: actions/outcome_facts cost/extra_refund_entries people/uuid_of actions/effect_json ledger/reversal_effect evidence/with_evidence refunds/refund_may_be_under_way
 -- The effect of marking an Unknown refund as refunded or not refunded. A refund is resolved whole.
 create or replace function tekil.preview_refund_resolution(object_id text, refunded boolean, amount_minor bigint)
     returns tekil.action_look
@@ -13,7 +13,7 @@ begin
     select * into refund from tekil.refund r where r.refund_id = tekil.uuid_of(object_id);
     look.code := case when not found then 'no_such_object' when refund.status <> 'Unknown' then 'object_state'
                       when amount_minor <> refund.amount_minor then 'amount_invalid' end;
-    look.facts := jsonb_build_object('status', refund.status);
+    look.facts := coalesce(tekil.outcome_facts(refund.refund_id), '{}');
     if look.code is not null then
         return look;
     end if;
@@ -29,6 +29,11 @@ begin
         || jsonb_build_object('before', jsonb_build_object('status', 'Unknown', 'reservation', 'Active', 'heldMinor', refund.amount_minor),
                'after', jsonb_build_object('status', case when refunded then 'Completed' else 'Failed' end,
                    'reservation', reservation, 'heldMinor', 0));
+    if refund.charge_reference is not null then -- it has no reservation
+        look.effect := tekil.effect_json(case when refunded then tekil.extra_refund_entries(refund.amount_minor, refund.currency, 0) end)
+            || jsonb_build_object('before', '{"status":"Unknown","reservation":null}'::jsonb,
+                                  'after', jsonb_build_object('status', look.effect #> '{after,status}'));
+    end if;
     look.warnings := case when tekil.refund_may_be_under_way(refund.refund_id, not refunded) then '["send_under_way"]' else '[]' end::jsonb;
     return tekil.with_evidence(look, refund.refund_id, not refunded);
 end

@@ -45,7 +45,7 @@ begin
         look.amount_minor, look.currency, request_action.reason_code, request_action.reason,
         coalesce(request_action.evidence, '{}'), me.operator_id, me.login_oid,
         tekil.deciders_for(request_action.kind, look.amount_minor, look.currency, look.effect),
-        case request_action.kind when 'reverse_payment' then gen_random_uuid() end, moment, moment,
+        case when request_action.kind in ('reverse_payment', 'refund_charge') then gen_random_uuid() end, moment, moment,
         moment + interval '1 hour' * tekil.limit_of('valid_for', request_action.kind, null, null))
     on conflict do nothing;
     get diagnostics made = row_count;

@@ -5,7 +5,8 @@ create or replace function tekil.run_closing(held tekil.action_request) returns 
     set search_path = pg_catalog
 as $$
 begin
-    update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp() where c.case_id = held.object_id::bigint;
+    update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp(), is_refund_due = false
+     where c.case_id = held.object_id::bigint;
     perform tekil.drop_claims(array[c.subject], array['{"code":"cannot_be_booked"}'::jsonb], null, clock_timestamp())
        from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind = 'claim_in_doubt';
     return row ('executed', null, '{}')::tekil.action_run;

@@ -16,7 +16,7 @@ as $$
     union all
     select 'request ' || r.request_id, 'is ' || r.state || ', its refund ' || coalesce(f.status, 'missing')
       from tekil.action_request r left join tekil.refund f on f.refund_id = r.refund_id
-     where r.kind = 'reverse_payment'
+     where r.refund_id is not null
        and (r.state = 'executed' and f.status is distinct from 'Completed' or r.state in ('executing', 'unknown') and f.status is null
             or f.refund_id is not null and (f.operation_id, f.amount_minor) is distinct from (r.operation_id, r.amount_minor)
             or f.refund_id is not null and r.state not in ('executing', 'unknown', 'executed', 'failed') and not r.facts ? 'restored')

@@ -41,7 +41,7 @@ as $$
      group by e.kind, e.subject
     union all
     select 'case', c.severity, case c.severity when 'critical' then 2 else 3 end, count(*), min(c.opened_at), max(c.opened_at), null
-      from tekil.reconciliation_case c where c.state = 'open' group by c.severity
+      from tekil.reconciliation_case c where c.state = 'open' or c.is_refund_due group by c.severity
     union all
     select 'provider', v.name, 2, count(*), min(s.since), min(s.since), null
       from tekil.provider_state s join live using (instance_id) join tekil.provider v using (provider_id)

@@ -1,4 +1,4 @@
--- needs: bookings/case_movements ledger/account_balance
+-- needs: cost/payment_cost bookings/case_movements ledger/account_balance
 -- What booking a case posts: one transaction of two entries per movement. An account is an id, or the purpose of a system
 -- account, which may not exist yet. Suspense stands in for an account that is closed or has too little.
 --   adjustment      clearing against suspense          reversal        collection to payer, as any refund
@@ -16,9 +16,10 @@ declare
     total bigint;
 begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
-    refundable := coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor - paid.refunded_minor - paid.charged_back_minor;
+    refundable := (tekil.payment_cost(paid)).refundable_minor;
     select coalesce(sum(b.amount_minor), 0) + tekil.resolved_excess(c.operation_id) into in_suspense
-      from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'adjustment' and b.currency = paid.currency
+      from tekil.case_booking b where b.operation_id = c.operation_id and b.currency = paid.currency
+       and (b.kind = 'adjustment' or exists (select from tekil.refund r where r.refund_id = b.refund_id and r.charge_reference is not null))
        and not (b.movement like 'refund %' and b.amount_minor > 0);
     for m in select * from tekil.case_movements(c) x where x.amount_minor <> 0 order by x.movement, x.currency loop
         -- A refund of exactly the excess in suspense returns that excess, and is no refund of the payment.

@@ -12,7 +12,8 @@ declare
     lines bigint[];
 begin
     update tekil.payment p set refunded_minor = p.refunded_minor - m.amount_minor, version = p.version + 1, updated_at = moment
-     where p.operation_id = c.operation_id;
+     where p.operation_id = c.operation_id
+       and not exists (select from tekil.refund r where r.refund_id = m.refund_id and r.charge_reference is not null);
     if m.kind = 'refund_failure' then
         update tekil.refund r set reversed_at = moment, updated_at = moment where r.refund_id = m.refund_id returning * into refund;
         perform tekil.follow_chargebacks(array[c.operation_id]);

@@ -1,4 +1,4 @@
--- needs: bookings/case_movements
+-- needs: cost/review_refunds_due bookings/case_movements
 -- Sets the money at risk of open cases to their unbooked difference, and closes those that only repeat what is booked.
 create or replace function tekil.review_cases(case_ids bigint[]) returns void
     language plpgsql security definer
@@ -25,6 +25,7 @@ begin
         end if;
         if is_booked then
             update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
+            perform tekil.review_refunds_due(c.operation_id);
         elsif at_risk <> c.at_risk_minor then
             update tekil.reconciliation_case x set at_risk_minor = at_risk where x.case_id = c.case_id;
         end if;

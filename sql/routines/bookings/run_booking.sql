@@ -1,4 +1,4 @@
--- needs: actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/post_transfer ledger/system_account bookings/preview_booking
+-- needs: cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/post_transfer ledger/system_account bookings/preview_booking
 -- Posts an approved book_difference and closes its case, along with any case that reports the same movements.
 create or replace function tekil.run_booking(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -55,6 +55,7 @@ begin
          where x.state = 'open' and x.provider_id = c.provider_id
            and (x.operation_id = c.operation_id or x.facts -> 'operationReference' = c.facts -> 'operationReference'
                 or x.facts ->> 'providerReference' in (select b.reference from tekil.case_booking b where b.case_id = c.case_id))));
+    perform tekil.review_refunds_due(held.operation_id);
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -8,6 +8,7 @@ as $$
       left join tekil.case_booking b on b.transaction_id = t.transaction_id
       left join tekil.action_request r on r.request_id = b.request_id
      where (t.kind in ('adjustment', 'chargeback', 'refund_failure') or b.case_id is not null) and r.state is distinct from 'executed'
+       and (r.kind = 'refund_charge' and r.state in ('executing', 'unknown', 'failed')) is not true
        and (t.kind <> 'chargeback' or b.case_id is not null) -- tekil.verify_token_payments checks the other chargebacks
     union all
     select 'transaction ' || b.transaction_id, 'does not have the amount that was booked for case ' || b.case_id

@@ -1,4 +1,4 @@
--- needs: ledger/effect_preview
+-- needs: cost/payment_cost ledger/effect_preview
 -- What giving back a part of a Completed payment posts and asks for, decided from rows alone: the merchant's collection
 -- account is debited and the payer credited; before anything is sent the amount is reserved on the account it will be
 -- taken from; the provider is asked to refund. A closed payer's money goes to suspense (null until that account exists).
@@ -13,8 +13,7 @@ as $$
       from tekil.payment p
       join tekil.provider v on v.provider_id = p.provider_id
       join tekil.account payer on payer.account_id = p.account_id
-      cross join lateral (select coalesce(p.captured_minor, p.amount_minor) - p.refund_held_minor - p.refunded_minor
-                                 - p.charged_back_minor as remains) l
+      cross join lateral (select c.refundable_minor as remains from tekil.payment_cost(p) c) l
       cross join lateral (select coalesce(reversal_effect.amount_minor, l.remains) as wanted,
              case when payer.status = 'open' then p.account_id
                   else (select s.account_id from tekil.account s where s.kind = 'system' and s.purpose = 'suspense'

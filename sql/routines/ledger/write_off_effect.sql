@@ -1,4 +1,4 @@
--- needs: ledger/effect_preview settlement/payouts/payout_standing settlement/matching/charge_lines
+-- needs: cost/payment_cost ledger/effect_preview settlement/payouts/payout_standing settlement/matching/charge_lines
 -- What writing a case off posts, decided from rows alone: the difference between what was written off of its payout or charge so far and
 -- what is missing now. What will not come is a loss, and the provider owes that much less; what came beyond what is known is owed to
 -- somebody yet unknown, as with a charge's excess. So what comes after it was written off takes its loss back. The transaction's id is made of
@@ -25,7 +25,7 @@ as $$
           case c.kind when 'charge_found' then 0
                       -- A charge that a file tells after all is no loss.
                       when 'missing_charge' then case when exists (select from tekil.charge_lines(c.operation_id)) then 0
-                           else coalesce(p.captured_minor, p.amount_minor) - p.refund_held_minor - p.refunded_minor - p.charged_back_minor end
+                           else (tekil.payment_cost(p)).refundable_minor end
                       else s.awaited_minor end as missing) m
       cross join lateral (values ('loss', greatest(m.so_far, 0) - greatest(m.missing, 0)),
                                  ('suspense', greatest(- m.missing, 0) - greatest(- m.so_far, 0)),

@@ -12,7 +12,7 @@ begin
         update tekil.action_request r set facts = r.facts || '{"restored":true}' where r.state in ('pending', 'approved')
         returning r.*
     loop
-        if request.kind = 'reverse_payment' and request.state = 'approved' then
+        if request.refund_id is not null and request.state = 'approved' then
             perform tekil.execute_action(request.request_id, request.lease_epoch, instance);
         else
             perform tekil.move_request(request.request_id, 'stale', 'restore', 'stale');

@@ -12,7 +12,8 @@ declare
     epoch bigint;
 begin
     if not exists (select from tekil.refund r where r.refund_id = lost.refund_id) then
-        outcome := case when lost.merchant_key is null
+        outcome := case when lost.charge_reference is not null then 'request_lost' -- its posting needs the approval
+            when lost.merchant_key is null
             then tekil.start_refund(lost.refund_id, lost.operation_id, lost.amount_minor, lost.reason, lost.requested_by, null)
             else tekil.start_merchant_refund(lost.merchant_id, lost.merchant_key, lost.refund_id, lost.operation_id,
                      lost.amount_minor, lost.reason, (snapshot ->> 'hashVersion')::smallint, decode(snapshot ->> 'hash', 'hex'), instance) end;

@@ -1,4 +1,4 @@
--- needs: refunds/hold_refund refunds/tell_refund
+-- needs: cost/payment_cost refunds/hold_refund refunds/tell_refund
 -- Begins to give back a part of a Completed payment: its amount is reserved on the merchant's collection account and
 -- counted against what is left of the payment, and the refund exists, due to be sent at once. Once for each id.
 -- Outcomes: started | repeated (the same again: nothing moves) | other (the id is used for something else) | no_payment |
@@ -34,8 +34,7 @@ begin
         return 'not_completed';
     end if;
     if start_refund.amount_minor is null or start_refund.amount_minor <= 0
-       or start_refund.amount_minor > coalesce(paid.captured_minor, paid.amount_minor) - paid.refund_held_minor
-                                      - paid.refunded_minor - paid.charged_back_minor
+       or start_refund.amount_minor > (tekil.payment_cost(paid)).refundable_minor
           -- A merchant cannot see a panel refund that awaits booking. Operators get a warning instead.
           - coalesce((select c.at_risk_minor from tekil.reconciliation_case c
                        where start_refund.merchant_key is not null and c.kind = 'unexpected_refund' and c.state = 'open'

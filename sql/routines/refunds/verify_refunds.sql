@@ -10,15 +10,16 @@ as $$
       from tekil.payment p
       left join (select x.operation_id, coalesce(sum(x.amount_minor) filter (where x.status in ('Processing', 'Unknown')), 0) as held,
                         coalesce(sum(x.amount_minor) filter (where x.status = 'Completed' and x.reversed_at is null), 0) as given
-                   from tekil.refund x group by x.operation_id) r on r.operation_id = p.operation_id
+                   from tekil.refund x where x.charge_reference is null group by x.operation_id) r on r.operation_id = p.operation_id
      where p.refund_held_minor <> coalesce(r.held, 0) or p.refunded_minor <> coalesce(r.given, 0)
         or r.operation_id is not null and p.status <> 'Completed'
     union all
     select 'refund ' || r.refund_id, r.status || ' with reservation ' || coalesce(b.status, 'missing')
       from tekil.refund r
       left join tekil.balance_reservation b on b.operation_id = r.refund_id and b.holder = 'refund'
-     where coalesce(b.status, 'none') <> all (case r.status when 'Completed' then array[case when r.case_id is null then 'Finalized' else 'none' end]
-                when 'Failed' then array['Released', 'none'] else array['Active'] end)
+     where coalesce(b.status, 'none') <> all (case when r.charge_reference is not null then array['none']
+                when r.status = 'Completed' then array[case when r.case_id is null then 'Finalized' else 'none' end]
+                when r.status = 'Failed' then array['Released', 'none'] else array['Active'] end)
         or b.amount_minor <> r.amount_minor or b.account_id <> r.account_id
     union all
     select 'refund ' || r.refund_id, r.status || ' with reversal entries for a different amount'
@@ -26,7 +27,7 @@ as $$
       left join tekil.ledger_transaction t on t.transaction_id = r.refund_id
      where (r.status = 'Completed') <> (t.transaction_id is not null)
         or t.transaction_id is not null
-           and (t.kind <> 'reversal' or t.reversal_of <> r.operation_id
+           and (t.kind <> case when r.charge_reference is null then 'reversal' else 'adjustment' end or t.reversal_of <> r.operation_id
                 or (select count(*) filter (where e.account_id = r.account_id and e.amount_minor = -r.amount_minor
                                                or (e.account_id <> r.account_id or r.case_id is not null) and e.amount_minor = r.amount_minor) * 10
                            + count(*) from tekil.ledger_entry e where e.transaction_id = r.refund_id) <> 22)

@@ -1,4 +1,4 @@
--- needs: ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json settlement/consequences/follow_chargebacks evidence/close_contradictions bookings/review_cases
+-- needs: cost/post_extra_refund ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json settlement/consequences/follow_chargebacks evidence/close_contradictions bookings/review_cases
 -- Writes what a refund's end moves: the payment's sums, the reservation, and of a Completed one the reversal's entries; a
 -- merchant's record gets the answer that repeats get. The caller holds record, payment and refund.
 create or replace function tekil.write_refund_end(ended tekil.refund, posted_by text, moment timestamptz) returns void
@@ -10,8 +10,10 @@ begin
        set refund_held_minor = p.refund_held_minor - ended.amount_minor,
            refunded_minor = p.refunded_minor + case ended.status when 'Completed' then ended.amount_minor else 0 end,
            version = p.version + 1, updated_at = moment
-     where p.operation_id = ended.operation_id;
-    if ended.status = 'Completed' then
+     where p.operation_id = ended.operation_id and ended.charge_reference is null;
+    if ended.charge_reference is not null then
+        perform tekil.post_extra_refund(ended.refund_id, posted_by) where ended.status = 'Completed';
+    elsif ended.status = 'Completed' then
         if exists (select from tekil.payment p join tekil.account a on a.account_id = p.account_id
                     where p.operation_id = ended.operation_id and a.status <> 'open') then
             perform tekil.system_account('suspense', ended.currency, null);

@@ -313,6 +313,7 @@ void DeskTest::everyRefusalIsGivenOnce()
                                   "too_much_open", "name_invalid", "name_taken", "brought_it"})
         seen.insert(ofUploads); // each is seen in UploadsTest
     seen.insert({"login_unbound", "needs_superuser", "contrary_evidence"}); // in IdentityTest and EvidenceTest
+    seen.insert({"refund_at_provider", "refund_reported"}); // in ExtraChargesTest
     for (const std::string_view each : kActionCodes)
         if (!seen.contains(std::string(each)))
             never += std::string(each) + " ";

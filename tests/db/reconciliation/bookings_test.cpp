@@ -1,8 +1,6 @@
 // book_difference makes the ledger match the provider, once, whichever source reports the movement.
-#include "core/base/json.h"
-#include "tests/db/people/action_desk.h"
 #include "tests/db/reconciliation/bank_account.h"
-#include "tests/db/reconciliation/settlement_books.h"
+#include "tests/db/reconciliation/booking_fixture.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -11,91 +9,11 @@ using namespace tekil;
 using namespace tekil::test;
 using namespace std::string_literals;
 
-// Each test starts with a Completed payment of 351.00 TRY, invoice "1", reference CAP-1.
-class BookingsTest : public QObject {
+class BookingsTest : public QObject, BookingFixture {
     Q_OBJECT
 
-    std::unique_ptr<ActionDesk> m_desk;
-    int m_count = 0;
-
-    std::string openCases() const
-    {
-        return m_desk->sql("select string_agg(kind || ' ' || at_risk_minor, ', ' order by case_id) from "
-                           "tekil.reconciliation_case where state = 'open'");
-    }
-
-    // Books the oldest open case that can be booked. Returns the posted entries if they equal the preview.
-    std::string book()
-    {
-        const std::string id = m_desk->sql("select min(case_id) from tekil.reconciliation_case where "
-                                           "(tekil.preview_booking(case_id::text, null)).code is null");
-        if (id.empty())
-            return "nothing to book";
-        const std::string request
-            = m_desk
-                  ->approved({.kind = "book_difference", .object = id, .evidence = "{}", .reasonCode = "investigated"})
-                  .requestId;
-        m_desk->execute();
-        const std::string list = "select string_agg(replace(purpose, 'general', 'payer') || ' ' || amount, ', ' order "
-                                 "by amount, purpose) from ";
-        const std::string previewed = m_desk->sql(
-            list
-            + "(select e ->> 'purpose' as purpose, (e ->> 'amountMinor')::bigint as amount from tekil.action_request, "
-              "jsonb_array_elements(effect -> 'entries') e where request_id = '"
-            + request + "') x");
-        const std::string posted = m_desk->sql(list
-                                               + "(select purpose, amount_minor as amount from console.ledger_entry "
-                                                 "join tekil.account using (account_id) where posted_by = 'request "
-                                               + request + "') x");
-        return posted == previewed ? posted : "previewed " + previewed + ", posted " + posted;
-    }
-
-    BankLine line(const std::string& reference, std::int64_t amountMinor) const
-    {
-        return {.reference = reference, .operation = m_desk->paid.id.text(), .amountMinor = amountMinor};
-    }
-    void settle(const std::vector<BankLine>& lines)
-    {
-        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
-        must(SettlementBooks::importWith(importer, bankFile(lines),
-                                         {.provider = m_desk->sql("select name from tekil.provider")}));
-        apply();
-    }
-    void apply() { must(reconciliation::applyConsequences(m_desk->engine, m_desk->instance)); }
-
-    void closeCase()
-    {
-        m_desk->approved({.kind = "close_case",
-                          .object = m_desk->sql("select case_id from tekil.reconciliation_case where state = 'open'"),
-                          .reasonCode = "other"});
-        m_desk->execute();
-    }
-
-    enum class Names { Both, Itself, Payment };
-    void push(const std::string& status, const std::string& reference, const std::string& amount,
-              Names names = Names::Both)
-    {
-        const std::string body = JsonWriter()
-                                     .member("operationId",
-                                             (names == Names::Payment ? m_desk->paid.id : Uuid::next()).text())
-                                     .member("sent", Uuid::next().text())
-                                     .member("originalOperationId",
-                                             names == Names::Itself ? "" : m_desk->paid.id.text())
-                                     .member("status", status)
-                                     .member("providerReference", reference)
-                                     .member("amount", amount)
-                                     .member("currency", "TRY")
-                                     .take();
-        const Sha256 hash = sha256(body);
-        must(m_desk->engine.run(sql::events::store,
-                                db::Params().add(m_desk->provider).add(std::span<const std::uint8_t>(hash)).add(body)));
-        must(m_desk->engine.run(
-            sql::events::unmatched,
-            db::Params().add(m_desk->sql("select max(event_id) from tekil.provider_event")).add(m_desk->instance)));
-    }
-
 private Q_SLOTS:
-    void init() { m_desk = std::make_unique<ActionDesk>("book" + std::to_string(++m_count), 35'100); }
+    void init() { reset(); }
     void cleanup()
     {
         const std::string left = openCases() + m_desk->complaints();

@@ -116,6 +116,17 @@ private Q_SLOTS:
         QVERIFY(sent("iyzico", 200, declined + "true}", true, Call::Refund).proof == Proof::Unknown);
     }
 
+    void stripeRefundsAChargeOrAnIntent()
+    {
+        Subject refund{.call = Call::Refund, .operationId = Uuid::next(), .amount = money("10.50", "TRY")};
+        for (const auto& [id, parameter] : {std::pair("pi_1", "payment_intent=pi_1"), {"ch_1", "charge=ch_1"}}) {
+            refund.paymentReference = id;
+            QVERIFY(
+                findAdapter("stripe")->request(refund, {}).value_or(http::OutRequest()).body.starts_with(parameter));
+            QVERIFY(findAdapter("stripe")->inquiry(refund).path.starts_with("/v1/refunds?"s + parameter));
+        }
+    }
+
     void noWindowHasMoreCallsThanItsRate()
     {
         RateLimit limit;

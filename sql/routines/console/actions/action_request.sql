@@ -46,6 +46,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                            'toUs', (extract(epoch from f.covers_to) * 1000000)::bigint)
                   from tekil.settlement_file f left join tekil.provider w on w.provider_id = f.provider_id
                  where f.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end)
+            when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
             else r.effect -> 'setup' end as about
   from tekil.action_request r
   join tekil.action_state s on s.state = r.state

@@ -1,4 +1,4 @@
--- needs: console/people/reads_customers
+-- needs: console/payments/payment_cost console/people/reads_customers
 -- The list of payments, newest first by (created_at, operation_id): plain, so that every sort keeps its index.
 create view console.payment as
 select p.operation_id, p.status, p.amount_minor, p.currency, c.exponent, p.created_at,
@@ -10,9 +10,13 @@ select p.operation_id, p.status, p.amount_minor, p.currency, c.exponent, p.creat
             when p.customer_id is not null then '•••' || right(p.customer_id, 2) end as customer_id,
        case when console.reads_customers() then p.description end as description,
        v.name as provider, p.provider_reference, p.decline_code, p.failure_code, p.unknown_reason, p.version,
-       coalesce(p.captured_minor, p.amount_minor) - p.refund_held_minor - p.refunded_minor - p.charged_back_minor as left_minor,
-       coalesce(p.captured_minor, p.amount_minor) as charged_minor, p.refund_held_minor, p.refunded_minor,
-       case when v.kind = 'internal' then 'wallet' else p.source end as source
+       (console.payment_cost(p.operation_id)).refundable_minor as left_minor,
+       (console.payment_cost(p.operation_id)).charged_minor, p.refund_held_minor, p.refunded_minor,
+       case when v.kind = 'internal' then 'wallet' else p.source end as source,
+       -- False: nothing has changed what it costs, so a long list need not call console.payment_cost.
+       (p.refund_held_minor, p.refunded_minor, p.charged_back_minor) <> (0, 0, 0) or p.captured_minor is not null
+           or (select count(*) from tekil.reconciliation_case k where k.operation_id = p.operation_id) > 0
+           or p.unknown_reason is not null as may_cost_otherwise
   from tekil.payment p
   join tekil.currency c on c.code = p.currency
   join tekil.merchant m on m.merchant_id = p.merchant_id

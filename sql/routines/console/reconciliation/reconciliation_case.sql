@@ -10,7 +10,8 @@ select c.case_id, c.kind, c.severity, k.meaning, c.state, c.operation_id, p.merc
        (extract(epoch from c.resolved_at) * 1000000)::bigint as resolved_us,
        console.business_days(d.opened_on, d.until) as age_days, console.due_day(d.opened_on, k.due_days)::text as due_on,
        d.until > console.due_day(d.opened_on, k.due_days) as is_overdue,
-       k.ends_by, c.line_id, case when c.kind in ('payout_short', 'payout_over', 'payout_not_arrived') then c.subject end as payout_id
+       k.ends_by, c.line_id, case when c.kind in ('payout_short', 'payout_over', 'payout_not_arrived') then c.subject end as payout_id,
+       c.is_refund_due, c.state = 'open' or c.is_refund_due as is_pending
   from tekil.reconciliation_case c
   join tekil.case_kind k on k.kind = c.kind
   left join tekil.payment p on p.operation_id = c.operation_id
@@ -19,5 +20,5 @@ select c.case_id, c.kind, c.severity, k.meaning, c.state, c.operation_id, p.merc
   left join tekil.currency r on r.code = c.currency
  cross join lateral (select coalesce(v.settlement_cut_off, '00:00') as cut_off, coalesce(v.settlement_zone, 'Europe/Istanbul') as zone) z
  cross join lateral (select console.settlement_day(c.opened_at, z.cut_off, z.zone) as opened_on,
-                            console.settlement_day(coalesce(c.resolved_at, statement_timestamp()), z.cut_off, z.zone) as until) d;
+                            console.settlement_day(coalesce(case when not c.is_refund_due then c.resolved_at end, statement_timestamp()), z.cut_off, z.zone) as until) d;
 grant select on console.reconciliation_case to tekil_support, tekil_auditor, tekil_admin;

@@ -1,6 +1,7 @@
 -- needs: console/version
--- Posted refunds and write-offs, with their requester and approvers. A merchant's refund has no request. Amounts are
--- negative for a refund that failed after it was posted, and for money that arrived beyond what was expected.
+-- Posted refunds, write-offs, adjustments and chargebacks, with their requester and approvers. A merchant's refund and an
+-- automatic chargeback have no request. An amount is positive where the provider holds less as a result. It is negative for a refund
+-- that failed after it was posted, a reversed chargeback, and money that the provider took or paid beyond what was expected.
 create view console.ledger_correction as
 select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) * 1000000)::bigint as posted_us,
        p.operation_id, p.invoice_id, k.case_id, e.currency, c.exponent,
@@ -8,7 +9,8 @@ select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) *
        r.request_id, r.reason_code, coalesce(o.login, m.name || ' (API)', f.requested_by, t.posted_by) as requested_by,
        (select string_agg(a.login, ', ' order by d.at)
           from tekil.action_decision d join tekil.operator a on a.operator_id = d.decided_by
-         where d.request_id = r.request_id and d.decision = 'approve') as approved_by
+         where d.request_id = r.request_id and d.decision = 'approve') as approved_by,
+       k.kind as case_kind
   from tekil.ledger_transaction t
  cross join lateral (
        select min(x.currency) as currency, (sum(x.amount_minor) filter (where x.amount_minor > 0))::bigint as credited,
@@ -22,8 +24,8 @@ select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) *
          on r.request_id = coalesce(asked.request_id, substring(t.posted_by from '^request ([0-9a-f-]{36})$')::uuid)
   left join tekil.operator o on o.operator_id = r.requested_by
   left join tekil.reconciliation_case k
-         on k.case_id = case when r.kind in ('write_off', 'book_difference') then r.object_id::bigint end
+         on k.case_id = case when r.kind in ('write_off', 'book_difference', 'refund_charge') then r.object_id::bigint end
   left join tekil.payment p on p.operation_id = coalesce(t.operation_id, k.operation_id)
   left join tekil.merchant m on m.merchant_id = p.merchant_id and f.requested_by = 'merchant ' || p.merchant_id
- where t.kind in ('reversal', 'refund_failure', 'write_off');
+ where t.kind in ('reversal', 'refund_failure', 'write_off', 'adjustment', 'chargeback');
 grant select on console.ledger_correction to tekil_support, tekil_auditor, tekil_admin;

@@ -10,6 +10,21 @@ create or replace function tekil.pair_refunds(line_ids bigint[]) returns void
     set enable_seqscan = off
     set jit = off
 as $$
+    -- A line that names an extra charge is about Tekil's refund of that charge.
+    update tekil.settlement_line l set refund_id = n.refund_id
+      from (select distinct on (f.refund_id) f.refund_id, x.line_id
+              from tekil.settlement_line x
+             cross join lateral (select * from tekil.refund r where r.operation_id = x.payment_id offset 0) f
+             where x.line_id = any (line_ids) and x.kind in ('refund', 'void') and x.refund_id is null
+               and f.charge_reference in (x.provider_ref, x.original_ref) and f.status <> 'Failed' and f.reversed_at is null
+               and (f.currency, -f.amount_minor) = (x.currency, x.amount_minor) and not exists (select from tekil.told_elsewhere(x))
+               and (select count(*) from tekil.settlement_line o
+                     where o.payment_id = x.payment_id and o.refund_id = f.refund_id
+                       and (o.file_id = x.file_id
+                            or (select h.consequences from tekil.settlement_file h where h.file_id = o.file_id) <> 'held')) = 0
+             order by f.refund_id, x.line_id) n
+     where l.line_id = n.line_id;
+
     with told as materialized (
         select x.line_id, x.file_id, x.payment_id, x.currency, x.amount_minor, c.is_own,
                row_number() over (partition by x.payment_id, x.currency, x.amount_minor order by c.is_own desc, x.line_id) as place,

@@ -1,0 +1,22 @@
+-- A payment's or refund's status, and once it is final, when and by what: settlement | operators | provider.
+create or replace function tekil.outcome_facts(id uuid) returns jsonb
+    language sql stable
+    set search_path = pg_catalog
+as $$
+    select jsonb_strip_nulls(jsonb_build_object('status', o.status, 'object', o.object,
+               'endedUs', (extract(epoch from o.completed_at) * 1000000)::bigint,
+               'endedBy', case when o.completed_at is null then null
+                               when o.cause = 'settlement' then 'settlement'
+                               when exists (select from tekil.action_request q
+                                             where q.operation_id = o.operation_id and q.object_id = id::text
+                                               and q.kind like 'resolve%' and q.state = 'executed') then 'operators'
+                               else 'provider' end))
+      from (select 'payment' as object, p.operation_id, p.status, p.completed_at,
+                   (select s.cause from tekil.payment_state_change s where s.operation_id = id order by s.version desc limit 1) as cause
+              from tekil.payment p where p.operation_id = id
+            union all
+            select 'refund', r.operation_id, r.status, r.completed_at,
+                   (select s.cause from tekil.refund_state_change s where s.refund_id = id order by s.version desc limit 1)
+              from tekil.refund r where r.refund_id = id) o
+$$;
+revoke all on function tekil.outcome_facts(uuid) from public;

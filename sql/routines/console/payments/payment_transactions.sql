@@ -1,0 +1,14 @@
+-- needs: console/version clearing/clearing_id
+-- The ids under which a payment's charge, refunds, adjustments and chargebacks are posted, if they are.
+create function console.payment_transactions(operation uuid) returns setof uuid
+    language sql stable security definer rows 2
+    set search_path = pg_catalog
+as $$
+    select operation
+    union select r.refund_id from tekil.refund r where r.operation_id = operation
+    union select b.transaction_id from tekil.case_booking b where b.operation_id = operation
+    union select tekil.clearing_id('chargeback', l.line_id::text) from tekil.settlement_line l
+           where l.payment_id = operation and l.kind in ('chargeback', 'chargeback_reversal')
+$$;
+revoke all on function console.payment_transactions(uuid) from public;
+grant execute on function console.payment_transactions(uuid) to tekil_support, tekil_auditor, tekil_admin;

@@ -1,0 +1,75 @@
+-- needs: bookings/case_report
+-- What the provider charged beside a payment: a second charge of a Completed one, or any charge of a Failed one.
+-- Statuses: due | refunding | refund_unknown | refunded | closed (its case was closed without a refund).
+-- is_return_posted: the provider refunded it by itself, and that was posted. obstacle: the code why Tekil cannot refund it.
+create or replace function tekil.extra_charges(paid tekil.payment)
+    returns table (case_id bigint, reference text, amount_minor bigint, currency text, reported_at timestamptz, status text,
+                   is_return_posted boolean, obstacle text)
+    language plpgsql stable rows 1
+    set search_path = pg_catalog
+    set jit = off
+as $$
+#variable_conflict use_column
+declare
+    extra_kind constant text := case paid.status when 'Failed' then 'late_capture' else 'duplicate_charge' end;
+begin
+    if not exists (select from tekil.reconciliation_case c where c.operation_id = paid.operation_id and c.kind = extra_kind) then
+        return;
+    end if;
+    return query
+    with report as (
+        select r.*, coalesce(r.amount_minor, paid.amount_minor) as charged from tekil.case_report r
+         where r.kind = extra_kind and r.subject = paid.operation_id
+           -- The line has since become the payment's own charge, or is no longer this payment's.
+           and not exists (select from tekil.settlement_line l left join tekil.settlement_match m using (line_id)
+                            where l.line_id = r.line_id and extra_kind = 'duplicate_charge'
+                              and (m.line_id is not null or l.payment_id is distinct from paid.operation_id))),
+    charge as (
+        select r.*, c.state, f.status as refund_status,
+               exists (select from tekil.case_booking b where b.case_id = r.case_id) as is_posted,
+               exists (select from tekil.settlement_line l
+                        where l.payment_id = paid.operation_id and l.kind in ('refund', 'void') and l.refund_id is null
+                          and l.amount_minor = -r.charged and r.reference in (l.provider_ref, l.original_ref)
+                          and (select x.consequences from tekil.settlement_file x where x.file_id = l.file_id) <> 'held') as is_listed_back,
+               array(select q.kind from tekil.action_request q
+                      where q.operation_id = paid.operation_id and q.object_id = r.case_id::text and q.state = 'executed') as actions
+          from report r
+          join tekil.reconciliation_case c on c.case_id = r.case_id
+          left join tekil.refund f on f.operation_id = paid.operation_id and f.charge_reference = r.reference
+                                  and f.status <> 'Failed' and f.reversed_at is null
+         -- A response and a line are the same charge if either lacks a reference.
+         where r.line_id is not null or not exists (
+               select from report o where o.truth <> r.truth and (r.reference is null or o.line_id is not null and o.reference is null))),
+    judged as (
+        select x.*, x.refund_status is null
+                    and row_number() over (partition by x.charged, x.currency, x.refund_status is null order by x.is_listed_back desc, x.at, x.truth)
+                        <= (select count(*) from tekil.case_booking b
+                             where b.operation_id = paid.operation_id and b.kind = 'adjustment' and b.refund_id is null
+                               and b.movement ~ 'refund ' and (b.amount_minor, b.currency) = (-x.charged, x.currency)) as is_returned
+          from charge x)
+    select j.case_id, j.reference, j.charged, j.currency, j.at,
+           case when j.refund_status = 'Processing' then 'refunding'
+                when j.refund_status = 'Unknown' then 'refund_unknown'
+                when j.refund_status = 'Completed' or j.is_returned or 'return_charge' = any (j.actions)
+                     or j.is_listed_back and not j.is_posted then 'refunded'
+                when 'close_case' = any (j.actions) then 'closed'
+                when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
+                                                    and b.movement like extra_kind || ' %') then 'due'
+                else 'refunded' end, -- tekil.close_given_back found its refund
+           j.is_returned,
+           case when j.is_listed_back or exists (select from tekil.reconciliation_case c
+                         where c.operation_id = paid.operation_id and c.state = 'open' and c.kind in ('unexpected_refund', 'refund_contradicted'))
+                     then 'refund_reported'
+                -- Under the payment's own reference it may be one charge that a file lists twice.
+                when j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
+                         j.reference = paid.provider_reference
+                         -- Stripe's reports name the payment's own charge by another kind of id.
+                         or paid.provider_reference like 'pi\_%' and j.reference not like 'pi\_%'
+                            and not exists (select from tekil.settlement_match m where m.leg_id = paid.operation_id)
+                         or exists (select from tekil.settlement_match m join tekil.settlement_line l using (line_id)
+                                     where m.leg_id = paid.operation_id and l.provider_ref = j.reference))
+                     then 'refund_at_provider' end
+      from judged j order by j.at, j.truth;
+end
+$$;
+revoke all on function tekil.extra_charges(tekil.payment) from public;
