@@ -458,6 +458,13 @@
             <numerusform>%n payments</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n refused requests</source>
+        <translation>
+            <numerusform>%n refused request</numerusform>
+            <numerusform>%n refused requests</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::reconciliation::CasesPanel</name>

@@ -398,10 +398,6 @@
         <translation>Kaydın durumu artık bu işleme uygun değil.</translation>
     </message>
     <message>
-        <source>Check its status: the action may already be complete.</source>
-        <translation>Durumunu kontrol edin; işlem daha önce yapılmış olabilir.</translation>
-    </message>
-    <message>
         <source>This change is already in effect.</source>
         <translation>Bu değişiklik zaten geçerli.</translation>
     </message>
@@ -794,6 +790,58 @@
         <source>Your role (%1) is read-only here. The operations or finance role is required.</source>
         <translation>Rolünüzün (%1) burada işlem yetkisi yok. Operasyon veya finans rolü gerekir.</translation>
     </message>
+    <message>
+        <source>Nothing was changed. Close this and check the record&apos;s current status.</source>
+        <translation>Hiçbir şey değişmedi. Bunu kapatıp kaydın güncel durumuna bakın.</translation>
+    </message>
+    <message>
+        <source>Tekil cannot identify this charge safely, or it is in another currency.</source>
+        <translation>Tekil bu tahsilatı güvenle ayırt edemiyor ya da tahsilat başka bir para biriminde.</translation>
+    </message>
+    <message>
+        <source>Check it and refund it at the provider, then mark it as refunded.</source>
+        <translation>Sağlayıcıda kontrol edip iade edin, sonra iade edildi olarak işaretleyin.</translation>
+    </message>
+    <message>
+        <source>The provider reports a refund that may be for this charge.</source>
+        <translation>Sağlayıcı, bu tahsilata ait olabilecek bir iade bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Mark the charge as refunded, or resolve the refund&apos;s case first.</source>
+        <translation>Tahsilatı iade edildi olarak işaretleyin ya da önce iadenin vakasını çözün.</translation>
+    </message>
+    <message>
+        <source>A settlement file</source>
+        <translation>Bir mutabakat dosyası</translation>
+    </message>
+    <message>
+        <source>An approved request</source>
+        <translation>Onaylanan bir talep</translation>
+    </message>
+    <message>
+        <source>The provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>%1 confirmed this refund at %2.</source>
+        <translation>%1 bu iadeyi doğruladı (%2).</translation>
+    </message>
+    <message>
+        <source>%1 established at %2 that this refund was not made.</source>
+        <translation>%1 bu iadenin yapılmadığını gösterdi (%2).</translation>
+    </message>
+    <message>
+        <source>%1 confirmed this charge at %2.</source>
+        <translation>%1 bu tahsilatı doğruladı (%2).</translation>
+    </message>
+    <message>
+        <source>%1 established at %2 that this payment was not charged.</source>
+        <translation>%1 bu ödemenin tahsil edilmediğini gösterdi (%2).</translation>
+    </message>
+    <message>
+        <source>This request no longer applies, and it changed nothing.</source>
+        <translation>Bu talep artık geçerli değil ve hiçbir şeyi değiştirmedi.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -1098,6 +1146,31 @@
     <message>
         <source>Refund %1 of invoice %2 through %3, for %4, from account %5 to account %6.</source>
         <translation>%2 faturası için %3 üzerinden %1 iade edilecek. Tutar, %4 adına %5 numaralı hesaptan %6 numaralı hesaba aktarılacak.</translation>
+    </message>
+    <message>
+        <source>Refund extra charge</source>
+        <translation>Fazla tahsilatın iadesi</translation>
+    </message>
+    <message>
+        <source>Refund the extra charge of %1 on invoice %2 through %3. The payment does not change.</source>
+        <translation>%2 faturasındaki %1 tutarlı fazla tahsilat %3 üzerinden iade edilsin. Ödeme değişmez.</translation>
+    </message>
+    <message>
+        <source>refund of the extra charge of %1, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 tutarlı fazla tahsilatın iadesi, %2</translation>
+    </message>
+    <message>
+        <source>Refund the charge…</source>
+        <translation>Tahsilatı iade et…</translation>
+    </message>
+    <message>
+        <source>Refund the extra charge</source>
+        <translation>Fazla tahsilatı iade et</translation>
+    </message>
+    <message>
+        <source>%1 returns the extra charge on invoice %2 to the customer. The payment and the merchant&apos;s balance do not change.</source>
+        <translation>%1, %2 faturasındaki fazla tahsilatı müşteriye iade eder. Ödeme ve işyerinin bakiyesi değişmez.</translation>
     </message>
 </context>
 <context>
@@ -1451,6 +1524,99 @@
         <source>This is another merchant&apos;s collection account.</source>
         <translation>Bu hesap başka bir işyerinin tahsilat hesabıdır.</translation>
     </message>
+    <message>
+        <source>Charged in error by the provider</source>
+        <translation>Sağlayıcı hatalı tahsil etti</translation>
+    </message>
+    <message>
+        <source>Listed in the provider&apos;s statement</source>
+        <translation>Sağlayıcının ekstresinde var</translation>
+    </message>
+    <message>
+        <source>Listed in the customer&apos;s bank statement</source>
+        <translation>Müşterinin banka ekstresinde var</translation>
+    </message>
+    <message>
+        <source>Missing from the provider&apos;s complete statement</source>
+        <translation>Sağlayıcının eksiksiz ekstresinde yok</translation>
+    </message>
+    <message>
+        <source>Request never reached the provider</source>
+        <translation>İstek sağlayıcıya hiç ulaşmadı</translation>
+    </message>
+    <message>
+        <source>Opening balance</source>
+        <translation>Açılış bakiyesi</translation>
+    </message>
+    <message>
+        <source>Closing balance</source>
+        <translation>Kapanış bakiyesi</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Resolved payment</source>
+        <translation>Sonuçlandırılan ödeme</translation>
+    </message>
+    <message>
+        <source>Funding</source>
+        <translation>Fonlama</translation>
+    </message>
+    <message>
+        <source>Transfer</source>
+        <translation>Virman</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Failed refund</source>
+        <translation>Başarısız iade</translation>
+    </message>
+    <message>
+        <source>Adjustment</source>
+        <translation>Düzeltme</translation>
+    </message>
+    <message>
+        <source>Chargeback</source>
+        <translation>Ters ibraz</translation>
+    </message>
+    <message>
+        <source>Provider fee</source>
+        <translation>Sağlayıcı komisyonu</translation>
+    </message>
+    <message>
+        <source>Payout</source>
+        <translation>Hakediş</translation>
+    </message>
+    <message>
+        <source>Write-off</source>
+        <translation>Zarar kaydı</translation>
+    </message>
+    <message>
+        <source>The customer is owed this charge, and posting does not refund it. The case stays listed until it is refunded.</source>
+        <translation>Bu tahsilat müşteriye borçtur; muhasebeleştirmek onu iade etmez. Vaka, iade edilene kadar listede kalır.</translation>
+    </message>
+    <message>
+        <source>The customer is owed this charge and has not been refunded. A closed case can no longer be refunded here.</source>
+        <translation>Bu tahsilat müşteriye borçtur ve iade edilmedi. Kapatılan vaka artık buradan iade edilemez.</translation>
+    </message>
+    <message>
+        <source>This payment was charged twice. To return only the second charge, refund it from its case instead.</source>
+        <translation>Bu ödeme iki kez tahsil edildi. Yalnızca ikinci tahsilatı iade etmek için vakasını kullanın.</translation>
+    </message>
+    <message>
+        <source>Invoice %1, %2</source>
+        <translation>Fatura %1, %2</translation>
+    </message>
+    <message>
+        <source>%1, net paid %2</source>
+        <comment>a status, an amount</comment>
+        <translation>%1, net ödenen %2</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -1756,6 +1922,209 @@
     </message>
 </context>
 <context>
+    <name>AuditSentence</name>
+    <message>
+        <source>%1 requested %2</source>
+        <translation>%1 talep etti: %2</translation>
+    </message>
+    <message>
+        <source>%1 approved %2</source>
+        <translation>%1 onayladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 rejected %2</source>
+        <translation>%1 reddetti: %2</translation>
+    </message>
+    <message>
+        <source>%1 sent back %2</source>
+        <translation>%1 geri gönderdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 decided on %2</source>
+        <translation>%1 karar verdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 withdrew %2</source>
+        <translation>%1 geri çekti: %2</translation>
+    </message>
+    <message>
+        <source>%1 started %2</source>
+        <translation>%1 başlattı: %2</translation>
+    </message>
+    <message>
+        <source>%1 completed %2</source>
+        <translation>%1 tamamladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 could not complete %2</source>
+        <translation>%1 tamamlayamadı: %2</translation>
+    </message>
+    <message>
+        <source>%1 skipped the outdated request for %2</source>
+        <translation>%1 güncelliğini yitiren talebi atladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 got no outcome for %2</source>
+        <translation>%1 sonuç alamadı: %2</translation>
+    </message>
+    <message>
+        <source>%1 added funds to %2</source>
+        <translation>%1 bakiye ekledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 transferred funds to %2</source>
+        <translation>%1 bakiye aktardı: %2</translation>
+    </message>
+    <message>
+        <source>%1 changed the posting mode of %2</source>
+        <translation>%1 kayıt modunu değiştirdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged the alarm %2</source>
+        <translation>%1 alarmı gördü: %2</translation>
+    </message>
+    <message>
+        <source>%1 snoozed the alarm %2</source>
+        <translation>%1 alarmı erteledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 exported %2</source>
+        <translation>%1 dışa aktardı: %2</translation>
+    </message>
+    <message>
+        <source>%1 took on %2</source>
+        <translation>%1 üzerine aldı: %2</translation>
+    </message>
+    <message>
+        <source>%1 reassigned %2</source>
+        <translation>%1 başkasına atadı: %2</translation>
+    </message>
+    <message>
+        <source>%1 added a note to %2</source>
+        <translation>%1 not ekledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 requested a status inquiry for %2</source>
+        <translation>%1 durum sorgusu istedi: %2</translation>
+    </message>
+    <message>
+        <source>%1 acted on selected payments</source>
+        <translation>%1 seçili ödemelerde işlem yaptı</translation>
+    </message>
+    <message>
+        <source>%1 acted on selected messages</source>
+        <translation>%1 seçili mesajlarda işlem yaptı</translation>
+    </message>
+    <message>
+        <source>%1 rejected a suggested match</source>
+        <translation>%1 bir eşleştirme önerisini reddetti</translation>
+    </message>
+    <message>
+        <source>%1 attached %2 as evidence</source>
+        <translation>%1 kanıt ekledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 started reading a settlement file</source>
+        <translation>%1 bir mutabakat dosyasının okunmasını başlattı</translation>
+    </message>
+    <message>
+        <source>%1 cancelled reading a settlement file</source>
+        <translation>%1 bir mutabakat dosyasının okunmasını iptal etti</translation>
+    </message>
+    <message>
+        <source>%1 changed the refund permission of %2</source>
+        <translation>%1 iade iznini değiştirdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 set the webhook of %2</source>
+        <translation>%1 webhook ayarladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 removed the webhook of %2</source>
+        <translation>%1 webhook kaldırdı: %2</translation>
+    </message>
+    <message>
+        <source>%1 retried %2</source>
+        <translation>%1 yeniden denedi: %2</translation>
+    </message>
+    <message>
+        <source>%1 discarded %2</source>
+        <translation>%1 sildi: %2</translation>
+    </message>
+    <message>
+        <source>%1 changed their password</source>
+        <translation>%1 parolasını değiştirdi</translation>
+    </message>
+    <message>
+        <source>%1 resolved %2 without approval</source>
+        <translation>%1 onay almadan sonuçlandırdı: %2</translation>
+    </message>
+    <message>
+        <source>%1 saved the settlement profile %2</source>
+        <translation>%1 mutabakat profilini kaydetti: %2</translation>
+    </message>
+    <message>
+        <source>%1 rotated the event secret of %2</source>
+        <translation>%1 olay gizli anahtarını yeniledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 changed the settlement settings of %2</source>
+        <translation>%1 mutabakat ayarlarını değiştirdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 detected a database restore</source>
+        <translation>%1 veritabanının geri yüklendiğini saptadı</translation>
+    </message>
+    <message>
+        <source>%1 reported a database restore</source>
+        <translation>%1 veritabanının geri yüklendiğini bildirdi</translation>
+    </message>
+    <message>
+        <source>%1 signed in</source>
+        <translation>%1 oturum açtı</translation>
+    </message>
+    <message>
+        <source>%1 changed the setup of %2</source>
+        <translation>%1 kurulumu değiştirdi: %2</translation>
+    </message>
+    <message>
+        <source>%1 changed the storage settings</source>
+        <translation>%1 depolama ayarlarını değiştirdi</translation>
+    </message>
+    <message>
+        <source>%1 started uploading %2</source>
+        <translation>%1 yüklemeye başladı: %2</translation>
+    </message>
+    <message>
+        <source>%1 finished an upload</source>
+        <translation>%1 bir yüklemeyi tamamladı</translation>
+    </message>
+    <message>
+        <source>%1 discarded an upload</source>
+        <translation>%1 bir yüklemeyi sildi</translation>
+    </message>
+    <message>
+        <source>%1 restored the workspace</source>
+        <translation>%1 çalışma alanını geri yükledi</translation>
+    </message>
+    <message>
+        <source>%1 upgraded the workspace</source>
+        <translation>%1 çalışma alanını yükseltti</translation>
+    </message>
+    <message>
+        <source>invoice %1</source>
+        <translation>fatura %1</translation>
+    </message>
+    <message>
+        <source>An engine</source>
+        <translation>Bir motor</translation>
+    </message>
+    <message>
+        <source>Refused attempt: %1</source>
+        <translation>Reddedilen deneme: %1</translation>
+    </message>
+</context>
+<context>
     <name>CandidateColumns</name>
     <message>
         <source>Amount</source>
@@ -1968,10 +2337,6 @@
         <translation>Sağlayıcı, Tekil&apos;de başarısız görünen bir ödemeyi tahsil etti. Tutar müşteriye iade edilmelidir.</translation>
     </message>
     <message>
-        <source>Ask the provider to refund the charge, then mark it as refunded. The merchant can submit a new payment.</source>
-        <translation>Sağlayıcıdan iade isteyin, ardından tahsilatı iade edildi olarak işaretleyin. İşyeri yeni bir ödeme başlatabilir.</translation>
-    </message>
-    <message>
         <source>Declined after completion</source>
         <translation>Tamamlanan ödemede ret</translation>
     </message>
@@ -1998,14 +2363,6 @@
     <message>
         <source>Duplicate charge</source>
         <translation>Mükerrer tahsilat</translation>
-    </message>
-    <message>
-        <source>The provider reports a second charge for this payment.</source>
-        <translation>Sağlayıcı bu ödeme için ikinci bir tahsilat bildiriyor.</translation>
-    </message>
-    <message>
-        <source>Ask the provider to refund the second charge, then mark it as refunded. The payment does not change.</source>
-        <translation>Sağlayıcıdan ikinci tahsilatın iadesini isteyin, ardından iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
     </message>
     <message>
         <source>The database lost committed transactions.</source>
@@ -2191,6 +2548,26 @@
         <source>Recover the amount from the account holder, or dispute the chargeback. Then close the case.</source>
         <translation>Tutarı hesap sahibinden tahsil edin veya ters ibraza itiraz edin. Ardından vakayı kapatın.</translation>
     </message>
+    <message>
+        <source>Refund due</source>
+        <translation>İade bekliyor</translation>
+    </message>
+    <message>
+        <source>%1: requested by %2, approved by %3 on %4.</source>
+        <translation>%1: talep eden %2, onaylayan %3, %4.</translation>
+    </message>
+    <message>
+        <source>Refund the charge. If the provider already has, mark it as refunded. The merchant can submit a new payment.</source>
+        <translation>Tahsilatı iade edin. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. İşyeri yeni bir ödeme gönderebilir.</translation>
+    </message>
+    <message>
+        <source>The provider reports a second charge for this payment. The customer is owed a refund.</source>
+        <translation>Sağlayıcı bu ödeme için ikinci bir tahsilat bildiriyor. Müşteriye iade yapılmalı.</translation>
+    </message>
+    <message>
+        <source>Refund the second charge. If the provider already has, mark it as refunded. The payment does not change.</source>
+        <translation>İkinci tahsilatı iade edin. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>
@@ -2308,6 +2685,34 @@
     <message>
         <source>Your payment of %1 was recorded as failed, but the bank reported a charge. Please do not pay again.</source>
         <translation>%1 tutarındaki ödemeniz başarısız görünüyor, ancak banka tahsilat bildirdi. Lütfen tekrar ödeme yapmayın.</translation>
+    </message>
+    <message>
+        <source>The original amount was %1.</source>
+        <translation>İlk tutar %1 idi.</translation>
+    </message>
+    <message>
+        <source>Your bank has returned %1 to you after a dispute.</source>
+        <translation>Bankanız, itiraz sonucunda size %1 iade etti.</translation>
+    </message>
+    <message>
+        <source>You were charged twice. The extra charge of %1 has not been refunded yet.</source>
+        <translation>Sizden iki kez tahsilat yapıldı. %1 tutarındaki fazla tahsilat henüz iade edilmedi.</translation>
+    </message>
+    <message>
+        <source>You were charged twice. A refund of the extra charge of %1 is being processed.</source>
+        <translation>Sizden iki kez tahsilat yapıldı. %1 tutarındaki fazla tahsilatın iadesi işleniyor.</translation>
+    </message>
+    <message>
+        <source>You were charged twice. The extra charge of %1 has been refunded.</source>
+        <translation>Sizden iki kez tahsilat yapıldı. %1 tutarındaki fazla tahsilat iade edildi.</translation>
+    </message>
+    <message>
+        <source>The bank also reported an extra charge of %1.</source>
+        <translation>Banka ayrıca %1 tutarında fazladan bir tahsilat bildirdi.</translation>
+    </message>
+    <message>
+        <source>A refund of %1 is being processed.</source>
+        <translation>%1 tutarındaki iade işleniyor.</translation>
     </message>
 </context>
 <context>
@@ -2450,10 +2855,6 @@
 </context>
 <context>
     <name>EffectView</name>
-    <message>
-        <source>Now</source>
-        <translation>Şimdi</translation>
-    </message>
     <message>
         <source>On approval</source>
         <translation>Onaydan sonra</translation>
@@ -2656,8 +3057,28 @@
         <translation>fonlama</translation>
     </message>
     <message>
-        <source>When refunded</source>
-        <translation>İadeden sonra</translation>
+        <source>Before</source>
+        <translation>Önce</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>Sonra</translation>
+    </message>
+    <message>
+        <source>the refund only when %1 confirms</source>
+        <translation>iade yalnızca %1 doğrulayınca</translation>
+    </message>
+    <message>
+        <source>refund due</source>
+        <translation>iade bekliyor</translation>
+    </message>
+    <message>
+        <source>charged</source>
+        <translation>tahsil edildi</translation>
+    </message>
+    <message>
+        <source>refunding</source>
+        <translation>iade ediliyor</translation>
     </message>
 </context>
 <context>
@@ -4260,6 +4681,10 @@
         <source>Refunded</source>
         <translation>İade edildi</translation>
     </message>
+    <message>
+        <source>Net paid</source>
+        <translation>Net ödenen</translation>
+    </message>
 </context>
 <context>
     <name>PaymentStatus</name>
@@ -4270,6 +4695,55 @@
     <message>
         <source>Refunded</source>
         <translation>İade edildi</translation>
+    </message>
+    <message>
+        <source>refund due</source>
+        <translation>iade bekliyor</translation>
+    </message>
+    <message>
+        <source>refund in progress</source>
+        <translation>iade sürüyor</translation>
+    </message>
+    <message>
+        <source>refund sent, outcome unknown</source>
+        <translation>iade gönderildi, sonucu belirsiz</translation>
+    </message>
+    <message>
+        <source>refunded</source>
+        <translation>iade edildi</translation>
+    </message>
+    <message>
+        <source>case closed without a refund</source>
+        <translation>vaka iadesiz kapatıldı</translation>
+    </message>
+    <message>
+        <source>%1, reference %2: %3</source>
+        <comment>an amount, a reference, the status of its refund</comment>
+        <translation>%1, referans %2: %3</translation>
+    </message>
+    <message>
+        <source>Failed, but charged</source>
+        <translation>Başarısız, tahsilatlı</translation>
+    </message>
+    <message>
+        <source>Charged twice</source>
+        <translation>İki kez çekildi</translation>
+    </message>
+    <message>
+        <source>Charged %1 times</source>
+        <translation>%1 kez çekildi</translation>
+    </message>
+    <message>
+        <source>Charged back</source>
+        <translation>Ters ibraz edildi</translation>
+    </message>
+    <message>
+        <source>Amount adjusted</source>
+        <translation>Tutar düzeltildi</translation>
+    </message>
+    <message>
+        <source>Duplicate refunded</source>
+        <translation>Mükerrer iade edildi</translation>
     </message>
 </context>
 <context>
@@ -4282,11 +4756,6 @@
         <source>%1×</source>
         <comment>how often</comment>
         <translation>%1×</translation>
-    </message>
-    <message>
-        <source>Claimed by %1</source>
-        <comment>an engine&apos;s name</comment>
-        <translation>%1 işleme aldı</translation>
     </message>
     <message>
         <source>an engine</source>
@@ -4344,18 +4813,6 @@
     <message>
         <source>not sent</source>
         <translation>gönderilmedi</translation>
-    </message>
-    <message>
-        <source>charged by the provider after it had failed</source>
-        <translation>başarısız sayıldıktan sonra sağlayıcı tahsil etti</translation>
-    </message>
-    <message>
-        <source>declined by the provider after it had completed</source>
-        <translation>tamamlandıktan sonra sağlayıcı reddetti</translation>
-    </message>
-    <message>
-        <source>missing from complete settlement files</source>
-        <translation>eksiksiz mutabakat dosyalarında yok</translation>
     </message>
     <message>
         <source>Case</source>
@@ -4509,22 +4966,6 @@
         <translation>%1 tutarındaki iade sağlayıcıda başarısız oldu; ters kaydı yapıldı</translation>
     </message>
     <message>
-        <source>the provider reports a refund that Tekil did not request</source>
-        <translation>sağlayıcı, Tekil&apos;in talep etmediği bir iade bildiriyor</translation>
-    </message>
-    <message>
-        <source>reported as pending, then not found</source>
-        <translation>beklemede bildirildi, sonra bulunamadı</translation>
-    </message>
-    <message>
-        <source>a posted chargeback was reversed</source>
-        <translation>muhasebeleştirilmiş ters ibraz iptal edildi</translation>
-    </message>
-    <message>
-        <source>possibly charged before a restore</source>
-        <translation>geri yüklemeden önce tahsil edilmiş olabilir</translation>
-    </message>
-    <message>
         <source>Webhook %1 delivered, attempt %2</source>
         <translation>Webhook %1, %2. denemede iletildi</translation>
     </message>
@@ -4631,10 +5072,6 @@
     <message>
         <source>Not found at the provider</source>
         <translation>Sağlayıcıda kayıt bulunamadı</translation>
-    </message>
-    <message>
-        <source>this invoice already has a payment</source>
-        <translation>bu fatura için zaten bir ödeme var</translation>
     </message>
     <message>
         <source>The provider returned HTTP %1</source>
@@ -4847,70 +5284,6 @@
         <translation>yanıt alındı</translation>
     </message>
     <message>
-        <source>sent after its deadline</source>
-        <translation>gönderim süresi dolduktan sonra gönderildi</translation>
-    </message>
-    <message>
-        <source>the provider charged a different amount</source>
-        <translation>sağlayıcı farklı bir tutar tahsil etti</translation>
-    </message>
-    <message>
-        <source>the provider&apos;s response could not be posted</source>
-        <translation>sağlayıcının yanıtı muhasebeleştirilemedi</translation>
-    </message>
-    <message>
-        <source>the provider reports a duplicate charge</source>
-        <translation>sağlayıcı mükerrer tahsilat bildiriyor</translation>
-    </message>
-    <message>
-        <source>the provider refunded a different amount</source>
-        <translation>sağlayıcı farklı bir tutar iade etti</translation>
-    </message>
-    <message>
-        <source>the provider&apos;s refund outcome contradicts the ledger</source>
-        <translation>sağlayıcının bildirdiği iade sonucu defterle çelişiyor</translation>
-    </message>
-    <message>
-        <source>a settlement file lists a charge with no matching payment</source>
-        <translation>mutabakat dosyasında ödemeyle eşleşmeyen bir tahsilat var</translation>
-    </message>
-    <message>
-        <source>a refund is missing from complete settlement files</source>
-        <translation>iade, eksiksiz mutabakat dosyalarında yok</translation>
-    </message>
-    <message>
-        <source>the provider&apos;s fee differs from the agreed fee</source>
-        <translation>kesilen komisyon anlaşmadakinden farklı</translation>
-    </message>
-    <message>
-        <source>listed in a settlement file after it was written off</source>
-        <translation>zarar yazıldıktan sonra mutabakat dosyasında yer aldı</translation>
-    </message>
-    <message>
-        <source>the customer&apos;s bank issued a chargeback</source>
-        <translation>müşterinin bankası ters ibraz yaptı</translation>
-    </message>
-    <message>
-        <source>a settlement file changes a line that was already imported</source>
-        <translation>mutabakat dosyası daha önce aktarılan bir satırı değiştiriyor</translation>
-    </message>
-    <message>
-        <source>the payout was underpaid</source>
-        <translation>hakediş eksik ödendi</translation>
-    </message>
-    <message>
-        <source>the payout was overpaid</source>
-        <translation>hakediş fazla ödendi</translation>
-    </message>
-    <message>
-        <source>a payout has not reached the bank account</source>
-        <translation>hakediş banka hesabına geçmedi</translation>
-    </message>
-    <message>
-        <source>the database lost committed transactions</source>
-        <translation>veritabanında kesinleşmiş işlemler kayboldu</translation>
-    </message>
-    <message>
         <source>Cause</source>
         <translation>Neden</translation>
     </message>
@@ -5015,10 +5388,6 @@
         <translation>İade edildi</translation>
     </message>
     <message>
-        <source>Status: %1, %2</source>
-        <translation>Durum: %1, %2</translation>
-    </message>
-    <message>
         <source>The provider returned an unrecognized status or code</source>
         <translation>Sağlayıcı tanınmayan bir durum veya kod döndürdü</translation>
     </message>
@@ -5059,10 +5428,6 @@
         <translation>Tanınmayan durum</translation>
     </message>
     <message>
-        <source>the account could not cover a chargeback</source>
-        <translation>hesap bakiyesi ters ibrazı karşılamadı</translation>
-    </message>
-    <message>
         <source>token</source>
         <translation>kayıtlı kart</translation>
     </message>
@@ -5085,6 +5450,104 @@
     <message>
         <source>Paid with</source>
         <translation>Ödeme aracı</translation>
+    </message>
+    <message>
+        <source>Refund of the extra charge of %1: %2</source>
+        <comment>money, a state</comment>
+        <translation>%1 tutarlı fazla tahsilatın iadesi: %2</translation>
+    </message>
+    <message>
+        <source>Settlement file from %1: %2</source>
+        <comment>a provider, a case type</comment>
+        <translation>%1 mutabakat dosyası: %2</translation>
+    </message>
+    <message>
+        <source>Request received by %1</source>
+        <comment>an engine&apos;s name</comment>
+        <translation>İsteği %1 aldı</translation>
+    </message>
+    <message>
+        <source>The invoice already had a payment, returned 409</source>
+        <translation>Faturanın zaten bir ödemesi vardı, 409 döndü</translation>
+    </message>
+    <message>
+        <source>Same invoice sent with another key, returned 409</source>
+        <translation>Aynı fatura başka bir anahtarla gönderildi, 409 döndü</translation>
+    </message>
+    <message>
+        <source>Refused, returned %1: %2</source>
+        <comment>an HTTP status, a cause</comment>
+        <translation>Reddedildi, %1 döndü: %2</translation>
+    </message>
+    <message>
+        <source>Key %1</source>
+        <translation>Anahtar %1</translation>
+    </message>
+    <message>
+        <source>not authenticated</source>
+        <translation>kimliği doğrulanmadı</translation>
+    </message>
+    <message>
+        <source>stored response %1</source>
+        <comment>an HTTP status</comment>
+        <translation>saklanan yanıt %1</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <comment>a file&apos;s name</comment>
+        <translation>%1, satır %2</translation>
+    </message>
+    <message>
+        <source>reference %1</source>
+        <translation>referans %1</translation>
+    </message>
+    <message>
+        <source>The request could not be accepted after a restore</source>
+        <translation>İstek, geri yüklemeden sonra kabul edilemedi</translation>
+    </message>
+    <message>
+        <source>Case %1, open: %2</source>
+        <translation>Vaka %1, açık: %2</translation>
+    </message>
+    <message>
+        <source>Case %1, resolved: %2</source>
+        <translation>Vaka %1, çözüldü: %2</translation>
+    </message>
+    <message>
+        <source>Requested</source>
+        <translation>İstenen</translation>
+    </message>
+    <message>
+        <source>Adjustment</source>
+        <translation>Düzeltme</translation>
+    </message>
+    <message>
+        <source>Charged</source>
+        <translation>Tahsilat tutarı</translation>
+    </message>
+    <message>
+        <source>Extra charge</source>
+        <translation>Fazla tahsilat</translation>
+    </message>
+    <message>
+        <source>Being refunded</source>
+        <translation>İade edilmekte</translation>
+    </message>
+    <message>
+        <source>Charged back</source>
+        <translation>Ters ibraz edildi</translation>
+    </message>
+    <message>
+        <source>Net paid</source>
+        <translation>Net ödenen</translation>
+    </message>
+    <message>
+        <source>Refundable</source>
+        <translation>İade edilebilir</translation>
+    </message>
+    <message>
+        <source>Status: %1</source>
+        <translation>Durum: %1</translation>
     </message>
 </context>
 <context>
@@ -6702,50 +7165,89 @@
     </message>
 </context>
 <context>
+    <name>RefusalCause</name>
+    <message>
+        <source>No idempotency key</source>
+        <translation>Idempotency anahtarı yok</translation>
+    </message>
+    <message>
+        <source>Invalid idempotency key</source>
+        <translation>Geçersiz idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Expired idempotency key</source>
+        <translation>Süresi dolmuş idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Invalid request</source>
+        <translation>Geçersiz istek</translation>
+    </message>
+    <message>
+        <source>Invalid amount</source>
+        <translation>Geçersiz tutar</translation>
+    </message>
+    <message>
+        <source>Invalid currency</source>
+        <translation>Geçersiz para birimi</translation>
+    </message>
+    <message>
+        <source>No API key</source>
+        <translation>API anahtarı yok</translation>
+    </message>
+    <message>
+        <source>Not permitted</source>
+        <translation>İzin yok</translation>
+    </message>
+    <message>
+        <source>Account or payment not found</source>
+        <translation>Hesap ya da ödeme bulunamadı</translation>
+    </message>
+    <message>
+        <source>Request too large</source>
+        <translation>İstek çok büyük</translation>
+    </message>
+    <message>
+        <source>Not JSON</source>
+        <translation>JSON değil</translation>
+    </message>
+    <message>
+        <source>Not refundable</source>
+        <translation>İade edilemez</translation>
+    </message>
+    <message>
+        <source>Refund too large</source>
+        <translation>İade tutarı fazla</translation>
+    </message>
+    <message>
+        <source>Rate limit exceeded</source>
+        <translation>Hız sınırı aşıldı</translation>
+    </message>
+    <message>
+        <source>Internal error</source>
+        <translation>İç hata</translation>
+    </message>
+    <message>
+        <source>Engine overloaded</source>
+        <translation>Motor aşırı yüklü</translation>
+    </message>
+    <message>
+        <source>Database unavailable</source>
+        <translation>Veritabanına ulaşılamıyor</translation>
+    </message>
+    <message>
+        <source>Provider unavailable</source>
+        <translation>Sağlayıcıya ulaşılamıyor</translation>
+    </message>
+    <message>
+        <source>Engine shutting down</source>
+        <translation>Motor kapanıyor</translation>
+    </message>
+</context>
+<context>
     <name>Report</name>
-    <message>
-        <source>Opening balance</source>
-        <translation>Devreden bakiye</translation>
-    </message>
-    <message>
-        <source>Closing balance</source>
-        <translation>Kapanış bakiyesi</translation>
-    </message>
-    <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
-    <message>
-        <source>Resolved payment</source>
-        <translation>Sonuçlandırılan ödeme</translation>
-    </message>
     <message>
         <source>Funding</source>
         <translation>Fonlama</translation>
-    </message>
-    <message>
-        <source>Transfer</source>
-        <translation>Virman</translation>
-    </message>
-    <message>
-        <source>Refund</source>
-        <translation>İade</translation>
-    </message>
-    <message>
-        <source>Failed refund</source>
-        <translation>Başarısız iade</translation>
-    </message>
-    <message>
-        <source>Adjustment</source>
-        <translation>Düzeltme</translation>
-    </message>
-    <message>
-        <source>Chargeback</source>
-        <translation>Ters ibraz</translation>
-    </message>
-    <message>
-        <source>Write-off</source>
-        <translation>Zarar kaydı</translation>
     </message>
     <message>
         <source>Customer</source>
@@ -6888,10 +7390,6 @@
         <translation>Hesap ekstresi</translation>
     </message>
     <message>
-        <source>Refunds and write-offs</source>
-        <translation>İadeler ve zarar kayıtları</translation>
-    </message>
-    <message>
         <source>Daily reconciliation</source>
         <translation>Günlük mutabakat</translation>
     </message>
@@ -6902,10 +7400,6 @@
     <message>
         <source>The entries of one account, with opening, running and closing balances.</source>
         <translation>Bir hesabın hareketleri; devreden, ara ve kapanış bakiyeleriyle.</translation>
-    </message>
-    <message>
-        <source>Posted refunds and write-offs, with their requesters and approvers.</source>
-        <translation>Muhasebeleşen iadeler ve zarar kayıtları; talep eden ve onaycılarla.</translation>
     </message>
     <message>
         <source>Each day&apos;s completed payments, compared with the settlement files.</source>
@@ -6928,20 +7422,24 @@
         <translation>Saat dilimi</translation>
     </message>
     <message>
-        <source>Provider fee</source>
-        <translation>Sağlayıcı komisyonu</translation>
-    </message>
-    <message>
-        <source>Payout</source>
-        <translation>Hakediş</translation>
-    </message>
-    <message>
         <source>Provider fees</source>
         <translation>Sağlayıcı komisyonları</translation>
     </message>
     <message>
         <source>Bank</source>
         <translation>Banka</translation>
+    </message>
+    <message>
+        <source>Adjusted</source>
+        <translation>Düzeltilen</translation>
+    </message>
+    <message>
+        <source>Refunds and adjustments</source>
+        <translation>İadeler ve düzeltmeler</translation>
+    </message>
+    <message>
+        <source>Posted refunds, write-offs, adjustments and chargebacks, with their approvers.</source>
+        <translation>Muhasebeleştirilen iadeler, zarar kayıtları, düzeltmeler ve ters ibrazlar; onaycılarıyla.</translation>
     </message>
 </context>
 <context>
@@ -10454,6 +10952,34 @@
         <source>Select one in the list.</source>
         <translation>Listeden bir kayıt seçin.</translation>
     </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Open request</source>
+        <translation>Talebi aç</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>Hide raw fields</source>
+        <translation>Ham alanları gizle</translation>
+    </message>
+    <message>
+        <source>Show raw fields</source>
+        <translation>Ham alanları göster</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::audit::AuditPage</name>
@@ -10531,6 +11057,10 @@
     <message>
         <source>Details</source>
         <translation>Ayrıntılar</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Olay</translation>
     </message>
 </context>
 <context>
@@ -11554,6 +12084,21 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::payments::KeyHistoryDialog</name>
+    <message>
+        <source>Key history</source>
+        <translation>Anahtar geçmişi</translation>
+    </message>
+    <message>
+        <source>Requests with the key %1. A refused request is not charged. Refusals are kept for 7 days.</source>
+        <translation>%1 anahtarlı istekler. Reddedilen istek tahsil edilmez. Retler 7 gün saklanır.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::payments::NotesBlock</name>
     <message>
         <source>Notes</source>
@@ -11736,6 +12281,46 @@
         <source>Details panel</source>
         <translation>Ayrıntı paneli</translation>
     </message>
+    <message>
+        <source>The payment&apos;s own reference is %1.</source>
+        <translation>Ödemenin kendi referansı %1.</translation>
+    </message>
+    <message>
+        <source>Extra charge of %1.</source>
+        <translation>Fazla tahsilat: %1.</translation>
+    </message>
+    <message>
+        <source>Charged twice (case %1)</source>
+        <translation>İki kez tahsil edildi (vaka %1)</translation>
+    </message>
+    <message>
+        <source>Charged after failure (case %1)</source>
+        <translation>Başarısız olduktan sonra tahsil edildi (vaka %1)</translation>
+    </message>
+    <message>
+        <source>refunds and adjustments</source>
+        <translation>iadeler ve düzeltmeler</translation>
+    </message>
+    <message>
+        <source>Nothing is left to refund.</source>
+        <translation>İade edilecek tutar kalmadı.</translation>
+    </message>
+    <message>
+        <source>Open case</source>
+        <translation>Vakayı aç</translation>
+    </message>
+    <message>
+        <source>Hide raw fields</source>
+        <translation>Ham alanları gizle</translation>
+    </message>
+    <message>
+        <source>Show raw fields</source>
+        <translation>Ham alanları göster</translation>
+    </message>
+    <message>
+        <source>net paid %1</source>
+        <translation>net ödenen %1</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentsPage</name>
@@ -11845,6 +12430,12 @@
     <message>
         <source>idempotency key</source>
         <translation>idempotency anahtarı</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n refused requests</source>
+        <translation>
+            <numerusform>%n reddedilen istek</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11963,6 +12554,14 @@
     <message>
         <source>Provider reports</source>
         <translation>Sağlayıcı bildirimleri</translation>
+    </message>
+    <message>
+        <source>Resolved automatically: later provider data, or the resolution of another case, explained it.</source>
+        <translation>Otomatik çözüldü: sonradan gelen sağlayıcı verisi ya da başka bir vakanın çözümü bunu açıkladı.</translation>
+    </message>
+    <message>
+        <source>Open approval</source>
+        <translation>Onayı aç</translation>
     </message>
 </context>
 <context>

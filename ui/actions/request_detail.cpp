@@ -398,6 +398,7 @@ void RequestDetail::open(const QString& requestId)
     if (requestId != m_wanted) {
         m_openAct.clear();
         m_act->hide();
+        scrollToTop(this);
     }
     m_wanted = requestId;
     if (m_record)
@@ -481,13 +482,16 @@ void RequestDetail::showEffect()
     const bool open = waitsForDecision(m_record->head.state);
     const bool changed = open && !isSameEffect(m_record->head, m_record->now);
     m_changed->setVisible(changed);
-    m_changed->setText(tr("The record has changed since this request was made."),
+    const QJsonObject factsNow = m_record->now.value(u"facts"_s).toObject();
+    m_changed->setText(factsNow.contains(u"endedUs"_s)
+                           ? refusalWords(m_record->now.value(u"code"_s).toString(), factsNow).sentence
+                           : tr("The record has changed since this request was made."),
                        tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
     const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
     QStringList warnings = view.warnings + evidenceLines(m_record->facts) + evidenceLines(m_record->now)
-                           + evidenceLines(m_record->now.value(u"facts"_s).toObject());
+                           + evidenceLines(factsNow);
     if (m_record->code == u"needs_superuser"_s)
         warnings << refusalWords(m_record->code, {}).sentence << refusalWords(m_record->code, {}).whatToDo;
     warnings.removeDuplicates();

@@ -3,7 +3,10 @@
 #include "core/base/json.h"
 #include "sql_console.h"
 #include "ui/audit/audit_filter.h"
+#include "ui/audit/audit_sentence.h"
 #include "ui/audit/audit_source.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 
 #include <QClipboard>
@@ -74,16 +77,29 @@ AuditDetail::AuditDetail(Session* session)
     body()->addWidget(m_head);
     body()->addWidget(scrolled(content), 1);
     body()->addWidget(m_actions);
-    for (const QString& action : {u"person"_s, u"object"_s, u"copy"_s})
+    for (const QString& action : {u"request"_s, u"payment"_s, u"person"_s, u"object"_s, u"raw"_s, u"copy"_s})
         m_actions->add(action, {});
     connect(m_head, &RecordHead::closeRequested, this, &DetailView::closeRequested);
-    connect(m_actions, &ActionBar::triggered, this, [this](const QString& action) {
-        if (m_entry && action == u"copy"_s)
-            QGuiApplication::clipboard()->setText(m_entry->text(Facts));
-        else if (m_entry)
-            Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
-    });
+    connect(m_actions, &ActionBar::triggered, this, &AuditDetail::act);
     AuditDetail::retranslate();
+}
+
+void AuditDetail::act(const QString& action)
+{
+    if (!m_entry)
+        return;
+    if (action == u"copy"_s) {
+        QGuiApplication::clipboard()->setText(m_entry->text(Facts));
+    } else if (action == u"raw"_s) {
+        m_showsRaw = !m_showsRaw;
+        retranslate();
+    } else if (action == u"request"_s) {
+        Q_EMIT recordWanted(u"approvals"_s, requestOf(*m_entry));
+    } else if (action == u"payment"_s) {
+        Q_EMIT recordWanted(u"payments"_s, paymentOf(*m_entry));
+    } else {
+        Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
+    }
 }
 
 QVector<Query> AuditDetail::queries() const
@@ -139,22 +155,37 @@ void AuditDetail::showEntry(const Row& entry)
     m_head->setFace({isSealed ? StateWord{Shape::Completed, tr("Sealed"), {}}
                               : StateWord{Shape::Processing, tr("Not sealed yet"), {}},
                      isSealed ? tr("entry %1").arg(entry.int64(Number)) : QString(),
-                     entry.text(Action),
+                     auditSentence(entry),
                      formatter().full(entry.int64(AtUs)),
                      {}});
     const QString kind = entry.text(ActorKind);
-    addLine(tr("Person"), {entry.text(Actor)});
+    m_actions->setOffered(u"request"_s, !requestOf(entry).isEmpty());
+    m_actions->setOffered(u"payment"_s, !paymentOf(entry).isEmpty());
+    if (m_showsRaw || kind != u"engine"_s)
+        addLine(tr("Person"), {entry.text(Actor)});
     addLine(tr("Source"), {kind == u"person"_s   ? tr("Operator")
                            : kind == u"engine"_s ? tr("Engine")
                                                  : tr("Command line")});
-    addLine(tr("Object"), {entry.text(Subject)});
-    if (!entry.isNull(ActionId))
-        addLine(tr("Action ID"), {entry.text(ActionId)});
     Values facts;
     if (const auto json = parseJson(entry.text(Facts).toStdString()))
         flatten(*json, {}, facts);
     else
         facts.insert({}, entry.text(Facts));
+    if (facts.contains(u"reasonCode"_s))
+        addLine(tr("Reason"), {actions::reasonWord(facts.value(u"reasonCode"_s))});
+    if (const QString code = facts.value(u"code"_s); !code.isEmpty() && facts.value(u"outcome"_s) != u"done"_s)
+        addLine(tr("Cause"), {refusalWords(code, {}).sentence});
+    if (m_showsRaw) {
+        addLine(tr("Action"), {entry.text(Action)});
+        addLine(tr("Object"), {entry.text(Subject)});
+        addLine(tr("Action ID"), {entry.text(ActionId)});
+    } else { // the sentence and the lines above say these
+        for (const char* name :
+             {"outcome", "code", "requestId", "state", "decision", "kind", "object", "refundId", "reasonCode"})
+            facts.remove(QLatin1StringView(name));
+        if (entry.text(Action).startsWith(u"action."))
+            facts.remove(u"amountMinor"_s);
+    }
     const Values before = takeSide(facts, u"before"_s);
     const Values after = takeSide(facts, u"after"_s);
     Values both = before;
@@ -174,6 +205,9 @@ void AuditDetail::showEntry(const Row& entry)
 
 void AuditDetail::retranslate()
 {
+    m_actions->button(u"request"_s)->setText(tr("Open request"));
+    m_actions->button(u"payment"_s)->setText(tr("Open payment"));
+    m_actions->button(u"raw"_s)->setText(m_showsRaw ? tr("Hide raw fields") : tr("Show raw fields"));
     m_actions->button(u"person"_s)->setText(tr("Same person"));
     m_actions->button(u"object"_s)->setText(tr("Same object"));
     m_actions->button(u"copy"_s)->setText(tr("Copy details"));

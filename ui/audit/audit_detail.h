@@ -21,6 +21,7 @@ private:
     void received(const Answer& answer) override;
     void retranslate() override;
 
+    void act(const QString& action);
     void showEntry(const Row& entry);
     void addHeading(const QStringList& texts);
     void addLine(const QString& name, const QStringList& values, bool isChanged = false);
@@ -30,6 +31,7 @@ private:
     ActionBar* m_actions;
     std::optional<Row> m_entry;
     int m_lines = 0;
+    bool m_showsRaw = false;
 };
 
 } // namespace tekil::ui::audit

@@ -23,6 +23,7 @@ AuditPage::AuditPage(Session* session)
                          .sortColumn = u"time"_s,
                          .syntax = auditSyntax(),
                          .actions = {u"verify"_s, u"chain"_s, u"signed"_s},
+                         .hiddenColumns = {u"action"_s, u"object"_s},
                          .adjustExport = adjustAuditExport})
 {
     start();

@@ -2,6 +2,7 @@
 
 #include "sql_console.h"
 #include "ui/audit/audit_filter.h"
+#include "ui/audit/audit_sentence.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -24,26 +25,34 @@ QVariant outcomeOf(const Row& row)
 
 QVector<Column> auditColumns()
 {
-    return {{.id = u"time"_s,
-             .title = AuditSource::tr("Time"),
-             .kind = ColumnKind::Time,
-             .width = 164,
-             .sortable = true,
-             .hideable = false},
-            {.id = u"number"_s,
-             .title = AuditSource::tr("Entry"),
-             .kind = ColumnKind::Number,
-             .width = 72,
-             .dropOrder = 1,
-             .secondary = true},
-            {.id = u"person"_s, .title = AuditSource::tr("Person"), .kind = ColumnKind::Person, .width = 120},
-            {.id = u"action"_s, .title = AuditSource::tr("Action"), .width = 150, .hideable = false},
-            {.id = u"outcome"_s, .title = AuditSource::tr("Outcome"), .kind = ColumnKind::State, .width = 120},
-            {.id = u"object"_s, .title = AuditSource::tr("Object"), .width = 180}};
+    return {
+        {.id = u"time"_s,
+         .title = AuditSource::tr("Time"),
+         .kind = ColumnKind::Time,
+         .width = 164,
+         .sortable = true,
+         .hideable = false},
+        {.id = u"number"_s,
+         .title = AuditSource::tr("Entry"),
+         .kind = ColumnKind::Number,
+         .width = 72,
+         .dropOrder = 1,
+         .secondary = true},
+        {.id = u"person"_s,
+         .title = AuditSource::tr("Person"),
+         .kind = ColumnKind::Person,
+         .width = 120,
+         .dropOrder = 2},
+        {.id = u"summary"_s, .title = AuditSource::tr("What happened"), .width = 340, .hideable = false, .whole = true},
+        {.id = u"action"_s, .title = AuditSource::tr("Action"), .width = 150},
+        {.id = u"outcome"_s, .title = AuditSource::tr("Outcome"), .kind = ColumnKind::State, .width = 120},
+        {.id = u"object"_s, .title = AuditSource::tr("Object"), .width = 180}};
 }
 
 void adjustAuditExport(TableExport& table)
 {
+    table.useField(u"action"_s, ColumnKind::Text, Action, AuditSource::tr("Action"));
+    table.useField(u"object"_s, ColumnKind::Text, Subject, AuditSource::tr("Object"));
     table.useField(u"details"_s, ColumnKind::Text, Facts, AuditSource::tr("Details"));
 }
 
@@ -63,7 +72,7 @@ RecordRow AuditSource::rowOf(const Row& row) const
     return {id,
             QString::number(row.int64(AtUs)) + u' ' + id,
             {qint64{row.int64(AtUs)}, row.isNull(Number) ? QVariant() : QVariant(qint64{row.int64(Number)}),
-             row.text(Actor), row.text(Action), outcomeOf(row), row.text(Subject)}};
+             row.text(Actor), auditSentence(row), row.text(Action), outcomeOf(row), row.text(Subject)}};
 }
 
 } // namespace tekil::ui::audit

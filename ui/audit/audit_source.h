@@ -7,7 +7,7 @@
 namespace tekil::ui::audit {
 
 // Of sql/console/audit/list.sql.
-enum AuditField : std::uint8_t { EntryId, AtUs, Number, ActorKind, Actor, Action, Subject, Facts, ActionId };
+enum AuditField : std::uint8_t { EntryId, AtUs, Number, ActorKind, Actor, Action, Subject, Facts, ActionId, About };
 
 QVector<Column> auditColumns();
 void adjustAuditExport(TableExport& table);

@@ -1,2 +1,14 @@
-// Holds the interface's meta-object.
 #include "ui/lists/detail_view.h"
+
+#include <QScrollArea>
+#include <QScrollBar>
+
+namespace tekil::ui {
+
+void scrollToTop(QWidget* view)
+{
+    for (const QScrollArea* area : view->findChildren<QScrollArea*>())
+        area->verticalScrollBar()->setValue(0);
+}
+
+} // namespace tekil::ui

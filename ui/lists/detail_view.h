@@ -24,4 +24,7 @@ Q_SIGNALS:
     void windowOpened(QWidget* window);
 };
 
+// Another record starts at its top.
+void scrollToTop(QWidget* view);
+
 } // namespace tekil::ui

@@ -16,6 +16,8 @@ RecordInspector::RecordInspector(Session* session) : m_session(session)
 
 void RecordInspector::open(const QString& id)
 {
+    if (id != m_id)
+        scrollToTop(this);
     m_id = id;
     refresh();
 }

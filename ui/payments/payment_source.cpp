@@ -2,9 +2,9 @@
 #include "ui/payments/payment_source.h"
 
 #include "sql_console.h"
+#include "ui/records/payments/payment_cost.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/records/payments/refund_status.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -46,10 +46,21 @@ RecordRow recordOf(const Row& row)
                     row.text(10),
                     QString::number(row.int64(11)),
                     row.text(12),
+                    QVariant(),
                     QVariant()};
-    if (const std::int64_t refunded = row.int64(15); state && refunded > 0) {
-        record.cells.front() = QVariant::fromValue(paymentStatus(*state, row.int64(14), refunded));
-        record.cells.back() = QVariant::fromValue(Amount{refunded, static_cast<int>(row.int64(4)), row.text(3)});
+    const auto money = [&](std::int64_t minor) {
+        return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64(4)), row.text(3)});
+    };
+    if (state == PaymentState::Completed)
+        record.cells.back() = record.cells.at(2);
+    if (state && isEnd(*state) && !row.isNull(14)) {
+        const PaymentCost cost = costOf(row.text(14));
+        if (const StateWord status = paymentStatus(*state, cost); status.word != wordOf(shapeOf(*state)))
+            record.cells.front() = QVariant::fromValue(status);
+        if (cost.refundedMinor + cost.extraRefundedMinor != 0)
+            record.cells[record.cells.size() - 2] = money(cost.refundedMinor + cost.extraRefundedMinor);
+        if (state == PaymentState::Completed || cost.extraCharges > 0)
+            record.cells.back() = money(cost.netMinor);
     }
     record.pending = row.boolean(13);
     return record;
@@ -74,11 +85,13 @@ QVector<Column> paymentColumns()
         {u"account"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Account")), ColumnKind::Text, 80},
         {u"type"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Type")), ColumnKind::Text, 80},
         {u"refunded"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Refunded")), ColumnKind::Money, 92},
+        {u"net"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Net paid")), ColumnKind::Money, 92},
     };
     for (int i = 5; i < columns.size(); ++i)
-        columns[i].dropOrder = i - 3; // the last ones go first when the page is narrow
+        columns[i].dropOrder = i - 2; // the last ones go first when the page is narrow
     columns[5].dropOrder = 0;
     columns[5].whole = true;
+    columns[columns.size() - 2].dropOrder = 2;
     columns.back().dropOrder = 1;
     for (const int second : {6, 7, 9, 10, 11})
         columns[second].secondary = true;

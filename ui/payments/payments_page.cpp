@@ -3,9 +3,11 @@
 #include "core/base/uuid.h"
 #include "sql_console.h"
 #include "ui/payments/payment_source.h"
+#include "ui/records/payments/key_history_dialog.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_syntax.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/widgets/text/refusal_text.h"
 
 #include <QRegularExpression>
 
@@ -17,6 +19,7 @@ namespace {
 
 constexpr int kOpenRows = 500; // open payments of a larger window that are followed one by one
 const QString kListHit = u"list "_s; // a hit that is a list: its filter follows
+const QString kKeyHit = u"key "_s;   // a hit that is a key's history: the key follows
 
 } // namespace
 
@@ -37,6 +40,8 @@ PaymentsPage::PaymentsPage(Session* session)
 
 void PaymentsPage::open(const QString& recordId)
 {
+    if (recordId.startsWith(kKeyHit))
+        return (new KeyHistoryDialog(session(), recordId.mid(kKeyHit.size()), this))->open();
     if (!recordId.startsWith(kListHit))
         return ListPage::open(recordId);
     showFiltered(recordId.mid(kListHit.size()));
@@ -103,6 +108,17 @@ FindHit PaymentsPage::hitOf(const Row& row, const QString& by)
     return hit;
 }
 
+FindHit PaymentsPage::refusalHit(const QString& key, const Row& row)
+{
+    return {.id = kKeyHit + key,
+            .shape = Shape::Warning,
+            .title = tr("%n refused requests", nullptr, static_cast<int>(row.int64(3))),
+            .amount = {},
+            .detail = (row.isNull(0) ? QString() : row.text(0) + u" · "_s) + refusalCause(row.text(1)) + u" · "_s
+                      + formatter().full(row.int64(2)),
+            .by = tr("idempotency key")};
+}
+
 // What a word that is no name of the payment itself has to do with it.
 QString PaymentsPage::knownAs(const QString& code)
 {
@@ -125,6 +141,7 @@ void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer
     queries << statement(sql::console::payments::findInvoice,
                          {{u":prefix"_s, likeEscaped(wanted) + u'%'}, {u":exact"_s, wanted}});
     queries += kept({statement(sql::console::payments::findCustomer, {{u":customer"_s, wanted}})});
+    queries += kept({statement(sql::console::payments::findRefused, {{u":key"_s, wanted}})});
     by << tr("idempotency key") << tr("invoice") << tr("customer");
     m_find = session()->ask(Lane::Inspector, queries, this, [this, wanted, by, then](const Answer& got) {
         FindAnswer answer;
@@ -134,13 +151,15 @@ void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer
             return then(answer);
         }
         QStringList known;
-        for (int i = 0; i < got.rows.size(); ++i)
+        for (int i = 0; i < by.size(); ++i)
             for (const Row& row : got.rows.at(i)) {
                 if (known.contains(row.text(0)))
                     continue;
                 known << row.text(0);
                 answer.hits << hitOf(row, by.at(i));
             }
+        for (const Row& row : got.rows.back())
+            answer.hits << refusalHit(wanted, row);
         answer.hits += amountHits(wanted);
         if (answer.hits.isEmpty())
             return findReference(wanted, then);

@@ -42,8 +42,8 @@ void requestOfPayment(Session* session, const QString& act, const QString& opera
                                    paid->invoice,
                                    paid->merchant,
                                    paid->provider,
-                                   {paid->amountMinor, paid->exponent, paid->currency},
-                                   paid->leftMinor,
+                                   {paid->cost.chargedMinor, paid->exponent, paid->currency},
+                                   paid->cost.refundableMinor,
                                    paid->accountId,
                                    paid->collectionAccountId},
                                   over, then);

@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/cases/case_kinds.h"
 #include "ui/widgets/text/day.h"
 
 #include <QCoreApplication>
@@ -17,24 +18,6 @@ namespace {
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(Report)
 };
-
-QString entryType(const QString& kind)
-{
-    static const QHash<QString, const char*> names{{u"opening"_s, QT_TRANSLATE_NOOP("Report", "Opening balance")},
-                                                   {u"closing"_s, QT_TRANSLATE_NOOP("Report", "Closing balance")},
-                                                   {u"charge"_s, QT_TRANSLATE_NOOP("Report", "Payment")},
-                                                   {u"resolution"_s, QT_TRANSLATE_NOOP("Report", "Resolved payment")},
-                                                   {u"funding"_s, QT_TRANSLATE_NOOP("Report", "Funding")},
-                                                   {u"transfer"_s, QT_TRANSLATE_NOOP("Report", "Transfer")},
-                                                   {u"reversal"_s, QT_TRANSLATE_NOOP("Report", "Refund")},
-                                                   {u"refund_failure"_s, QT_TRANSLATE_NOOP("Report", "Failed refund")},
-                                                   {u"adjustment"_s, QT_TRANSLATE_NOOP("Report", "Adjustment")},
-                                                   {u"chargeback"_s, QT_TRANSLATE_NOOP("Report", "Chargeback")},
-                                                   {u"fee"_s, QT_TRANSLATE_NOOP("Report", "Provider fee")},
-                                                   {u"payout"_s, QT_TRANSLATE_NOOP("Report", "Payout")},
-                                                   {u"write_off"_s, QT_TRANSLATE_NOOP("Report", "Write-off")}};
-    return names.contains(kind) ? Text::tr(names.value(kind)) : kind;
-}
 
 QString accountType(const QString& code)
 {
@@ -65,7 +48,8 @@ void addEntryHead(TableExport& table)
 {
     table.useField(u"time"_s, ColumnKind::Time, 0, Text::tr("Time"));
     table.setColumn(
-        u"type"_s, ColumnKind::Text, [](const Row& row) { return entryType(row.text(1)); }, Text::tr("Type"));
+        u"type"_s, ColumnKind::Text, [](const Row& row) { return actions::entryKindWord(row.text(1)); },
+        Text::tr("Type"));
     table.useField(u"transaction"_s, ColumnKind::Id, 2, Text::tr("Transaction"));
     table.useField(u"invoice"_s, ColumnKind::Text, 3, Text::tr("Invoice"));
 }
@@ -104,9 +88,12 @@ void addCorrectionColumns(TableExport& table)
     table.columns.back().whole = true;
     addMoney(table, u"refunded"_s, 7, 5, Text::tr("Refunded"));
     addMoney(table, u"writtenOff"_s, 8, 5, Text::tr("Written off"));
+    addMoney(table, u"adjusted"_s, 12, 5, Text::tr("Adjusted"));
     table.useField(u"currency"_s, ColumnKind::Currency, 5);
     const auto reason = [](const Row& row) {
-        return row.isNull(9) ? QVariant() : QVariant(actions::reasonWord(row.text(9)));
+        return !row.isNull(13) && row.text(1) == u"adjustment"_s ? QVariant(cases::caseWords(row.text(13)).name)
+               : row.isNull(9)                                   ? QVariant()
+                                                                 : QVariant(actions::reasonWord(row.text(9)));
     };
     table.setColumn(u"reason"_s, ColumnKind::Text, reason, Text::tr("Reason"));
     table.useField(u"requester"_s, ColumnKind::Text, 10, Text::tr("Requester"));
@@ -150,7 +137,7 @@ QString titleOf(Report report)
     switch (report) {
     case Report::TrialBalance: return Text::tr("Trial balance");
     case Report::Statement: return Text::tr("Account statement");
-    case Report::Corrections: return Text::tr("Refunds and write-offs");
+    case Report::Corrections: return Text::tr("Refunds and adjustments");
     case Report::Reconciliation: return Text::tr("Daily reconciliation");
     }
     return {};
@@ -161,7 +148,8 @@ QString descriptionOf(Report report)
     switch (report) {
     case Report::TrialBalance: return Text::tr("Debits, credits and balance of every account at the end of a day.");
     case Report::Statement: return Text::tr("The entries of one account, with opening, running and closing balances.");
-    case Report::Corrections: return Text::tr("Posted refunds and write-offs, with their requesters and approvers.");
+    case Report::Corrections:
+        return Text::tr("Posted refunds, write-offs, adjustments and chargebacks, with their approvers.");
     case Report::Reconciliation: return Text::tr("Each day's completed payments, compared with the settlement files.");
     }
     return {};

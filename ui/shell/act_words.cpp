@@ -26,7 +26,7 @@ struct Refusal {
 };
 
 // In the order of tekil.action_code.
-constexpr std::array<Refusal, 57> kRefusals{{
+constexpr std::array<Refusal, 59> kRefusals{{
     {"id_missing", QT_TRANSLATE_NOOP("ActWords", "The action has no ID."),
      QT_TRANSLATE_NOOP("ActWords", "This is a bug in Tekil. Please report it.")},
     {"other_content", QT_TRANSLATE_NOOP("ActWords", "The action's ID was already used for another action."),
@@ -46,7 +46,7 @@ constexpr std::array<Refusal, 57> kRefusals{{
     {"no_such_request", QT_TRANSLATE_NOOP("ActWords", "Request not found."),
      QT_TRANSLATE_NOOP("ActWords", "Press F5 to refresh the list.")},
     {"object_state", QT_TRANSLATE_NOOP("ActWords", "The record's status no longer allows this action."),
-     QT_TRANSLATE_NOOP("ActWords", "Check its status: the action may already be complete.")},
+     QT_TRANSLATE_NOOP("ActWords", "Nothing was changed. Close this and check the record's current status.")},
     {"no_change", QT_TRANSLATE_NOOP("ActWords", "This change is already in effect."),
      QT_TRANSLATE_NOOP("ActWords", "No action is needed.")},
     {"change_invalid", QT_TRANSLATE_NOOP("ActWords", "This change is not valid."),
@@ -141,6 +141,11 @@ constexpr std::array<Refusal, 57> kRefusals{{
      QT_TRANSLATE_NOOP("ActWords", "Ask the administrator to run tekild server restored as a superuser.")},
     {"contrary_evidence", QT_TRANSLATE_NOOP("ActWords", "A settlement file contradicts this."),
      QT_TRANSLATE_NOOP("ActWords", "Apply or reject that file first.")},
+    {"refund_at_provider",
+     QT_TRANSLATE_NOOP("ActWords", "Tekil cannot identify this charge safely, or it is in another currency."),
+     QT_TRANSLATE_NOOP("ActWords", "Check it and refund it at the provider, then mark it as refunded.")},
+    {"refund_reported", QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund that may be for this charge."),
+     QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the refund's case first.")},
 }};
 
 const Refusal* refusalOf(const QString& code)
@@ -165,6 +170,23 @@ ActMessage answerMessage(const ActState& state)
     return {MessageBand::Kind::Failed, words.sentence, words.whatToDo};
 }
 
+// Of the facts of tekil.outcome_facts.
+QString outcomeSentence(const QJsonObject& facts)
+{
+    const QString by = facts.value(u"endedBy"_s).toString();
+    const QString source = by == u"settlement"_s  ? Words::tr("A settlement file")
+                           : by == u"operators"_s ? Words::tr("An approved request")
+                                                  : Words::tr("The provider");
+    const bool isCompleted = facts.value(u"status"_s) == u"Completed"_s;
+    const QString sentence = facts.value(u"object"_s) == u"refund"_s
+                                 ? (isCompleted ? Words::tr("%1 confirmed this refund at %2.")
+                                                : Words::tr("%1 established at %2 that this refund was not made."))
+                                 : (isCompleted ? Words::tr("%1 confirmed this charge at %2.")
+                                                : Words::tr("%1 established at %2 that this payment was not charged."));
+    const std::int64_t atUs = facts.value(u"endedUs"_s).toInteger();
+    return sentence.arg(source, formatter().date(atUs) + u' ' + formatter().shortTime(atUs));
+}
+
 } // namespace
 
 RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
@@ -172,6 +194,8 @@ RefusalWords refusalWords(const QString& code, const QJsonObject& facts)
     const QString by = facts.value(u"by"_s).toString();
     if (code == u"taken_by_other"_s && !by.isEmpty())
         return {Words::tr("Assigned to %1.", "a person").arg(by), Words::tr("Ask %1 to reassign it.").arg(by)};
+    if (code == u"object_state"_s && facts.contains(u"endedUs"_s))
+        return {outcomeSentence(facts), Words::tr("This request no longer applies, and it changed nothing.")};
     if (const QString problem = setupProblemText(facts); !problem.isEmpty())
         return {problem, {}};
     if (const Refusal* known = refusalOf(code))

@@ -5,5 +5,6 @@ select r.request_id::text, r.kind, r.object_id, r.state, r.version, r.effect_has
        r.reason_code, r.reason, r.evidence::text, r.effect::text, r.code,
        (select count(*) from console.action_request o
          where o.requested_by = r.requested_by and o.created_at > r.created_at - interval '1 day' and o.created_at <= r.created_at),
-       exists (select from console.engine_instance e where e.state = 'running' and 'actions' = any (e.roles)), r.facts::text
+       exists (select from console.engine_instance e where e.state = 'running' and 'actions' = any (e.roles)), r.facts::text,
+       to_jsonb(console.payment_cost(r.operation_id))::text, r.payment_status
   from console.action_request r where r.request_id = :request_id::uuid

@@ -2,7 +2,7 @@
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
        exists (select from console.action_request r where r.is_open and r.operation_id = p.operation_id),
-       p.charged_minor, p.refunded_minor
+       case when p.may_cost_otherwise then to_jsonb(console.payment_cost(p.operation_id))::text end
   from console.payment p
  where true
 {{where}}
@@ -15,9 +15,9 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ where state
    and p.status = :state
 --@ where refunded
-   and p.refunded_minor >= p.charged_minor
+   and p.refunded_minor > 0 and p.refunded_minor >= p.charged_minor
 --@ where partly_refunded
-   and p.refunded_minor between 1 and p.charged_minor - 1
+   and p.refunded_minor > 0 and p.refunded_minor < p.charged_minor
 --@ where operation
    and p.operation_id = :operation_id::uuid
 --@ where ids
@@ -36,12 +36,14 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
    and p.operation_id = any (array(select c.operation_id from console.payments_of_customer(:customer) c (operation_id)))
 --@ where beside
    and p.operation_id = any (array(select c.operation_id from console.payments_beside(:beside::uuid) c (operation_id)))
+--@ where customerof
+   and p.operation_id = any (array(select c.operation_id from console.payments_of_invoices_customer(:customerof) c (operation_id)))
 --@ where reference
    and p.operation_id = any (array(select c.operation_id from console.payments_known_as(:reference) c
                                     where c.known_as <> 'refused_key'))
 --@ where case
    and p.operation_id = any (array(select c.operation_id from console.reconciliation_case c
-                                    where c.state = 'open' and :case in ('open', c.severity, c.kind)))
+                                    where c.is_pending and :case in ('open', c.severity, c.kind)))
 --@ where merchant
    and p.merchant = :merchant
 --@ where provider

@@ -4,6 +4,6 @@ select c.currency, c.exponent, case when sum(c.at_risk_minor) < 9e18 then sum(c.
        count(*) filter (where c.is_overdue), count(*) filter (where d.is_mine)
   from console.reconciliation_case c
   left join console.desk_item d on d.kind = 'case' and d.object_id = c.case_id::text
- where c.state = 'open'
+ where c.is_pending
  group by c.currency, c.exponent
  order by sum(c.at_risk_minor) / 10::numeric ^ c.exponent desc nulls last, c.currency

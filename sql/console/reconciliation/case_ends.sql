@@ -16,7 +16,7 @@ select w.act, w.object_id, console.preview_action(w.act, w.object_id, null, '{}'
        select v.act, u.refund_id::text, v.place
          from console.unknown_refund u, (values ('resolve_refunded', 13), ('resolve_not_refunded', 14)) v (act, place)
         where u.operation_id = c.operation_id and u.refund_id::text = c.facts ->> 'refundId') w
- where c.case_id = :case_id::bigint and c.state = 'open'
+ where c.case_id = :case_id::bigint and c.is_pending
 union all
 select 'undo_match', c.case_id::text, console.preview_action('undo_match', c.case_id::text, null, '{}') ->> 'code', 1
   from console.reconciliation_case c

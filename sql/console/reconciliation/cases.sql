@@ -6,7 +6,7 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
        exists (select from console.action_request r
                 where r.is_open and r.kind in (select k.kind from console.action_kind k where k.object = 'case') and r.object_id = c.case_id::text)
        or exists (select from console.action_request r where r.is_open and r.operation_id = c.operation_id),
-       c.resolved_us
+       c.resolved_us, c.is_refund_due
   from console.reconciliation_case c
   left join console.desk_item d on d.kind = 'case' and d.object_id = c.case_id::text
  where true
@@ -15,13 +15,13 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
 {{order}}
  limit :limit
 --@ where open
-   and c.state = 'open'
+   and c.is_pending
 --@ where overdue
-   and c.state = 'open' and c.is_overdue
+   and c.is_pending and c.is_overdue
 --@ where mine
-   and c.state = 'open' and d.is_mine
+   and c.is_pending and d.is_mine
 --@ where resolved
-   and c.state = 'resolved'
+   and not c.is_pending
 --@ where severity
    and c.severity = :severity
 --@ where case

@@ -1,7 +1,8 @@
--- Refunds and write-offs that were posted in a period.
+-- Refunds, write-offs, adjustments and chargebacks that were posted in a period.
 select c.posted_us, c.kind, c.transaction_id::text, c.invoice_id, c.case_id, c.currency, c.exponent,
-       case when c.kind <> 'write_off' then c.amount_minor end, case when c.kind = 'write_off' then c.amount_minor end,
-       c.reason_code, c.requested_by, c.approved_by
+       case when c.kind in ('reversal', 'refund_failure') then c.amount_minor end, case when c.kind = 'write_off' then c.amount_minor end,
+       c.reason_code, c.requested_by, c.approved_by,
+       case when c.kind in ('adjustment', 'chargeback') then -c.amount_minor end, c.case_kind
   from console.ledger_correction c
  where c.posted_at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
    and c.posted_at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint

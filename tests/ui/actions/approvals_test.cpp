@@ -76,7 +76,8 @@ class ApprovalsTest : public ConsoleTest {
             dialog->amountField()->selectAll();
             QTest::keyClicks(dialog->amountField(), amount);
         }
-        pick(dialog->reasonCodeField(), u"customer_request"_s);
+        pick(dialog->reasonCodeField(),
+             dialog->windowTitle().contains(u"charged"_s) ? u"provider_answer"_s : u"customer_request"_s);
         QTest::keyClicks(dialog->reasonField(), u"ticket 7781"_s);
         QTRY_VERIFY_WITH_TIMEOUT(dialog->hasPreview() && dialog->actButton()->isEnabled(), kWait);
     }
@@ -205,7 +206,7 @@ private Q_SLOTS:
         shootScreens(*checker, u"approvals-executed"_s);
 
         // The rest can be asked for, and no more.
-        QTRY_COMPARE_WITH_TIMEOUT(inspector(maker)->record()->leftMinor, 84'950, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(inspector(maker)->record()->cost.refundableMinor, 84'950, kWait);
         QTRY_VERIFY_WITH_TIMEOUT(!inspector(maker)->pendingBand()->isVisible(), kWait);
     }
 

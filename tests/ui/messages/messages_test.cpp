@@ -6,7 +6,7 @@
 #include "ui/messages/message_dialogs.h"
 #include "ui/messages/message_filter.h"
 #include "ui/messages/messages_page.h"
-#include "ui/records/payments/payment_words.h"
+#include "ui/records/payments/payment_timeline.h"
 #include "ui/shell/alarms.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"

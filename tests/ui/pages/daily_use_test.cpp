@@ -6,6 +6,7 @@
 #include "ui/actions/request_detail.h"
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/customer_words.h"
+#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/recovery/risk_line.h"
 #include "ui/widgets/panels/inspector_header.h"
@@ -62,7 +63,7 @@ private Q_SLOTS:
         settle();
         QVERIFY(page->inspector()->findChild<InspectorHeader*>()->accessibleName().startsWith(
             u"Partly refunded 25.50 TRY"_s));
-        QVERIFY(payments::ticketSummaryOf(recordOf(whole)).contains(u"Status: Refunded, 100.00 TRY"_s));
+        QVERIFY(payments::ticketSummaryOf(recordOf(whole)).contains(u"Refunded: 100.00 TRY\nNet paid: 0.00 TRY"_s));
         for (const auto& [filter, id] : {std::pair(u"state:refunded"_s, whole), {u"state:partly_refunded"_s, part}}) {
             page->showFiltered(filter);
             settle();
@@ -102,7 +103,7 @@ private Q_SLOTS:
         listAt(u"payments"_s, u"support1"_s);
         payments::PaymentRecord record = recordOf(id);
         QVERIFY(payments::customerSentence(record, Language::English).endsWith(u"has refunded that charge."_s));
-        record.cases.front().isRefunded = false;
+        record.cost.extraRefundedMinor = 0;
         QVERIFY(payments::customerSentence(record, Language::English).contains(u"the bank reported a charge"_s));
     }
 

@@ -2,7 +2,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
-#include "ui/records/payments/payment_words.h"
+#include "ui/records/payments/payment_timeline.h"
 #include "ui/shell/appearance.h"
 
 using namespace tekil::test;
@@ -36,7 +36,8 @@ private Q_SLOTS:
             {u"claimed"_s, {}, 1, {}, {}},
             {u"no_answer"_s, {{u"requestId"_s, request}, {u"kind"_s, u"resolve_not_charged"_s}}, 2, {}, {}}};
         Timeline timeline;
-        timeline.setEvents(timelineOf(record, TimelineKind::History));
+        timeline.setEvents(
+            {timelineOf(record, TimelineKind::History).front(), timelineOf(record, TimelineKind::Raw).back()});
         timeline.resize(368, timeline.heightForWidth(368));
         timeline.show();
         QCOMPARE(misreadTexts(timeline), QStringList());

@@ -9,6 +9,7 @@
 #include "ui/records/payments/customer_words.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_inspector.h"
+#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
@@ -246,20 +247,20 @@ private Q_SLOTS:
     {
         PaymentRecord record{};
         record.state = PaymentState::Completed;
-        record.amountMinor = record.chargedMinor = 100'000;
+        record.amountMinor = record.cost.chargedMinor = 100'000;
         record.currency = u"TRY"_s;
         record.exponent = 2;
         record.completedUs = 1'772'700'000'000'000;
         const auto english = [&] { return customerSentence(record, Language::English); };
-        record.refundHeldMinor = 30'000;
+        record.cost.refundHeldMinor = 30'000;
         QVERIFY(english().endsWith(u"A refund of 300.00 TRY is being processed."_s));
-        record.refundHeldMinor = 0;
-        record.refundedMinor = 30'000;
+        record.cost.refundHeldMinor = 0;
+        record.cost.refundedMinor = 30'000;
         QVERIFY(english().endsWith(u"and 300.00 TRY has been refunded."_s));
-        record.refundedMinor = 100'000;
+        record.cost.refundedMinor = 100'000;
         QVERIFY(english().endsWith(u"has been refunded in full."_s));
         record.state = PaymentState::Failed;
-        record.refundedMinor = 0;
+        record.cost.refundedMinor = 0;
         QVERIFY(english().endsWith(u"you were not charged."_s));
         record.cases << Case{u"late_capture"_s, true, 1}; // the bank says that it was
         QVERIFY(!english().contains(u"not charged"_s) && english().contains(u"confirming your payment"_s));
@@ -289,7 +290,7 @@ private Q_SLOTS:
         }
         for (const QString& kind : kinds("tekil.case_kind")) {
             record.cases = {Case{kind, true, 1}};
-            QVERIFY2(factsOf(record, 0).front().value != kind, qPrintable(kind));
+            QVERIFY2(!caseTitle(record.cases.front()).endsWith(u": "_s + kind), qPrintable(kind));
         }
     }
 

@@ -137,11 +137,11 @@ private Q_SLOTS:
         choose(Report::Corrections, u"yesterday"_s, u"today"_s);
         const QStringList rows = csv(3);
         QCOMPARE(rows.size(), 3);
-        QVERIFY2(rows.at(0).startsWith(u"R1,,40.00,,TRY,") && rows.at(0).endsWith(u",operations1,finance1"),
+        QVERIFY2(rows.at(0).startsWith(u"R1,,40.00,,,TRY,") && rows.at(0).endsWith(u",operations1,finance1"),
                  qPrintable(rows.at(0)));
-        QVERIFY2(rows.at(1).startsWith(u"W1,1,,75.00,TRY,") && rows.at(1).endsWith(u",finance1,finance2"),
+        QVERIFY2(rows.at(1).startsWith(u"W1,1,,75.00,,TRY,") && rows.at(1).endsWith(u",finance1,finance2"),
                  qPrintable(rows.at(1)));
-        QCOMPARE(rows.at(2), u",,40.00,75.00,TRY,,,"_s);
+        QCOMPARE(rows.at(2), u",,40.00,75.00,,TRY,,,"_s);
     }
 
     void theDailySummaryComparesPaymentsWithSettlementFiles()

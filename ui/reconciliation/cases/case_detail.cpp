@@ -22,7 +22,7 @@ CaseDetail::CaseDetail(Session* session)
     : RecordInspector(session), m_head(new RecordHead), m_pending(new MessageBand(MessageBand::Kind::Pending)),
       m_toRequest(m_pending->addButton({}, Button::Weight::Quiet)), m_whatToDo(new Label({}, Face::Body)),
       m_differences(new ChangeTable), m_toldTitle(new Label({}, Face::Body, QFont::Bold)), m_told(new QVBoxLayout),
-      m_notes(new payments::NotesBlock), m_acts(new ActionBar)
+      m_notes(new payments::NotesBlock), m_acts(new ActionBar), m_outcome(new Label({}, Face::Body, QFont::Medium))
 {
     build();
     connect(session, &Session::stateChanged, this, &CaseDetail::showActs);
@@ -47,6 +47,9 @@ void CaseDetail::build()
     rows->setSpacing(px(12));
     m_whatToDo->setWordWrap(true);
     rows->addWidget(m_whatToDo);
+    m_outcome->setWordWrap(true);
+    m_outcome->setSelectable();
+    rows->addWidget(m_outcome);
     rows->addWidget(m_differences);
     rows->addWidget(m_toldTitle);
     m_told->setSpacing(px(4));
@@ -58,6 +61,7 @@ void CaseDetail::build()
         m_acts->add(kind.code, {});
     m_acts->add(u"payment"_s, {}, {}, true);
     m_acts->add(u"file"_s, {});
+    m_acts->add(u"request"_s, {});
     column->addWidget(m_acts);
 }
 
@@ -86,6 +90,18 @@ QString CaseDetail::standingNote() const
            + due.arg(dayWord(found.dueOn));
 }
 
+QString CaseDetail::outcomeText() const
+{
+    QStringList lines;
+    for (const payments::ExtraCharge& charge : m_record->extraCharges)
+        lines << payments::extraChargeText(charge);
+    for (const CaseResolution& resolution : m_record->resolutions)
+        lines << resolutionLine(resolution);
+    if (!m_record->isOpen && m_record->resolutions.isEmpty())
+        lines << tr("Resolved automatically: later provider data, or the resolution of another case, explained it.");
+    return lines.join(u"\n\n"_s);
+}
+
 void CaseDetail::tick()
 {
     if (m_record)
@@ -97,7 +113,8 @@ void CaseDetail::showRecord()
     showBody();
     const CaseRecord& found = *m_record;
     const CaseWords words = caseWords(found.kind);
-    const StateWord standing = !found.isOpen     ? StateWord{Shape::Finalized, tr("Resolved"), {}}
+    const StateWord standing = found.isRefundDue ? refundDueWord()
+                               : !found.isOpen   ? StateWord{Shape::Finalized, tr("Resolved"), {}}
                                : found.isOverdue ? StateWord{Shape::Warning, tr("Overdue"), {}}
                                                  : StateWord{Shape::Waiting, tr("Open"), {}};
     QStringList about{tr("Case %1").arg(found.id)};
@@ -112,7 +129,9 @@ void CaseDetail::showRecord()
                            tr("%1, by %2", "what was asked for, who")
                                .arg(actions::kindWord(found.request->kind), found.request->maker));
     m_whatToDo->setText(words.whatToDo);
-    m_whatToDo->setVisible(found.isOpen && !words.whatToDo.isEmpty());
+    m_whatToDo->setVisible((found.isOpen || found.isRefundDue) && !words.whatToDo.isEmpty());
+    m_outcome->setText(outcomeText());
+    m_outcome->setVisible(!m_outcome->text().isEmpty());
     const QVector<ChangeRow> differences = differencesOf(found);
     m_differences->setSteps({tr("Tekil"), found.provider.isEmpty() ? tr("Provider") : found.provider});
     m_differences->setRows(differences);
@@ -159,6 +178,7 @@ void CaseDetail::showActs()
     }
     m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
     m_acts->setOffered(u"file"_s, tellingFile() != 0);
+    m_acts->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
     m_acts->setReason(!any              ? QString()
                       : !role.isEmpty() ? role
                       : !connected      ? tr("Not connected. Actions are unavailable.")
@@ -174,6 +194,8 @@ void CaseDetail::act(const QString& id)
         return Q_EMIT recordWanted(u"payments"_s, m_record->operationId);
     if (id == u"file"_s)
         return Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(tellingFile()));
+    if (id == u"request"_s)
+        return Q_EMIT recordWanted(u"approvals"_s, m_record->resolutions.back().requestId);
     for (const CaseEnd& end : m_record->ends)
         if (end.act == id)
             return Q_EMIT endWanted(end.act, end.objectId);
@@ -185,6 +207,7 @@ void CaseDetail::retranslate()
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
+    m_acts->button(u"request"_s)->setText(tr("Open approval"));
     if (m_record)
         showRecord();
     else if (recordId().isEmpty())

@@ -41,6 +41,7 @@ private:
     void showActs();
     void act(const QString& id);
     QString standingNote() const;
+    QString outcomeText() const;
     qint64 tellingFile() const; // the latest that tells of it; 0: none
     void retranslate() override;
 
@@ -54,6 +55,7 @@ private:
     QVBoxLayout* m_told;
     payments::NotesBlock* m_notes;
     ActionBar* m_acts;
+    Label* m_outcome;
 };
 
 } // namespace tekil::ui::reconciliation

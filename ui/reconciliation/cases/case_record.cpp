@@ -29,8 +29,8 @@ std::optional<Amount> amountIn(const Row& row, int minor, int currency, int expo
 // An end that only lacks what the form will ask for is one; who may ask for it is told by the role.
 bool isWayOut(const Row& row)
 {
-    static const QStringList open{u"amount_invalid"_s, u"evidence_invalid"_s, u"evidence_missing"_s, u"not_allowed"_s,
-                                  u"exceeds"_s};
+    static const QStringList open{u"amount_invalid"_s, u"evidence_invalid"_s,   u"evidence_missing"_s, u"not_allowed"_s,
+                                  u"exceeds"_s,        u"refund_at_provider"_s, u"refund_reported"_s};
     return row.isNull(2) || open.contains(row.text(2));
 }
 
@@ -44,15 +44,15 @@ QVariant caseKey(std::int64_t caseId)
 QVector<Query> caseQueries(std::int64_t caseId)
 {
     QVector<Query> queries;
-    for (const sql::Statement& one :
-         {sqlRoom::caseRecord, sqlRoom::caseFacts, sqlRoom::caseNotes, sqlRoom::caseEnds, sqlRoom::caseRequest})
+    for (const sql::Statement& one : {sqlRoom::caseRecord, sqlRoom::caseFacts, sqlRoom::caseNotes, sqlRoom::caseEnds,
+                                      sqlRoom::caseRequest, sqlRoom::caseExtraCharges, sqlRoom::caseResolutions})
         queries << statement(one, {{u":case_id"_s, caseKey(caseId)}});
     return queries;
 }
 
 std::optional<CaseRecord> caseOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 5);
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 7);
     if (answer.rows.at(0).isEmpty())
         return std::nullopt;
     const Row& row = answer.rows.at(0).front();
@@ -88,6 +88,17 @@ std::optional<CaseRecord> caseOf(const Answer& answer)
         const Row& request = answer.rows.at(4).front();
         record.request = OpenRequest{request.text(0), request.text(1), request.text(2), request.int64(3)};
     }
+    record.isRefundDue = row.boolean(24);
+    record.extraCharges = payments::extraChargesOf(answer.rows.at(5));
+    for (const Row& request : answer.rows.at(6))
+        record.resolutions << CaseResolution{
+            request.text(0),
+            request.text(1),
+            actionStateFromName(request.text(2).toStdString()).value_or(ActionState::Executed),
+            request.text(3),
+            request.text(4),
+            request.int64Or(5, 0),
+            request.text(6)};
     return record;
 }
 

@@ -1,9 +1,11 @@
 // One case: what contradicts the books, the payment it is about, what was told for it, and what could end it.
 #pragma once
 
+#include "core/base/action_words.h"
 #include "ui/db/acts.h"
 #include "ui/db/session.h"
 #include "ui/records/payments/desk_standing.h"
+#include "ui/records/payments/payment_cost.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QJsonObject>
@@ -32,6 +34,16 @@ struct OpenRequest {
     friend bool operator==(const OpenRequest&, const OpenRequest&) = default;
 };
 
+// An approved request that acted on the case.
+struct CaseResolution {
+    QString requestId, kind;
+    ActionState state = ActionState::Executed;
+    QString maker, approvers;
+    std::int64_t approvedUs = 0;
+    QString comment;
+    friend bool operator==(const CaseResolution&, const CaseResolution&) = default;
+};
+
 struct CaseRecord {
     std::int64_t id = 0;
     QString kind;
@@ -50,6 +62,9 @@ struct CaseRecord {
     QVector<payments::DeskNote> notes;
     QVector<CaseEnd> ends;
     std::optional<OpenRequest> request;
+    bool isRefundDue = false; // resolved in the ledger, but the customer is still owed an extra charge
+    QVector<payments::ExtraCharge> extraCharges;
+    QVector<CaseResolution> resolutions;
     friend bool operator==(const CaseRecord&, const CaseRecord&) = default;
 };
 

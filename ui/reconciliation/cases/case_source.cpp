@@ -93,7 +93,7 @@ RecordRow CaseSource::rowOf(const Row& row) const
                       : QVariant::fromValue(Amount{row.int64(4), static_cast<int>(row.int64(6)), row.text(5)}),
         textOrNone(5),
         caseWords(row.text(2)).name,
-        QVariant::fromValue(dueWord(row.text(10), row.boolean(11), row.isNull(16))),
+        QVariant::fromValue(row.boolean(17) ? refundDueWord() : dueWord(row.text(10), row.boolean(11), row.isNull(16))),
         textOrNone(7),
         textOrNone(8),
         textOrNone(9),

@@ -4,14 +4,12 @@
 #include "core/base/money.h"
 #include "core/base/payment_state.h"
 #include "ui/reconciliation/files/file_words.h"
+#include "ui/records/actions/action_words.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 #include <QDate>
 #include <QJsonDocument>
-
-#include <algorithm>
-#include <array>
 
 namespace tekil::ui::reconciliation {
 
@@ -22,108 +20,6 @@ namespace {
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(CaseWords)
 };
-
-struct Kind {
-    const char* kind;
-    const char* name;
-    const char* sentence;
-    const char* whatToDo;
-};
-
-// In the order of tekil.case_kind.
-constexpr std::array<Kind, 24> kKinds{{
-    {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
-     QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
-     QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
-    {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Charge amount mismatch"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider charged a different amount than requested."),
-     QT_TRANSLATE_NOOP(
-         "CaseWords",
-         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, post the difference.")},
-    {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after failure"),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "The provider charged a payment that failed in Tekil. The customer is owed a refund."),
-     QT_TRANSLATE_NOOP(
-         "CaseWords",
-         "Ask the provider to refund the charge, then mark it as refunded. The merchant can submit a new payment.")},
-    {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completion"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that completed in Tekil."),
-     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider. If it was not charged, post the difference.")},
-    {"cannot_post", QT_TRANSLATE_NOOP("CaseWords", "Posting failed"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider responded, but the ledger rejected the entries."),
-     QT_TRANSLATE_NOOP("CaseWords", "Check the payment's accounts, then resolve it.")},
-    {"duplicate_charge", QT_TRANSLATE_NOOP("CaseWords", "Duplicate charge"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a second charge for this payment."),
-     QT_TRANSLATE_NOOP(
-         "CaseWords",
-         "Ask the provider to refund the second charge, then mark it as refunded. The payment does not change.")},
-    {"commits_lost", QT_TRANSLATE_NOOP("CaseWords", "Commits lost"),
-     QT_TRANSLATE_NOOP("CaseWords", "The database lost committed transactions."),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "Import the provider's settlement files for that period to find the missing payments.")},
-    {"refund_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Refund amount mismatch"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider refunded a different amount than requested."),
-     QT_TRANSLATE_NOOP("CaseWords", "Resolve the refund if it is Unknown, then post the difference.")},
-    {"refund_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Refund outcome mismatch"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider's refund outcome contradicts the ledger."),
-     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then post the difference.")},
-    {"unexpected_charge", QT_TRANSLATE_NOOP("CaseWords", "Unmatched charge"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a charge with no matching payment."),
-     QT_TRANSLATE_NOOP("CaseWords", "Match the charge to its payment, or ask the provider to refund it.")},
-    {"unexpected_refund", QT_TRANSLATE_NOOP("CaseWords", "Unrequested refund"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a refund that Tekil did not request."),
-     QT_TRANSLATE_NOOP("CaseWords", "Resolve the payment's other cases and Unknown refunds, then post the difference. "
-                                    "If the refund failed or is already posted, close the case.")},
-    {"missing_charge", QT_TRANSLATE_NOOP("CaseWords", "Missing at the provider"),
-     QT_TRANSLATE_NOOP("CaseWords", "This completed payment has no charge in the provider's settlement files."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider to trace the charge.")},
-    {"chargeback", QT_TRANSLATE_NOOP("CaseWords", "Chargeback"),
-     QT_TRANSLATE_NOOP("CaseWords", "The customer's bank issued a chargeback."),
-     QT_TRANSLATE_NOOP("CaseWords", "Get evidence of the sale from the merchant before the dispute deadline.")},
-    {"corrected_line", QT_TRANSLATE_NOOP("CaseWords", "Line changed"),
-     QT_TRANSLATE_NOOP("CaseWords", "A file changes a line that was already imported. Nothing was overwritten."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider which version is correct.")},
-    {"payout_short", QT_TRANSLATE_NOOP("CaseWords", "Payout underpaid"),
-     QT_TRANSLATE_NOOP("CaseWords", "The bank deposit is less than the payout that the provider reported."),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "Ask the provider for the rest. Match it if it arrived without a reference, or write it off.")},
-    {"payout_over", QT_TRANSLATE_NOOP("CaseWords", "Payout overpaid"),
-     QT_TRANSLATE_NOOP("CaseWords", "The bank deposit is more than the payout that the provider reported."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider to explain the excess.")},
-    {"payout_not_arrived", QT_TRANSLATE_NOOP("CaseWords", "Payout not received"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider's payout has not reached the bank account."),
-     QT_TRANSLATE_NOOP("CaseWords", "Match this payout to a bank deposit. If there is none, contact the provider.")},
-    {"charge_found", QT_TRANSLATE_NOOP("CaseWords", "Charged after write-off"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider's files list a charge that was written off."),
-     QT_TRANSLATE_NOOP("CaseWords", "Reverse the write-off.")},
-    {"missing_refund", QT_TRANSLATE_NOOP("CaseWords", "Refund missing at the provider"),
-     QT_TRANSLATE_NOOP("CaseWords", "A posted refund is missing from the provider's complete settlement files."),
-     QT_TRANSLATE_NOOP("CaseWords", "Ask the provider whether the customer received the refund.")},
-    {"fee_variance", QT_TRANSLATE_NOOP("CaseWords", "Fee mismatch"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider's fees differ from the agreed rates."),
-     QT_TRANSLATE_NOOP("CaseWords", "Compare the contract with the file, and claim the difference.")},
-    {"claim_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Request in doubt"),
-     QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "If the provider has the charge, refund it there. Closing the case lets the merchant retry.")},
-    {"report_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Pending, then not found"),
-     QT_TRANSLATE_NOOP("CaseWords", "The provider reported it as pending and now cannot find it."),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "Get the outcome from the provider, then resolve it. Until then it stays Unknown.")},
-    {"chargeback_reversed", QT_TRANSLATE_NOOP("CaseWords", "Chargeback reversed"),
-     QT_TRANSLATE_NOOP("CaseWords", "A chargeback that was posted has been reversed."),
-     QT_TRANSLATE_NOOP("CaseWords", "Post the difference to return the money.")},
-    {"chargeback_shortfall", QT_TRANSLATE_NOOP("CaseWords", "Chargeback not covered"),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "The credited account had too little for a chargeback. The rest was debited to suspense."),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "Recover the amount from the account holder, or dispute the chargeback. Then close the case.")},
-}};
-
-QString translated(const char* text)
-{
-    return QCoreApplication::translate("CaseWords", text);
-}
 
 QString stateWord(const QString& name)
 {
@@ -154,23 +50,6 @@ std::optional<Amount> toldAmount(const QJsonObject& facts, const CaseRecord& rec
 
 } // namespace
 
-CaseWords caseWords(const QString& kind)
-{
-    const auto* known = std::find_if(kKinds.begin(), kKinds.end(),
-                                     [&](const Kind& one) { return kind == QLatin1StringView(one.kind); });
-    if (known == kKinds.end())
-        return {kind, kind, {}};
-    return {translated(known->name), translated(known->sentence), translated(known->whatToDo)};
-}
-
-QStringList knownCases()
-{
-    QStringList kinds;
-    for (const Kind& one : kKinds)
-        kinds << QString::fromLatin1(one.kind);
-    return kinds;
-}
-
 QString dayWord(const QString& isoDay)
 {
     const QDate day = QDate::fromString(isoDay, Qt::ISODate);
@@ -184,6 +63,22 @@ StateWord dueWord(const QString& isoDay, bool isOverdue, bool isOpen)
     if (!isOpen)
         return {Shape::Finalized, Words::tr("resolved"), u"resolved"_s};
     return {isOverdue ? Shape::Warning : Shape::NotCurrent, dayWord(isoDay), isoDay};
+}
+
+StateWord refundDueWord()
+{
+    return {Shape::Warning, Words::tr("Refund due"), u"refund_due"_s};
+}
+
+QString resolutionLine(const CaseResolution& resolution)
+{
+    QString line = Words::tr("%1: requested by %2, approved by %3 on %4.")
+                       .arg(actions::kindWord(resolution.kind), resolution.maker, resolution.approvers,
+                            formatter().date(resolution.approvedUs) + u' '
+                                + formatter().shortTime(resolution.approvedUs));
+    if (resolution.state != ActionState::Executed)
+        line += u' ' + actions::stateWord(resolution.state) + u'.';
+    return resolution.comment.isEmpty() ? line : line + u" “"_s + resolution.comment + u'”';
 }
 
 QString caseSubject(const CaseRecord& record)

@@ -42,6 +42,20 @@ ActionText returnCharge(const ActionFacts& f)
             .formButton = Text::tr("Request approval")};
 }
 
+ActionText refundCharge(const ActionFacts& f)
+{
+    return {.name = Text::tr("Refund extra charge"),
+            .effect = Text::tr("Refund the extra charge of %1 on invoice %2 through %3. The payment does not change.")
+                          .arg(f.money, f.invoice, f.provider),
+            .summary = Text::tr("refund of the extra charge of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .caseButton = Text::tr("Refund the charge…"),
+            .formTitle = Text::tr("Refund the extra charge"),
+            .formSubtitle = Text::tr("%1 returns the extra charge on invoice %2 to the customer. The payment and the "
+                                     "merchant's balance do not change.")
+                                .arg(f.provider, f.invoice),
+            .formButton = Text::tr("Request approval")};
+}
+
 ActionText resolveCharged(const ActionFacts& f)
 {
     return {.name = Text::tr("Mark as charged"),
@@ -225,6 +239,7 @@ const QVector<ActionKind>& actionKinds()
     using enum ActionObject;
     static const QVector<ActionKind> kinds{
         {u"force_match"_s, Case, true, forceMatch},
+        {u"refund_charge"_s, Case, false, refundCharge},
         {u"return_charge"_s, Case, true, returnCharge},
         {u"resolve_charged"_s, Payment, true, resolveCharged},
         {u"resolve_not_charged"_s, Payment, true, resolveNotCharged},

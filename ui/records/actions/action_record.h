@@ -3,6 +3,7 @@
 
 #include "core/base/action_words.h"
 #include "ui/db/session.h"
+#include "ui/records/payments/payment_cost.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QJsonObject>
@@ -64,6 +65,8 @@ struct RequestRecord {
     int askedInADay = 1; // by its maker, in the day up to it, this one included
     bool engineExecutes = true;  // an engine runs that executes requests
     QVector<RequestHead> others; // for the same payment, the newest first
+    payments::PaymentCost cost;  // of its payment, now
+    std::optional<PaymentState> paymentState;
     std::int64_t approvedUs() const; // when it was approved last; 0 where nobody has
     friend bool operator==(const RequestRecord&, const RequestRecord&) = default;
 };

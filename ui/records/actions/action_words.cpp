@@ -2,6 +2,7 @@
 #include "ui/records/actions/action_words.h"
 
 #include "ui/records/actions/setup_text.h"
+#include "ui/records/cases/case_kinds.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
@@ -25,9 +26,10 @@ QString moneyOf(const Amount& amount)
     return formatter().money(amount.minor, amount.exponent, amount.currency);
 }
 
-bool isWhole(const RequestHead& head)
+QString caseName(const RequestHead& head)
 {
-    return head.amount && head.amount->minor == head.paymentMinor;
+    const QString kind = head.about[u"caseKind"_s].toString();
+    return kind.isEmpty() ? QString() : cases::caseWords(kind).name;
 }
 
 // "march.csv (bank, 2026-03-01 – 2026-03-31)"
@@ -116,16 +118,17 @@ QString decisionWords(const QString& decision, const RequestHead& head)
 QString effectSentence(const RequestHead& head)
 {
     const ActionFacts facts = factsOf(head);
-    if (QString effect = actionKind(head.kind).text(facts).effect; !effect.isEmpty())
-        return effect;
-    return Words::tr("%1: %2.").arg(kindWord(head.kind), head.amount ? facts.money : head.objectId);
+    QString effect = actionKind(head.kind).text(facts).effect;
+    if (effect.isEmpty())
+        effect = Words::tr("%1: %2.").arg(kindWord(head.kind), head.amount ? facts.money : head.objectId);
+    return caseName(head).isEmpty() ? effect : caseName(head) + u". "_s + effect;
 }
 
 QString objectLine(const RequestHead& head)
 {
-    if (head.invoice.isEmpty())
-        return invoiceOr(head);
-    return invoiceOr(head) + u" · "_s + head.merchant;
+    QStringList parts{caseName(head), invoiceOr(head), head.invoice.isEmpty() ? QString() : head.merchant};
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 QString makerLine(const RequestHead& head, std::int64_t serverNowUs)
@@ -204,8 +207,10 @@ QString stateSentence(const RequestRecord& record)
     case RequestState::Rejected: return Words::tr("No money was moved.");
     case RequestState::Withdrawn: return Words::tr("Withdrawn by %1. No money was moved.").arg(head.maker);
     case RequestState::Stale:
-        if (record.code == u"contrary_evidence"_s)
-            return refusalWords(record.code, {}).sentence + u' ' + refusalWords(record.code, {}).whatToDo;
+        if (record.code == u"contrary_evidence"_s || record.code == u"refund_reported"_s
+            || record.facts.contains(u"endedUs"_s))
+            return refusalWords(record.code, record.facts).sentence + u' '
+                   + refusalWords(record.code, record.facts).whatToDo;
         if (record.facts.contains(u"restored"_s))
             return Words::tr(
                 "The database was restored or promoted. Check with the provider before you request it again.");
@@ -249,6 +254,16 @@ QString reasonWord(const QString& code)
         return Words::tr("Fraudulent");
     if (code == u"provider_answer"_s)
         return Words::tr("Outcome confirmed by provider");
+    if (code == u"charged_in_error"_s)
+        return Words::tr("Charged in error by the provider");
+    if (code == u"in_statement"_s)
+        return Words::tr("Listed in the provider's statement");
+    if (code == u"customer_proof"_s)
+        return Words::tr("Listed in the customer's bank statement");
+    if (code == u"not_in_statement"_s)
+        return Words::tr("Missing from the provider's complete statement");
+    if (code == u"never_arrived"_s)
+        return Words::tr("Request never reached the provider");
     if (code == u"proved"_s)
         return Words::tr("File validated and reviewed");
     if (code == u"investigated"_s)
@@ -266,6 +281,25 @@ QString reasonWord(const QString& code)
     if (code == u"other"_s)
         return Words::tr("Other");
     return code;
+}
+
+QString entryKindWord(const QString& kind)
+{
+    static const QHash<QString, const char*> names{
+        {u"opening"_s, QT_TRANSLATE_NOOP("ActionWords", "Opening balance")},
+        {u"closing"_s, QT_TRANSLATE_NOOP("ActionWords", "Closing balance")},
+        {u"charge"_s, QT_TRANSLATE_NOOP("ActionWords", "Payment")},
+        {u"resolution"_s, QT_TRANSLATE_NOOP("ActionWords", "Resolved payment")},
+        {u"funding"_s, QT_TRANSLATE_NOOP("ActionWords", "Funding")},
+        {u"transfer"_s, QT_TRANSLATE_NOOP("ActionWords", "Transfer")},
+        {u"reversal"_s, QT_TRANSLATE_NOOP("ActionWords", "Refund")},
+        {u"refund_failure"_s, QT_TRANSLATE_NOOP("ActionWords", "Failed refund")},
+        {u"adjustment"_s, QT_TRANSLATE_NOOP("ActionWords", "Adjustment")},
+        {u"chargeback"_s, QT_TRANSLATE_NOOP("ActionWords", "Chargeback")},
+        {u"fee"_s, QT_TRANSLATE_NOOP("ActionWords", "Provider fee")},
+        {u"payout"_s, QT_TRANSLATE_NOOP("ActionWords", "Payout")},
+        {u"write_off"_s, QT_TRANSLATE_NOOP("ActionWords", "Write-off")}};
+    return names.contains(kind) ? Words::tr(names.value(kind)) : kind;
 }
 
 QString evidenceWord(const QString& kind)
@@ -313,6 +347,15 @@ QString warningWords(const QString& code)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
+    if (code == u"refund_stays_due"_s)
+        return Words::tr("The customer is owed this charge, and posting does not refund it. The case stays listed "
+                         "until it is refunded.");
+    if (code == u"closes_unrefunded"_s)
+        return Words::tr("The customer is owed this charge and has not been refunded. A closed case can no longer be "
+                         "refunded here.");
+    if (code == u"extra_charge_due"_s)
+        return Words::tr(
+            "This payment was charged twice. To return only the second charge, refund it from its case instead.");
     if (code == u"similar_movement"_s)
         return Words::tr(
             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
@@ -345,11 +388,23 @@ QVector<Mark> marksOf(const RequestRecord& record)
     const RequestHead& head = record.head;
     if (head.decidersNeeded > 1)
         marks << Mark{true, Words::tr("%1 of %2 approvals").arg(head.decidersSoFar).arg(head.decidersNeeded)};
-    if (head.amount && head.paymentMinor > 0)
-        marks << Mark{false, isWhole(head) ? Words::tr("Full amount")
-                                           : Words::tr("Partial, of %1")
-                                                 .arg(formatter().money(head.paymentMinor, head.amount->exponent,
-                                                                        head.amount->currency))};
+    if (head.amount && record.paymentState) {
+        const auto money = [&head](std::int64_t minor) {
+            return moneyOf({minor, head.amount->exponent, head.amount->currency});
+        };
+        const bool isRefund = head.kind == u"reverse_payment"_s;
+        const std::int64_t whole = isRefund ? record.cost.chargedMinor : head.paymentMinor;
+        if (isAboutCase(head))
+            marks << Mark{false, Words::tr("Invoice %1, %2").arg(head.invoice, head.merchant)};
+        else
+            marks << Mark{false, head.amount->minor == whole ? Words::tr("Full amount")
+                                                             : Words::tr("Partial, of %1").arg(money(whole))};
+        if (const StateWord status = payments::paymentStatus(*record.paymentState, record.cost);
+            status.word != wordOf(ui::shapeOf(*record.paymentState)))
+            marks << Mark{
+                status.shape == Shape::Warning,
+                Words::tr("%1, net paid %2", "a status, an amount").arg(status.word, money(record.cost.netMinor))};
+    }
     if (!record.others.isEmpty())
         marks << Mark{true,
                       Words::tr("%n other requests for this payment", nullptr, static_cast<int>(record.others.size()))};

@@ -25,6 +25,7 @@ QString stateSentence(const RequestRecord& record); // where a decided request s
 QString newsSentence(const RequestRecord& request); // "Executed: reversal of 1,250.00 TRY, invoice 45733"
 QString otherLine(const RequestHead& other);        // "Reversal, 1,250.00 TRY, by operations1: Executed"
 QString reasonWord(const QString& code);
+QString entryKindWord(const QString& kind); // of a ledger transaction
 QString evidenceWord(const QString& kind);
 QString eventWords(const RequestEvent& event);
 QString warningWords(const QString& code); // of a preview

@@ -54,12 +54,16 @@ public:
         const QJsonObject call = m_effect.value(u"providerCall"_s).toObject();
         m_inTwoSteps = !call.isEmpty();
         const QString provider = call.value(u"provider"_s).toString(m_head.provider);
-        m_view.steps = {Words::tr("Now"), Words::tr("On approval")};
+        m_view.steps = {Words::tr("Before"), Words::tr("After")};
         if (m_inTwoSteps)
-            m_view.steps << Words::tr("When refunded");
-        m_view.when = m_inTwoSteps ? Words::tr("only when %1 confirms", "the provider's name").arg(provider)
-                                   : Words::tr("on approval");
-        if (m_head.kind == u"reverse_payment"_s)
+            m_view.steps.insert(1, Words::tr("On approval"));
+        m_view.when = m_effect.value(u"booking"_s).isObject()
+                          ? Words::tr("the refund only when %1 confirms").arg(provider)
+                      : m_inTwoSteps ? Words::tr("only when %1 confirms", "the provider's name").arg(provider)
+                                     : Words::tr("on approval");
+        if (m_head.kind == u"refund_charge"_s)
+            extraChargeRows(call);
+        else if (m_head.kind == u"reverse_payment"_s)
             reversalRows();
         else if (m_head.kind.startsWith(u"resolve_"_s))
             resolutionRows();
@@ -154,12 +158,30 @@ private:
                                     - int64Of(before.value(u"refundedMinor"_s));
         const std::int64_t held = int64Of(before.value(u"refundHeldMinor"_s)),
                            refunded = int64Of(before.value(u"refundedMinor"_s));
-        const QString state = stateWordOf(before.value(u"status"_s).toString());
+        const std::int64_t charged = refunded + held + int64Of(before.value(u"leftMinor"_s));
+        const auto status = [charged](std::int64_t refundedMinor) {
+            return payments::paymentStatus(PaymentState::Completed,
+                                           {.chargedMinor = charged, .refundedMinor = refundedMinor})
+                .word;
+        };
         m_view.changes << ChangeRow{Words::tr("Payment"),
-                                    {state, state, stateWordOf(after.value(u"status"_s).toString())}}
+                                    {status(refunded), status(refunded), status(refunded + amount)}}
                        << ChangeRow{Words::tr("Refund reserved"), {money(held), money(held + amount), money(held)}}
                        << ChangeRow{Words::tr("Refunded"),
                                     {money(refunded), money(refunded), money(refunded + amount)}};
+    }
+
+    void extraChargeRows(const QJsonObject& call)
+    {
+        const QString due = Words::tr("refund due"), kept = Words::tr("charged");
+        const auto charge = [&call](const QString& member) {
+            return Words::tr("Charge %1", "the provider's reference").arg(call.value(member).toString());
+        };
+        m_view.changes << ChangeRow{charge(u"chargeReference"_s), {due, Words::tr("refunding"), Words::tr("refunded")}};
+        if (call.value(u"paymentReference"_s).isString())
+            m_view.changes << ChangeRow{charge(u"paymentReference"_s), {kept, kept, kept}};
+        m_view.changes << ChangeRow{Words::tr("Refunded"),
+                                    {money(0), money(0), money(int64Of(call.value(u"amountMinor"_s)))}};
     }
 
     void resolutionRows()
@@ -268,10 +290,13 @@ private:
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
                           after = m_effect.value(u"after"_s).toObject();
+        const QString caseKind = m_effect.value(u"caseKind"_s).toString();
+        const bool staysDue = m_head.kind == u"book_difference"_s
+                              && (caseKind == u"duplicate_charge"_s || caseKind == u"late_capture"_s);
         for (auto one = after.begin(); one != after.end(); ++one)
             m_view.changes << ChangeRow{plainWord(one.key()),
                                         {plainWord(before.value(one.key()).toVariant().toString()),
-                                         plainWord(one.value().toVariant().toString())}};
+                                         plainWord(staysDue ? u"refund_due"_s : one.value().toVariant().toString())}};
         bookingRows();
         if (m_head.kind == u"return_charge"_s)
             chargeRows();
@@ -294,16 +319,17 @@ private:
 
     static QString plainWord(const QString& told)
     {
-        return told == u"case"_s       ? Words::tr("Case")
-               : told == u"open"_s     ? Words::tr("open")
-               : told == u"resolved"_s ? Words::tr("resolved")
-               : told == u"payouts"_s  ? Words::tr("Payout")
-               : told == u"expected"_s ? Words::tr("expected")
-               : told == u"arrived"_s  ? Words::tr("received")
-               : told == u"charge"_s   ? Words::tr("Charge")
-               : told == u"matched"_s  ? Words::tr("matched")
-               : told == u"missing"_s  ? Words::tr("missing")
-                                       : told;
+        return told == u"case"_s         ? Words::tr("Case")
+               : told == u"open"_s       ? Words::tr("open")
+               : told == u"resolved"_s   ? Words::tr("resolved")
+               : told == u"refund_due"_s ? Words::tr("refund due")
+               : told == u"payouts"_s    ? Words::tr("Payout")
+               : told == u"expected"_s   ? Words::tr("expected")
+               : told == u"arrived"_s    ? Words::tr("received")
+               : told == u"charge"_s     ? Words::tr("Charge")
+               : told == u"matched"_s    ? Words::tr("matched")
+               : told == u"missing"_s    ? Words::tr("missing")
+                                         : told;
     }
 
     // The balances are of this moment and no part of what is bound by the hash.

@@ -8,7 +8,7 @@
 namespace tekil::ui::actions {
 
 struct EffectView {
-    QStringList steps; // "Now", "On approval", "When bank confirms"
+    QStringList steps; // "Before", "After"; for a refund, "On approval" between them
     QVector<ChangeRow> changes;
     QVector<PostingLine> postings, sums;
     bool balanced = true;

@@ -63,7 +63,7 @@ RequestSubject subjectOf(const QString& kind, const std::function<ActionFacts()>
 }
 
 RequestDialog::RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over)
-    : FormDialog(over, 640), m_session(session), m_kind(kind), m_subject(subject), m_reasonCodeRow(nullptr),
+    : FormDialog(over, 1000), m_session(session), m_kind(kind), m_subject(subject), m_reasonCodeRow(nullptr),
       m_reasonRow(nullptr), m_kindRow(nullptr), m_evidenceRow(nullptr), m_reasonCode(new QComboBox),
       m_evidenceKind(new QComboBox), m_reason(linesField(2)), m_evidence(linesField(2)), m_attach(new Button({})),
       m_fileRows(new QVBoxLayout), m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
@@ -82,6 +82,10 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
             askPreview();
         showAct();
     });
+    connect(session, &Session::changed, this, [this] { // the record may be resolved while the form is filled in
+        if (!m_previewSoon.isActive())
+            m_previewSoon.start();
+    });
     readChoices();
     if (hasAmount())
         onAmount();
@@ -92,15 +96,22 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
 
 void RequestDialog::build()
 {
+    auto* form = new QVBoxLayout;
+    form->setSpacing(px(16));
+    auto* columns = new QHBoxLayout;
+    columns->setSpacing(px(32));
+    columns->addLayout(form, 2);
+    columns->addWidget(buildPreview(), 3);
+    body()->addLayout(columns);
     if (hasAmount())
-        addAmount();
+        addAmount(form);
     m_reasonCode->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_reasonCodeRow = new FormRow({}, m_reasonCode);
-    body()->addWidget(m_reasonCodeRow);
+    form->addWidget(m_reasonCodeRow);
     m_reasonRow = new FormRow({}, m_reason);
-    body()->addWidget(m_reasonRow);
-    addEvidence();
-    addEffect();
+    form->addWidget(m_reasonRow);
+    addEvidence(form);
+    form->addStretch(1);
     retranslate();
     connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
         m_reasonCodeRow->setNote({}, {});
@@ -145,7 +156,7 @@ void RequestDialog::retranslate()
     nameItems(m_evidenceKind, needsEvidence() ? tr("Select the evidence type") : tr("None"), evidenceWord);
 }
 
-void RequestDialog::addAmount()
+void RequestDialog::addAmount(QVBoxLayout* form)
 {
     m_amount = new QLineEdit;
     m_amount->setFixedSize(px(220), px(32));
@@ -153,44 +164,49 @@ void RequestDialog::addAmount()
                                   m_subject.amount.exponent, formatter().language()));
     m_amountRow = new FormRow({}, m_amount);
     m_amountRow->setBeside(new Label(m_subject.amount.currency, Face::Body, QFont::Normal, Ink::Third));
-    body()->addWidget(m_amountRow);
+    form->addWidget(m_amountRow);
     connect(m_amount, &QLineEdit::textChanged, this, &RequestDialog::onAmount);
 }
 
-void RequestDialog::addEvidence()
+void RequestDialog::addEvidence(QVBoxLayout* form)
 {
     m_evidenceKind->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_kindRow = new FormRow({}, m_evidenceKind);
-    body()->addWidget(m_kindRow);
+    form->addWidget(m_kindRow);
     m_evidenceRow = new FormRow({}, m_evidence);
-    body()->addWidget(m_evidenceRow);
+    form->addWidget(m_evidenceRow);
     auto* files = new QVBoxLayout;
     files->setSpacing(px(4));
     m_attach->setLineIcon(Icon::Plus);
     files->addWidget(m_attach, 0, Qt::AlignLeft);
     files->addLayout(m_fileRows);
-    body()->addLayout(files);
+    form->addLayout(files);
     connect(m_attach, &Button::clicked, this, &RequestDialog::chooseFile);
     connect(m_evidence, &QPlainTextEdit::textChanged, this, [this] {
         m_evidenceRow->setNote({}, {});
-        onForm();
+        onEvidence();
     });
     connect(m_evidenceKind, &QComboBox::currentIndexChanged, this, [this] {
         m_kindRow->setNote({}, {});
-        onForm();
+        onEvidence();
     });
 }
 
-void RequestDialog::addEffect()
+// It has its room from the start, so that the dialog keeps its size while previews come and go.
+QWidget* RequestDialog::buildPreview()
 {
-    auto* effect = new QVBoxLayout;
+    auto* preview = new QWidget;
+    auto* effect = new QVBoxLayout(preview);
+    effect->setContentsMargins(0, 0, 0, 0);
+    setSteadyHeight(720);
     effect->setSpacing(px(8));
     effect->addWidget(m_effectTitle);
     m_effectNote->setWordWrap(true);
     effect->addWidget(m_effectNote);
     effect->addWidget(m_changes);
     effect->addWidget(m_postings);
-    body()->addLayout(effect);
+    effect->addStretch(1);
+    return preview;
 }
 
 void RequestDialog::readChoices()
@@ -249,16 +265,17 @@ void RequestDialog::onAmount()
     case AmountReading::Kind::Zero: wrong(tr("Enter an amount above zero.")); break;
     case AmountReading::Kind::TooLarge: wrong(tr("The amount is too large.")); break;
     }
-    onForm();
-}
-
-void RequestDialog::onForm()
-{
     m_preview = {};
     m_session->cancel(m_previewRequest);
     m_previewSoon.start();
     forgetSent();
     showPreview();
+    showAct();
+}
+
+void RequestDialog::onEvidence()
+{
+    forgetSent();
     showAct();
 }
 
@@ -298,6 +315,7 @@ void RequestDialog::askPreview()
         return;
     if (m_frozen || !m_session->state().reads())
         return;
+    m_session->cancel(m_previewRequest);
     m_previewRequest = m_session->ask(Lane::Inspector, {previewQuery(wanted())}, this,
                                       [this](const Answer& got) { takePreview(got); });
 }
@@ -337,7 +355,7 @@ void RequestDialog::showPreview()
     m_changes->setVisible(has);
     m_postings->setVisible(has);
     if (!has) {
-        m_effectNote->setText(tr("Complete the form to see the preview."));
+        m_effectNote->setText(m_previewFailed ? QString() : tr("Complete the form to see the preview."));
         return;
     }
     RequestHead head;
@@ -356,7 +374,6 @@ void RequestDialog::showPreview()
     m_changes->setRows(view.changes);
     m_postings->setPostings(view.postings, view.sums, view.balanced);
     m_postings->setVisible(!view.postings.isEmpty());
-    grow();
 }
 
 QString RequestDialog::actText() const
@@ -387,7 +404,7 @@ void RequestDialog::attach(const QString& path)
     m_files << file;
     m_evidenceRow->setNote({}, {});
     showFiles();
-    onForm();
+    onEvidence();
     readFile(path, this, [this, id = file.id](const ReadFile& read) { send(id, read); });
 }
 
@@ -414,7 +431,7 @@ void RequestDialog::onAttached(int id, const ActState& state)
     }
     file->sha256 = state.answer.value(u"facts"_s).toObject().value(u"sha256"_s).toString();
     showFiles();
-    onForm();
+    onEvidence();
 }
 
 void RequestDialog::refuseFile(int id, const QString& problem)
@@ -427,7 +444,7 @@ void RequestDialog::takeOff(int id)
 {
     m_files.removeIf([id](const File& file) { return file.id == id; });
     showFiles();
-    onForm();
+    onEvidence();
 }
 
 RequestDialog::File* RequestDialog::find(int id)

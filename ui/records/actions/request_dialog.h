@@ -78,9 +78,9 @@ private:
 
     void build();
     void retranslate();
-    void addAmount();
-    void addEvidence();
-    void addEffect();
+    void addAmount(QVBoxLayout* form);
+    void addEvidence(QVBoxLayout* form);
+    QWidget* buildPreview();
     void readChoices();
     void send(int id, const ReadFile& read);
     void onAttached(int id, const ActState& state);
@@ -88,7 +88,7 @@ private:
     void takeOff(int id);
     File* find(int id);
     void onAmount();
-    void onForm(); // something that a preview depends on has changed
+    void onEvidence();
     void askPreview();
     void takePreview(const Answer& got);
     void showPreview();

@@ -34,6 +34,18 @@ constexpr const char* kBackPart = QT_TRANSLATE_NOOP("CustomerWords",
                                                     "Your payment of %1 was charged on %2, and %3 has been refunded.");
 constexpr const char* kBackUnderWay = QT_TRANSLATE_NOOP(
     "CustomerWords", "Your payment of %1 was charged on %2. A refund of %3 is being processed.");
+constexpr const char* kRequested = QT_TRANSLATE_NOOP("CustomerWords", "The original amount was %1.");
+constexpr const char* kChargedBack = QT_TRANSLATE_NOOP("CustomerWords",
+                                                       "Your bank has returned %1 to you after a dispute.");
+constexpr const char* kTwiceDue = QT_TRANSLATE_NOOP(
+    "CustomerWords", "You were charged twice. The extra charge of %1 has not been refunded yet.");
+constexpr const char* kTwiceRefunding = QT_TRANSLATE_NOOP(
+    "CustomerWords", "You were charged twice. A refund of the extra charge of %1 is being processed.");
+constexpr const char* kTwiceRefunded = QT_TRANSLATE_NOOP(
+    "CustomerWords", "You were charged twice. The extra charge of %1 has been refunded.");
+constexpr const char* kTwiceReported = QT_TRANSLATE_NOOP("CustomerWords",
+                                                         "The bank also reported an extra charge of %1.");
+constexpr const char* kRefunding = QT_TRANSLATE_NOOP("CustomerWords", "A refund of %1 is being processed.");
 
 // The window's own translator speaks one language only.
 const QTranslator& turkish()
@@ -52,33 +64,67 @@ QString in(Language language, const char* text)
     return translated.isEmpty() ? QString::fromUtf8(text) : translated;
 }
 
+const char* extraChargeSentence(ExtraCharge::Status status)
+{
+    switch (status) {
+    case ExtraCharge::Status::Due: return kTwiceDue;
+    case ExtraCharge::Status::Refunding:
+    case ExtraCharge::Status::RefundUnknown: return kTwiceRefunding;
+    case ExtraCharge::Status::Refunded: return kTwiceRefunded;
+    case ExtraCharge::Status::Closed: break;
+    }
+    return kTwiceReported;
+}
+
+QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words)
+{
+    const Language language = words.language();
+    const auto with = [&](const char* text, std::int64_t minor) {
+        return in(language, text).arg(words.money(minor, record.exponent, record.currency));
+    };
+    const PaymentCost& cost = record.cost;
+    // The provider's report and the ledger contradict each other: nothing is promised before an operator has looked.
+    if (std::ranges::any_of(record.cases, [&record](const Case& one) {
+            return one.isOpen && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
+        }))
+        return {with(kChecked, record.amountMinor)};
+    if (!isEnd(record.state))
+        return {with(record.state == PaymentState::Unknown ? kUnknown : kProcessing, record.amountMinor)};
+    if (record.state == PaymentState::Failed && cost.extraCharges > 0)
+        return {with(cost.hasUnrefundedExtra() ? kLateCharged : kLateRefunded, record.amountMinor)};
+    if (record.state == PaymentState::Failed || cost.chargedMinor <= 0)
+        return {with(kFailed, record.amountMinor)};
+    const char* text = cost.refundedMinor >= cost.chargedMinor ? kBackWhole
+                       : cost.refundedMinor > 0                ? kBackPart
+                       : cost.refundHeldMinor > 0              ? kBackUnderWay
+                                                               : kCharged;
+    QStringList sentences{with(text, cost.chargedMinor).arg(words.date(record.completedUs))};
+    if (text == kBackPart || text == kBackUnderWay)
+        sentences[0] = sentences[0].arg(words.money(text == kBackPart ? cost.refundedMinor : cost.refundHeldMinor,
+                                                    record.exponent, record.currency));
+    if (text == kBackPart && cost.refundHeldMinor > 0)
+        sentences << with(kRefunding, cost.refundHeldMinor);
+    if (cost.chargedMinor != record.amountMinor)
+        sentences << with(kRequested, record.amountMinor);
+    if (cost.chargedBackMinor > 0)
+        sentences << with(kChargedBack, cost.chargedBackMinor);
+    return sentences;
+}
+
 } // namespace
 
 QString customerSentence(const PaymentRecord& record, Language language)
 {
     const Formatter words(language, formatter().zone());
-    const auto money = [&](std::int64_t minor) { return words.money(minor, record.exponent, record.currency); };
-    // The bank's word and the books contradict each other: nothing is promised before people have looked.
-    if (std::any_of(record.cases.begin(), record.cases.end(), [](const Case& one) { return one.isOpen; }))
-        return in(language, kChecked).arg(money(record.amountMinor));
-    if (const auto late = std::ranges::find(record.cases, u"late_capture"_s, &Case::kind); late != record.cases.end())
-        return in(language, late->isRefunded ? kLateRefunded : kLateCharged).arg(money(record.amountMinor));
-    switch (record.state) {
-    case PaymentState::Processing: return in(language, kProcessing).arg(money(record.amountMinor));
-    case PaymentState::Unknown: return in(language, kUnknown).arg(money(record.amountMinor));
-    case PaymentState::Failed: return in(language, kFailed).arg(money(record.amountMinor));
-    case PaymentState::Completed: break;
+    QStringList sentences = outcomeSentences(record, words);
+    for (const ExtraCharge& charge : record.extraCharges) {
+        const char* text = extraChargeSentence(charge.status);
+        if (record.state == PaymentState::Failed && text != kTwiceRefunding)
+            continue;
+        sentences << in(language, record.state == PaymentState::Failed ? kRefunding : text)
+                         .arg(words.money(charge.amount.minor, charge.amount.exponent, charge.amount.currency));
     }
-    const char* text = record.refundedMinor >= record.chargedMinor ? kBackWhole
-                       : record.refundedMinor > 0                  ? kBackPart
-                       : record.refundHeldMinor > 0                ? kBackUnderWay
-                                                                   : kCharged;
-    QString told = in(language, text).arg(money(record.chargedMinor), words.date(record.completedUs));
-    if (text == kBackPart)
-        told = told.arg(money(record.refundedMinor));
-    if (text == kBackUnderWay)
-        told = told.arg(money(record.refundHeldMinor));
-    return told;
+    return sentences.join(u' ');
 }
 
 } // namespace tekil::ui::payments

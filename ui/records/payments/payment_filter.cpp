@@ -23,10 +23,10 @@ constexpr std::int64_t kMsToUs = 1000;
 
 const QStringList& fields()
 {
-    static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,    u"merchant"_s,  u"account"_s,
-                                 u"amount"_s,   u"created"_s,  u"id"_s,     u"currency"_s,  u"type"_s,
-                                 u"provider"_s, u"customer"_s, u"beside"_s, u"reference"_s, u"case"_s,
-                                 u"retried"_s,  u"unknown"_s};
+    static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,       u"merchant"_s,  u"account"_s,
+                                 u"amount"_s,   u"created"_s,  u"id"_s,        u"currency"_s,  u"type"_s,
+                                 u"provider"_s, u"customer"_s, u"beside"_s,    u"reference"_s, u"case"_s,
+                                 u"retried"_s,  u"unknown"_s,  u"customerof"_s};
     return all;
 }
 
@@ -325,7 +325,7 @@ QStringList filterOffers()
 {
     QStringList offers;
     for (const QString& field : fields())
-        if (field != u"beside"_s) // only the inspector asks for those beside a payment
+        if (field != u"beside"_s && field != u"customerof"_s) // only the inspector writes these
             offers << field + u':';
     for (const PaymentState state : kPaymentStates)
         offers << u"state:"_s + lowered(wordOf(shapeOf(state)));

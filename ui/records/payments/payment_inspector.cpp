@@ -3,10 +3,11 @@
 
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/cases/case_kinds.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/notes_block.h"
+#include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
-#include "ui/records/payments/refund_status.h"
 #include "ui/records/payments/reservation_block.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/diagrams/state_diagram.h"
@@ -81,6 +82,41 @@ void clearColumn(QVBoxLayout* column)
     }
 }
 
+// The case that the band shows: that of an extra charge, else the newest.
+std::int64_t leadingCase(const PaymentRecord& record)
+{
+    const auto due = std::ranges::find(record.extraCharges, ExtraCharge::Status::Due, &ExtraCharge::status);
+    return due != record.extraCharges.end() ? due->caseId
+           : !record.extraCharges.isEmpty() ? record.extraCharges.back().caseId
+                                            : record.cases.front().id;
+}
+
+QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind)
+{
+    QVector<EntryLine> lines;
+    for (const LedgerLine& line : entries) {
+        const QString owner = line.owner.isEmpty() ? u"–"_s : line.owner;
+        lines << EntryLine{QString::number(line.accountId),
+                           withKind ? actions::entryKindWord(line.kind) + u" · "_s + owner : owner,
+                           {line.amountMinor, line.exponent, line.currency}};
+    }
+    return lines;
+}
+
+// A role that reads customer ids masked names the customer by an invoice. A filter cannot hold a quotation mark.
+QString customerFilter(const PaymentRecord& record)
+{
+    const QString customer = record.customer.startsWith(u'•')
+                                 ? u"customerof:"_s + record.merchant + u'/' + record.invoice
+                                 : u"customer:"_s + record.customer;
+    QStringList terms{customer.contains(u'"') ? u"beside:"_s + record.operationId : customer,
+                      u"merchant:"_s + record.merchant};
+    for (QString& term : terms)
+        if (std::ranges::any_of(term, [](QChar c) { return c.isSpace(); }))
+            term = u'"' + term + u'"';
+    return terms.join(u' ');
+}
+
 Label* blockTitle(const QString& text)
 {
     return new Label(text, Face::Body, QFont::Bold);
@@ -95,7 +131,9 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
       m_pages(new QStackedWidget), m_diagram(new StateDiagram), m_facts(new FactsList), m_notes(new NotesBlock),
       m_timeline(new Timeline), m_customer(new CustomerBlock), m_reservation(new ReservationBlock),
       m_entries(new EntriesBlock), m_requestColumn(new QVBoxLayout), m_attemptsColumn(new QVBoxLayout),
-      m_history(new Timeline), m_acts(new ActionBar)
+      m_history(new Timeline), m_acts(new ActionBar), m_case(new MessageBand(MessageBand::Kind::Warning)),
+      m_openCase(m_case->addButton({}, Button::Weight::Quiet)), m_showRaw(new Button({})),
+      m_laterEntries(new EntriesBlock)
 {
     build();
     addKeys();
@@ -114,6 +152,15 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     connect(m_showRequest, &Button::clicked, this, [this] {
         if (m_record && m_record->request)
             Q_EMIT recordWanted(u"approvals"_s, m_record->request->id);
+    });
+    connect(m_openCase, &Button::clicked, this, [this] {
+        if (m_record && !m_record->cases.isEmpty())
+            Q_EMIT recordWanted(u"reconciliation"_s, u"case/%1"_s.arg(leadingCase(*m_record)));
+    });
+    connect(m_showRaw, &Button::toggled, this, [this] {
+        retranslate();
+        if (m_record)
+            showHistory(*m_record);
     });
     retranslate();
     showNotice(tr("No payment selected."), tr("Select one in the list, or search with Ctrl+K."));
@@ -158,8 +205,10 @@ QWidget* PaymentInspector::buildSummary()
     money->addWidget(m_reservation, 0, Qt::AlignTop);
     money->addWidget(m_entries, 1, Qt::AlignTop);
     column->addLayout(money);
-    column->addWidget(new Rule);
-    column->addWidget(m_customer);
+    column->addWidget(m_laterEntries);
+    const bool isSupport = m_session->facts().role == u"support"_s; // who opens a payment to answer a customer
+    column->insertWidget(isSupport ? 0 : -1, new Rule);
+    column->insertWidget(isSupport ? 0 : -1, m_customer);
     column->addStretch(1);
     return summary;
 }
@@ -172,6 +221,8 @@ void PaymentInspector::build()
     m_failure->hide();
     column->addWidget(m_pending);
     m_pending->hide();
+    column->addWidget(m_case);
+    m_case->hide();
     auto* tabsRow = new QHBoxLayout;
     tabsRow->setContentsMargins(px(6), 0, px(6), 0);
     tabsRow->addWidget(m_tabs, 1);
@@ -192,6 +243,8 @@ void PaymentInspector::build()
     auto* historyColumn = new QVBoxLayout(history);
     historyColumn->setContentsMargins(px(16), px(12), px(16), px(12));
     historyColumn->addWidget(m_history);
+    m_showRaw->setCheckable(true);
+    historyColumn->addWidget(m_showRaw, 0, Qt::AlignLeft);
     historyColumn->addStretch(1);
     m_pages->addWidget(scrolled(history));
     column->addWidget(m_pages, 1);
@@ -224,6 +277,7 @@ void PaymentInspector::open(const QString& operationId)
     if (operationId == m_wanted && m_record)
         return;
     m_wanted = operationId;
+    scrollToTop(this);
     m_record.reset(); // what is still in sight for a moment is another payment: no act and no copy is of it
     refresh();
     if (m_session->state().reads())
@@ -293,8 +347,14 @@ QString PaymentInspector::ageText() const
 {
     const bool current = isCurrent(this);
     const std::int64_t now = current ? m_session->serverNowUs() : m_session->dataAsOfUs();
-    if (m_record->refundedMinor > 0 && current)
-        return formatter().money(m_record->refundedMinor, m_record->exponent, m_record->currency);
+    const auto money = [this](std::int64_t minor) {
+        return formatter().money(minor, m_record->exponent, m_record->currency);
+    };
+    const PaymentCost& cost = m_record->cost;
+    if (current && (cost.hasUnrefundedExtra() || cost.chargedBackMinor > 0))
+        return tr("net paid %1").arg(money(cost.netMinor));
+    if (current && cost.refundedMinor > 0)
+        return money(cost.refundedMinor);
     const QString age
         = isEnd(m_record->state)
               ? formatter().full(m_record->stateSinceUs())
@@ -314,10 +374,11 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
 {
     showBody();
     InspectorHead head;
-    head.shape = shapeOf(record.state);
-    head.status = paymentStatus(record.state, record.chargedMinor, record.refundedMinor).word;
+    const StateWord status = paymentStatus(record.state, record.cost);
+    head.shape = status.shape;
+    head.status = status.word;
     head.age = ageText();
-    head.amount = {record.amountMinor, record.exponent, record.currency};
+    head.amount = {record.cost.chargedMinor, record.exponent, record.currency};
     head.id = record.operationId;
     head.title = tr("Invoice %1").arg(record.invoice);
     head.pending = record.request.has_value();
@@ -328,10 +389,40 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
     showSummary(record);
     showRequest(record);
     showAttempts(record);
-    const QVector<TimelineEvent> history = timelineOf(record, TimelineKind::History);
-    m_history->setEvents(history);
+    showCase(record);
+    showHistory(record);
     m_tabs->setCount(AttemptsTab, static_cast<int>(record.attempts.size()));
+}
+
+void PaymentInspector::showHistory(const PaymentRecord& record)
+{
+    const QVector<TimelineEvent> history = timelineOf(record, m_showRaw->isChecked() ? TimelineKind::Raw
+                                                                                     : TimelineKind::History);
+    m_history->setEvents(history);
     m_tabs->setCount(HistoryTab, static_cast<int>(history.size()));
+}
+
+void PaymentInspector::showCase(const PaymentRecord& record)
+{
+    m_case->setVisible(!record.cases.isEmpty());
+    if (record.cases.isEmpty())
+        return;
+    const auto found = std::ranges::find(record.cases, leadingCase(record), &Case::id);
+    const Case& leading = found == record.cases.end() ? record.cases.front() : *found;
+    m_case->setKind(leading.isOpen || record.cost.hasUnrefundedExtra() ? MessageBand::Kind::Warning
+                                                                       : MessageBand::Kind::Quiet);
+    if (record.extraCharges.isEmpty())
+        return m_case->setText(caseTitle(leading), cases::caseWords(leading.kind).sentence);
+    const bool isCompleted = record.state == PaymentState::Completed;
+    QStringList lines;
+    if (isCompleted)
+        lines << tr("The payment's own reference is %1.")
+                     .arg(record.providerReference.isEmpty() ? u"–"_s : record.providerReference);
+    for (const ExtraCharge& charge : record.extraCharges)
+        lines << tr("Extra charge of %1.").arg(extraChargeText(charge));
+    m_case->setText(
+        (isCompleted ? tr("Charged twice (case %1)") : tr("Charged after failure (case %1)")).arg(leading.id),
+        lines.join(u' '));
 }
 
 void PaymentInspector::showSummary(const PaymentRecord& record)
@@ -353,15 +444,13 @@ void PaymentInspector::showSummary(const PaymentRecord& record)
     m_customer->setRecord(record);
     m_timeline->setEvents(timelineOf(record, TimelineKind::Summary));
     m_reservation->setReservation(record.reservation, record.currency, record.exponent, now);
-    QVector<EntryLine> lines;
     const bool written = !record.entries.isEmpty();
-    for (const LedgerLine& line : written ? record.entries : record.wouldWrite)
-        lines << EntryLine{QString::number(line.accountId),
-                           line.owner.isEmpty() ? u"–"_s : line.owner,
-                           {line.amountMinor, line.exponent, line.currency}};
-    m_entries->setEntries(lines, written               ? QString()
-                                 : isEnd(record.state) ? tr("none posted")
-                                                       : tr("none posted; if charged:"));
+    m_laterEntries->setEntries(entryLines(record.laterEntries, true), tr("refunds and adjustments"));
+    m_laterEntries->setVisible(!record.laterEntries.isEmpty());
+    m_entries->setEntries(entryLines(written ? record.entries : record.wouldWrite, false),
+                          written               ? QString()
+                          : isEnd(record.state) ? tr("none posted")
+                                                : tr("none posted; if charged:"));
 }
 
 void PaymentInspector::showRequest(const PaymentRecord& record)
@@ -431,8 +520,10 @@ void PaymentInspector::showActs()
         why = tr("Not connected. Requests are unavailable.");
     if (why.isEmpty() && m_record->request)
         why = tr("A request for this payment is already open.");
-    if (why.isEmpty() && completed && m_record->leftMinor <= 0)
-        why = tr("The payment is fully refunded.");
+    if (why.isEmpty() && completed && m_record->cost.refundableMinor <= 0)
+        why = m_record->cost.refundedMinor >= m_record->cost.chargedMinor && m_record->cost.refundedMinor > 0
+                  ? tr("The payment is fully refunded.")
+                  : tr("Nothing is left to refund.");
     for (const QString& act : {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s})
         m_acts->setAllowed(act, why.isEmpty());
     m_acts->setReason(completed || unknown ? why : QString());
@@ -443,7 +534,7 @@ void PaymentInspector::act(const QString& id)
     if (id == u"copy"_s)
         return copySummary();
     if (id == u"customer"_s)
-        return Q_EMIT listWanted(u"payments"_s, u"beside:"_s + m_wanted);
+        return m_record ? Q_EMIT listWanted(u"payments"_s, customerFilter(*m_record)) : void();
     requestFor(m_wanted, id);
 }
 
@@ -456,8 +547,8 @@ void PaymentInspector::requestFor(const QString& operationId, const QString& kin
                                           record.invoice,
                                           record.merchant,
                                           record.provider,
-                                          {record.amountMinor, record.exponent, record.currency},
-                                          record.leftMinor,
+                                          {record.cost.chargedMinor, record.exponent, record.currency},
+                                          record.cost.refundableMinor,
                                           record.accountId,
                                           record.collectionAccountId};
     auto* dialog = new actions::RequestDialog(m_session, kind, subject, this);
@@ -485,6 +576,8 @@ void PaymentInspector::retranslate()
     m_acts->button(u"resolve_charged"_s)->setText(tr("Mark as charged…"));
     m_acts->button(u"resolve_not_charged"_s)->setText(tr("Mark as not charged…"));
     m_showRequest->setText(tr("Show"));
+    m_openCase->setText(tr("Open case"));
+    m_showRaw->setText(m_showRaw->isChecked() ? tr("Hide raw fields") : tr("Show raw fields"));
     m_timeline->setGroups(timelineGroups());
     setAccessibleName(tr("Details panel"));
 }

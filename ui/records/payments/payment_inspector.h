@@ -61,6 +61,8 @@ private:
     void showRequest(const PaymentRecord& record);
     void showAttempts(const PaymentRecord& record);
     void showPending(const PaymentRecord& record);
+    void showCase(const PaymentRecord& record);
+    void showHistory(const PaymentRecord& record);
     void addKeys();
     void showActs();
     void act(const QString& id);
@@ -89,6 +91,9 @@ private:
     QVBoxLayout* m_attemptsColumn;
     Timeline* m_history;
     ActionBar* m_acts;
+    MessageBand* m_case;
+    Button *m_openCase, *m_showRaw;
+    EntriesBlock* m_laterEntries;
 };
 
 } // namespace tekil::ui::payments

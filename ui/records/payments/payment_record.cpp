@@ -54,11 +54,8 @@ PaymentRecord headOf(const Row& row)
     head.declineCode = row.text(18);
     head.failureCode = row.text(19);
     head.unknownReason = row.text(20);
-    head.leftMinor = row.int64(22);
-    head.chargedMinor = row.int64(23);
-    head.refundHeldMinor = row.int64(24);
-    head.refundedMinor = row.int64(25);
-    head.source = row.text(26);
+    head.cost = costOf(row.text(22));
+    head.source = row.text(23);
     return head;
 }
 
@@ -66,12 +63,6 @@ Attempt attemptOf(const Row& row)
 {
     return {intOf(row, 0), row.text(1), optionalInt(row, 2), row.text(3),       row.text(4),
             row.text(5),   row.text(6), row.int64(7),        row.int64Or(8, 0), row.int64(9)};
-}
-
-KeyEvent eventOf(const Row& row)
-{
-    return {row.text(0), QJsonDocument::fromJson(row.text(1).toUtf8()).object(), row.int64(2), row.text(3),
-            row.isNull(4) ? QString() : row.text(4)};
 }
 
 LedgerLine lineOf(const Row& row)
@@ -100,6 +91,17 @@ std::optional<StoredKey> storedOf(const Rows& rows)
 
 } // namespace
 
+QVector<KeyEvent> keyEventsOf(const Rows& rows)
+{
+    QVector<KeyEvent> events;
+    for (const Row& row : rows)
+        events << KeyEvent{row.text(0),  QJsonDocument::fromJson(row.text(1).toUtf8()).object(),
+                           row.int64(2), row.text(3),
+                           row.text(4),  row.text(5),
+                           row.text(6)};
+    return events;
+}
+
 QVector<Query> recordQueries(const QString& operationId)
 {
     namespace sqlPayments = sql::console::payments;
@@ -110,12 +112,13 @@ QVector<Query> recordQueries(const QString& operationId)
         queries << statement(one, {{u":operation_id"_s, operationId}});
     queries << actions::openRequestQuery(operationId);
     queries += deskQueries(operationId);
+    queries << statement(sqlPayments::extraCharges, {{u":operation_id"_s, operationId}});
     return kept(queries);
 }
 
 std::optional<PaymentRecord> recordOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 12);
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 13);
     if (answer.rows.at(0).isEmpty())
         return std::nullopt;
     PaymentRecord record = headOf(answer.rows.at(0).front());
@@ -123,21 +126,24 @@ std::optional<PaymentRecord> recordOf(const Answer& answer)
         record.changes << StateChange{stateOf(row.text(0)), stateOf(row.text(1)), row.text(2), row.int64(3)};
     for (const Row& row : answer.rows.at(2))
         record.attempts << attemptOf(row);
-    for (const Row& row : answer.rows.at(3))
-        record.events << eventOf(row);
+    record.events = keyEventsOf(answer.rows.at(3));
     record.reservation = reservationOf(answer.rows.at(4));
-    for (const Row& row : answer.rows.at(5))
-        record.entries << lineOf(row);
+    for (const Row& row : answer.rows.at(5)) {
+        LedgerLine line = lineOf(row);
+        line.kind = row.text(0);
+        (row.boolean(6) ? record.entries : record.laterEntries) << line;
+    }
     if (!isEnd(record.state))
         for (const Row& row : answer.rows.at(6))
             record.wouldWrite << lineOf(row);
     record.stored = storedOf(answer.rows.at(7));
     for (const Row& row : answer.rows.at(8))
-        record.cases << Case{row.text(0), row.text(1) == u"open"_s, row.int64(2), row.boolean(3)};
+        record.cases << Case{row.text(0), row.text(1) == u"open"_s, row.int64(2)};
     if (!answer.rows.at(9).isEmpty())
         record.request = actions::headOf(answer.rows.at(9).front());
     record.standing = deskStandingOf(answer.rows.at(10));
     record.notes = deskNotesOf(answer.rows.at(11));
+    record.extraCharges = extraChargesOf(answer.rows.at(12));
     return record;
 }
 

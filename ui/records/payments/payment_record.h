@@ -4,6 +4,7 @@
 #include "core/base/payment_state.h"
 #include "ui/records/actions/action_record.h"
 #include "ui/records/payments/desk_standing.h"
+#include "ui/records/payments/payment_cost.h"
 
 #include <QJsonObject>
 
@@ -33,6 +34,8 @@ struct KeyEvent {
     std::int64_t atUs;
     QString operationId; // may be another's: a refused claim under the same key
     QString engine;      // "tekild", with its host where there is one
+    QString key = {};    // may be another one that was refused because of this payment
+    QString merchant = {};
     friend bool operator==(const KeyEvent&, const KeyEvent&) = default;
 };
 
@@ -51,6 +54,7 @@ struct LedgerLine {
     std::int64_t amountMinor;
     QString currency;
     int exponent;
+    QString kind = {}; // of its transaction
     friend bool operator==(const LedgerLine&, const LedgerLine&) = default;
 };
 
@@ -69,8 +73,7 @@ struct StoredKey {
 struct Case {
     QString kind;
     bool isOpen;
-    std::int64_t openedUs;
-    bool isRefunded = false; // the provider returned the charge that it is about
+    std::int64_t id;
     friend bool operator==(const Case&, const Case&) = default;
 };
 
@@ -89,11 +92,12 @@ struct PaymentRecord {
     QVector<KeyEvent> events;
     std::optional<Reservation> reservation;
     QVector<LedgerLine> entries;    // written
+    QVector<LedgerLine> laterEntries; // of its refunds, adjustments and chargebacks
     QVector<LedgerLine> wouldWrite; // what a capture would write; only while that can still come
     std::optional<StoredKey> stored;
     QVector<Case> cases;
-    std::int64_t leftMinor; // what can still be given back
-    std::int64_t chargedMinor, refundHeldMinor, refundedMinor; // charged: or asked for, where nothing else is proved
+    PaymentCost cost;
+    QVector<ExtraCharge> extraCharges;
     QString source; // of its funds: account, wallet, token or top_up
     bool isByToken() const { return source == u"token" || source == u"top_up"; }
     std::optional<actions::RequestHead> request; // the one that is open
@@ -107,5 +111,6 @@ struct PaymentRecord {
 QVector<Query> recordQueries(const QString& operationId);
 // Nothing where there is no such payment.
 std::optional<PaymentRecord> recordOf(const Answer& answer);
+QVector<KeyEvent> keyEventsOf(const Rows& rows);
 
 } // namespace tekil::ui::payments

@@ -1,17 +1,11 @@
 // Every code that rows can hold has a sentence; one that is not known is shown as it is written.
 #include "ui/records/payments/payment_words.h"
 
-#include "ui/records/actions/action_words.h"
-#include "ui/records/payments/refund_status.h"
+#include "ui/records/cases/case_kinds.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
-#include <QJsonValue>
-
-#include <algorithm>
 
 namespace tekil::ui::payments {
 
@@ -77,8 +71,8 @@ QString sentence(const QString& code)
         return Words::tr("It may have been sent before the database was restored");
     if (code == u"not_found"_s)
         return Words::tr("Not found at the provider");
-    if (code == u"duplicate-operation"_s)
-        return Words::tr("this invoice already has a payment");
+    if (code == u"cannot_be_booked"_s)
+        return Words::tr("The request could not be accepted after a restore");
     return {};
 }
 
@@ -89,337 +83,19 @@ QString httpSentence(const QString& code)
     return Words::tr("The provider returned HTTP %1").arg(code.mid(5));
 }
 
-QString known(const QString& code)
-{
-    if (const QString words = sentence(code); !words.isEmpty())
-        return words;
-    return httpSentence(code);
-}
-
 QString moneyOf(const PaymentRecord& record)
 {
     return formatter().money(record.amountMinor, record.exponent, record.currency);
 }
 
-QString orCode(const QString& code)
-{
-    const QString words = known(code);
-    return words.isEmpty() ? Words::tr("Declined with code %1").arg(code) : words;
-}
-
-const Attempt* attemptIn(const PaymentRecord& record, const QJsonObject& facts)
-{
-    const int number = facts.value(u"attempt"_s).toInt();
-    for (const Attempt& attempt : record.attempts)
-        if (attempt.number == number)
-            return &attempt;
-    return nullptr;
-}
-
-QString answerSentence(const PaymentRecord& record, const KeyEvent& event)
-{
-    const QString proof = event.facts.value(u"proof"_s).toString();
-    const QString code = event.facts.value(u"code"_s).toString();
-    if (proof == u"captured"_s)
-        return Words::tr("Charged by %1", "the provider's name").arg(record.provider);
-    if (proof == u"declined"_s)
-        return Words::tr("Declined by %1", "the provider's name").arg(record.provider);
-    const QString why = known(code);
-    return why.isEmpty() ? Words::tr("%1 responded without an outcome", "the provider's name").arg(record.provider)
-                         : why;
-}
-
-QString times(const KeyEvent& event)
-{
-    const int many = event.facts.value(u"times"_s).toInt(1);
-    return many > 1 ? Words::tr("%1×", "how often").arg(formatter().count(many)) : QString();
-}
-
-QString engineOr(const KeyEvent& event, const QString& otherwise)
-{
-    return event.engine.isEmpty() ? otherwise : event.engine;
-}
-
-QString refundSentence(const PaymentRecord& record, const KeyEvent& event)
-{
-    const QJsonObject& facts = event.facts;
-    if (facts.value(u"step"_s).toString() == u"attempt"_s)
-        return Words::tr("Refund sent to %1, attempt %2").arg(record.provider).arg(facts.value(u"attempt"_s).toInt());
-    const QString state = facts.value(u"status"_s).toString();
-    const std::optional<PaymentState> known = paymentStateFromName(state.toStdString());
-    const QString word = known ? wordOf(shapeOf(*known)) : state;
-    if (!facts.contains(u"amountMinor"_s))
-        return Words::tr("Refund still %1", "a state").arg(word);
-    const std::int64_t minor = facts.value(u"amountMinor"_s).toInteger();
-    if (facts.value(u"step"_s) == u"reversed"_s)
-        return Words::tr("Refund of %1 failed at the provider and was reversed")
-            .arg(formatter().money(minor, record.exponent, record.currency));
-    if (facts.value(u"step"_s) == u"booked"_s)
-        return Words::tr("Refund of %1, made at the provider, was posted")
-            .arg(formatter().money(minor, record.exponent, record.currency));
-    return Words::tr("Refund of %1: %2", "money, a state")
-        .arg(formatter().money(minor, record.exponent, record.currency), word);
-}
-
-// What it led to follows as its own change of state; a reason why nothing came of it is said with it.
-QString eventSentence(const PaymentRecord& record, const KeyEvent& event)
-{
-    const QString told = Words::tr("Event received from %1", "the provider's name").arg(record.provider);
-    const QString why = known(event.facts.value(u"outcome"_s).toString());
-    return why.isEmpty() ? told : Words::tr("%1 (%2)", "what happened, why nothing came of it").arg(told, why);
-}
-
-// The line itself, and what it led to, follow as a change of state or a case.
-QString settlementSentence(const PaymentRecord& record, const KeyEvent& event)
-{
-    const QString verdict = event.facts.value(u"verdict"_s).toString();
-    if (verdict == u"charged"_s)
-        return Words::tr("A settlement file from %1 confirms the charge", "the provider's name").arg(record.provider);
-    if (verdict == u"not_charged"_s || verdict == u"missing_charge"_s)
-        return Words::tr("Missing from the complete settlement files of %1", "the provider's name")
-            .arg(record.provider);
-    if (verdict == u"missing_refund"_s)
-        return Words::tr("A refund is missing from the complete settlement files of %1", "the provider's name")
-            .arg(record.provider);
-    return Words::tr("Listed in a settlement file from %1", "the provider's name").arg(record.provider);
-}
-
-QString resolvedSentence(const PaymentRecord& record, const KeyEvent& event)
-{
-    if (event.facts.value(u"cause"_s).toString() == u"settlement"_s)
-        return Words::tr("Not charged, according to the settlement files of %1", "the provider's name")
-            .arg(record.provider);
-    if (event.facts.value(u"resolution"_s).toString() != u"charged"_s)
-        return Words::tr("Marked as not charged, with maker-checker approval");
-    const std::int64_t minor = event.facts.value(u"chargedMinor"_s).toInteger(record.chargedMinor);
-    return Words::tr("%1 marked as charged, with maker-checker approval")
-        .arg(formatter().money(minor, record.exponent, record.currency));
-}
-
-QString webhookSentence(const QJsonObject& facts)
-{
-    const QString type = facts.value(u"type"_s).toString(), outcome = facts.value(u"outcome"_s).toString();
-    const int attempt = facts.value(u"attempt"_s).toInt();
-    if (outcome == u"delivered"_s)
-        return attempt > 1 ? Words::tr("Webhook %1 delivered, attempt %2").arg(type, QString::number(attempt))
-                           : Words::tr("Webhook %1 delivered").arg(type);
-    return (outcome == u"parked"_s ? Words::tr("Webhook %1 parked after attempt %2")
-                                   : Words::tr("Webhook %1 failed, attempt %2"))
-        .arg(type, QString::number(attempt));
-}
-
-// Why an attempt failed, and when the next one is due.
-QString webhookDetails(const KeyEvent& event)
-{
-    if (event.facts.value(u"outcome"_s) == u"delivered"_s)
-        return {};
-    const int status = event.facts.value(u"httpStatus"_s).toInt();
-    QStringList parts{status > 0 ? u"HTTP %1"_s.arg(status) : event.facts.value(u"error"_s).toString()};
-    const QDateTime next = QDateTime::fromString(event.facts.value(u"nextAt"_s).toString(), Qt::ISODateWithMs);
-    if (next.isValid())
-        parts << Words::tr("next attempt at %1").arg(momentText(next.toMSecsSinceEpoch() * 1'000, event.atUs));
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
-}
-
-QString actSentence(const KeyEvent& event)
-{
-    const QString act = event.facts.value(u"act"_s).toString(), by = event.facts.value(u"by"_s).toString();
-    const QString kind = actions::kindWord(event.facts.value(u"kind"_s).toString());
-    if (act == u"request"_s)
-        return Words::tr("%1 requested: %2", "a person, an act").arg(by, kind);
-    if (act == u"approve"_s)
-        return Words::tr("%1 approved: %2", "a person, an act").arg(by, kind);
-    if (act == u"reject"_s)
-        return Words::tr("%1 rejected: %2", "a person, an act").arg(by, kind);
-    if (act == u"send_back"_s)
-        return Words::tr("%1 sent back: %2", "a person, an act").arg(by, kind);
-    if (act == u"withdraw"_s)
-        return Words::tr("%1 withdrew: %2", "a person, an act").arg(by, kind);
-    const QString heir = event.facts.value(u"to"_s).toString();
-    if (act == u"hand_over"_s)
-        return heir.isEmpty() ? Words::tr("Unassigned by %1", "a person").arg(by)
-                              : Words::tr("Reassigned by %1 to %2", "persons").arg(by, heir);
-    if (act == u"take"_s)
-        return Words::tr("Assigned to %1", "a person").arg(by);
-    if (act == u"ask_now"_s)
-        return Words::tr("%1 requested a status inquiry", "a person").arg(by);
-    const QString type = event.facts.value(u"type"_s).toString(u"–"_s);
-    const bool isWebhook = event.facts.value(u"stage"_s) == u"webhook"_s;
-    if (act == u"retry_message"_s)
-        return (isWebhook ? Words::tr("%1 retried webhook %2") : Words::tr("%1 retried message %2")).arg(by, type);
-    if (act == u"discard_message"_s)
-        return (isWebhook ? Words::tr("%1 discarded webhook %2") : Words::tr("%1 discarded message %2")).arg(by, type);
-    return Words::tr("Action by %1", "a person").arg(by);
-}
-
-// What happens to a payment beyond its own way: refunds, what the provider tells by itself, people.
-void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineEvent& out)
-{
-    if (event.kind == u"refund"_s) {
-        out.text = refundSentence(record, event);
-        out.group = u"refunds"_s;
-    } else if (event.kind == u"event"_s) {
-        out.text = eventSentence(record, event);
-        out.group = u"inquiries"_s;
-    } else if (event.kind == u"settlement"_s) {
-        out.text = settlementSentence(record, event);
-        out.group = u"inquiries"_s;
-    } else if (event.kind == u"resolved"_s) {
-        out.text = resolvedSentence(record, event);
-        out.group = u"acts"_s;
-    } else if (event.kind == u"operator_act"_s) {
-        out.text = actSentence(event);
-        out.group = u"acts"_s;
-        if (event.facts.value(u"act"_s) == u"discard_message"_s)
-            out.details = event.facts.value(u"reason"_s).toString();
-    } else if (event.kind == u"queued"_s) {
-        out.text = Words::tr("Queued for a worker");
-        out.icon = Icon::Messages;
-    } else if (event.kind == u"dequeued"_s) {
-        out.text = Words::tr("Taken from the queue by %1").arg(engineOr(event, Words::tr("an engine")));
-        out.icon = Icon::Messages;
-    } else if (event.kind == u"webhook"_s) {
-        out.text = webhookSentence(event.facts);
-        out.details = webhookDetails(event);
-        out.icon = Icon::Messages;
-        out.group = u"webhooks"_s;
-    } else {
-        out.text = event.kind;
-    }
-}
-
-TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
-{
-    TimelineEvent out;
-    out.atUs = event.atUs;
-    const QString& kind = event.kind;
-    if (kind == u"claimed"_s) {
-        out.text = Words::tr("Claimed by %1", "an engine's name").arg(engineOr(event, Words::tr("an engine")));
-        out.note = Words::tr("key %1").arg(record.key);
-    } else if (kind == u"accepted"_s) {
-        out.text = (record.isByToken() ? Words::tr("Accepted, %1 to be charged to the token")
-                                       : Words::tr("Accepted, %1 reserved"))
-                       .arg(moneyOf(record));
-    } else if (kind == u"declined"_s) {
-        out.text = Words::tr("Declined: %1").arg(orCode(event.facts.value(u"code"_s).toString()));
-    } else if (kind == u"attempt"_s) {
-        const int number = event.facts.value(u"attempt"_s).toInt();
-        out.text = Words::tr("Sent to %1, attempt %2").arg(record.provider).arg(number);
-        out.icon = Icon::ArrowRight;
-        out.group = u"attempts"_s;
-    } else if (kind == u"not_sent"_s) {
-        out.text = Words::tr("Not sent: no connection to the provider");
-        out.group = u"attempts"_s;
-    } else if (kind == u"answer"_s) {
-        out.text = answerSentence(record, event);
-        out.group = u"attempts"_s;
-    } else if (kind == u"no_answer"_s) {
-        const Attempt* attempt = attemptIn(record, event.facts);
-        out.text = attempt && attempt->why == u"connection_closed"_s ? Words::tr("Provider closed the connection")
-                                                                     : Words::tr("No response");
-        out.group = u"attempts"_s;
-    } else if (kind == u"takeover"_s) {
-        out.text = Words::tr("%1 took over", "an engine's name").arg(engineOr(event, Words::tr("Another engine")));
-    } else if (kind == u"lease_lost"_s) {
-        out.text = Words::tr("%1 lost its lease to another engine").arg(engineOr(event, Words::tr("An engine")));
-    } else if (kind == u"inquiry"_s) {
-        out.text = Words::tr("Status inquiry to %1", "the provider's name").arg(record.provider);
-        out.icon = Icon::Question;
-        out.group = u"inquiries"_s;
-        out.idle = true;
-    } else if (kind == u"duplicate"_s) {
-        out.text = Words::tr("Retried while in progress, returned 409");
-        out.note = times(event);
-        out.group = u"repeats"_s;
-        out.idle = true;
-    } else if (kind == u"mismatch"_s) {
-        out.text = Words::tr("Idempotency key reused for a different request, returned 422");
-        out.note = times(event);
-        out.group = u"repeats"_s;
-    } else if (kind == u"replay"_s) {
-        out.text = Words::tr("Retried, returned the stored response");
-        out.note = times(event);
-        out.group = u"repeats"_s;
-        out.idle = true;
-    } else if (kind == u"refused"_s) {
-        out.text = Words::tr("Rejected: %1").arg(known(event.facts.value(u"code"_s).toString()));
-        out.group = u"repeats"_s;
-    } else if (kind == u"released"_s) {
-        out.text = Words::tr("%1 released it before sending", "an engine's name")
-                       .arg(engineOr(event, Words::tr("An engine")));
-    } else if (kind == u"restored"_s) {
-        out.text = Words::tr("Recreated after database data loss");
-    } else {
-        laterWordsFor(record, event, out);
-    }
-    return out;
-}
-
-QString rawFacts(const KeyEvent& event)
-{
-    QStringList parts;
-    for (auto fact = event.facts.begin(); fact != event.facts.end(); ++fact)
-        if (fact.key() != u"times"_s)
-            parts << fact.key() + u' ' + fact.value().toVariant().toString();
-    return parts.join(u" · "_s);
-}
-
-struct EventRun {
-    KeyEvent event; // the first one, with "times" counting the whole run
-    std::int64_t lastUs = 0;
-};
-
-// Folds consecutive retries that got the same response.
-QVector<EventRun> foldRetries(const QVector<KeyEvent>& events)
-{
-    static const QStringList retries{u"duplicate"_s, u"replay"_s, u"mismatch"_s};
-    QVector<EventRun> runs;
-    for (const KeyEvent& event : events) {
-        if (runs.isEmpty() || !retries.contains(event.kind) || runs.last().event.kind != event.kind
-            || runs.last().event.operationId != event.operationId) {
-            runs.append({event, event.atUs});
-            continue;
-        }
-        QJsonObject& facts = runs.last().event.facts;
-        facts.insert(u"times"_s, facts.value(u"times"_s).toInt(1) + event.facts.value(u"times"_s).toInt(1));
-        runs.last().lastUs = event.atUs;
-    }
-    return runs;
-}
-
-// The event that brought a change of state about is told as that state.
-void markStates(const PaymentRecord& record, QVector<TimelineEvent>& events)
-{
-    for (const StateChange& change : record.changes) {
-        const auto cause = std::find_if(events.rbegin(), events.rend(), [&](const TimelineEvent& event) {
-            return event.atUs == change.atUs && event.icon == Icon::None;
-        });
-        const QString word = wordOf(shapeOf(change.to));
-        if (cause == events.rend()) {
-            TimelineEvent own;
-            own.atUs = change.atUs;
-            own.text = word;
-            own.state = shapeOf(change.to);
-            events << own;
-            continue;
-        }
-        cause->text = Words::tr("%1: %2", "what happened: the state it led to").arg(cause->text, word);
-        cause->state = shapeOf(change.to);
-        cause->idle = false;
-    }
-    std::stable_sort(events.begin(), events.end(),
-                     [](const TimelineEvent& a, const TimelineEvent& b) { return a.atUs < b.atUs; });
-}
-
-void addDistances(QVector<TimelineEvent>& events)
-{
-    for (int i = 1; i < events.size(); ++i)
-        if (events.at(i).note.isEmpty())
-            events[i].note = u'+' + formatter().duration(events.at(i).atUs - events.at(i - 1).atUs);
-}
-
 } // namespace
+
+QString codeSentence(const QString& code)
+{
+    if (const QString words = sentence(code); !words.isEmpty())
+        return words;
+    return httpSentence(code);
+}
 
 QString sentenceOf(const FilterProblem& problem)
 {
@@ -447,7 +123,7 @@ QString sentenceOf(const FilterProblem& problem)
 
 QString reasonWords(const QString& code)
 {
-    const QString words = known(code);
+    const QString words = codeSentence(code);
     return words.isEmpty() ? Words::tr("The provider's response has no outcome (%1)").arg(code) : words;
 }
 
@@ -487,7 +163,8 @@ QString whyUnknown(const PaymentRecord& record)
 
 QString failureSentence(const QString& code)
 {
-    return orCode(code);
+    const QString words = codeSentence(code);
+    return words.isEmpty() ? Words::tr("Declined with code %1").arg(code) : words;
 }
 
 QString whyFailed(const PaymentRecord& record)
@@ -506,63 +183,40 @@ QString attemptOutcome(const Attempt& attempt)
     return attempt.httpStatus ? Words::tr("returned HTTP %1").arg(*attempt.httpStatus) : Words::tr("response received");
 }
 
-namespace {
-
-QString caseSentence(const Case& found)
+QString caseTitle(const Case& found)
 {
-    const QString& kind = found.kind;
-    if (kind == u"late_send"_s)
-        return Words::tr("sent after its deadline");
-    if (kind == u"amount_mismatch"_s)
-        return Words::tr("the provider charged a different amount");
-    if (kind == u"late_capture"_s)
-        return Words::tr("charged by the provider after it had failed");
-    if (kind == u"late_decline"_s)
-        return Words::tr("declined by the provider after it had completed");
-    if (kind == u"cannot_post"_s)
-        return Words::tr("the provider's response could not be posted");
-    if (kind == u"duplicate_charge"_s)
-        return Words::tr("the provider reports a duplicate charge");
-    if (kind == u"refund_mismatch"_s)
-        return Words::tr("the provider refunded a different amount");
-    if (kind == u"refund_contradicted"_s)
-        return Words::tr("the provider's refund outcome contradicts the ledger");
-    if (kind == u"unexpected_charge"_s)
-        return Words::tr("a settlement file lists a charge with no matching payment");
-    if (kind == u"unexpected_refund"_s)
-        return Words::tr("the provider reports a refund that Tekil did not request");
-    if (kind == u"report_contradicted"_s)
-        return Words::tr("reported as pending, then not found");
-    if (kind == u"chargeback_reversed"_s)
-        return Words::tr("a posted chargeback was reversed");
-    if (kind == u"chargeback_shortfall"_s)
-        return Words::tr("the account could not cover a chargeback");
-    if (kind == u"claim_in_doubt"_s)
-        return Words::tr("possibly charged before a restore");
-    if (kind == u"missing_charge"_s)
-        return Words::tr("missing from complete settlement files");
-    if (kind == u"missing_refund"_s)
-        return Words::tr("a refund is missing from complete settlement files");
-    if (kind == u"fee_variance"_s)
-        return Words::tr("the provider's fee differs from the agreed fee");
-    if (kind == u"charge_found"_s)
-        return Words::tr("listed in a settlement file after it was written off");
-    if (kind == u"chargeback"_s)
-        return Words::tr("the customer's bank issued a chargeback");
-    if (kind == u"corrected_line"_s)
-        return Words::tr("a settlement file changes a line that was already imported");
-    if (kind == u"payout_short"_s)
-        return Words::tr("the payout was underpaid");
-    if (kind == u"payout_over"_s)
-        return Words::tr("the payout was overpaid");
-    if (kind == u"payout_not_arrived"_s)
-        return Words::tr("a payout has not reached the bank account");
-    if (kind == u"commits_lost"_s)
-        return Words::tr("the database lost committed transactions");
-    return kind;
+    return (found.isOpen ? Words::tr("Case %1, open: %2") : Words::tr("Case %1, resolved: %2"))
+        .arg(QString::number(found.id), cases::caseWords(found.kind).name);
 }
 
-} // namespace
+QVector<Fact> costFactsOf(const PaymentRecord& record)
+{
+    const PaymentCost& cost = record.cost;
+    QVector<Fact> facts;
+    const auto money = [&record](std::int64_t minor) {
+        return formatter().money(minor, record.exponent, record.currency);
+    };
+    const auto add = [&](const QString& label, std::int64_t minor) {
+        if (minor != 0)
+            facts << Fact{label, money(minor), true};
+    };
+    if (record.state == PaymentState::Completed && cost.chargedMinor != record.amountMinor) {
+        add(Words::tr("Requested"), record.amountMinor);
+        add(Words::tr("Adjustment"), cost.chargedMinor - record.amountMinor);
+        facts << Fact{Words::tr("Charged"), money(cost.chargedMinor), true};
+    }
+    for (const ExtraCharge& charge : record.extraCharges)
+        facts << Fact{Words::tr("Extra charge"), extraChargeText(charge), true};
+    add(Words::tr("Refunded"), cost.refundedMinor);
+    add(Words::tr("Being refunded"), cost.refundHeldMinor);
+    add(Words::tr("Charged back"), cost.chargedBackMinor);
+    if (facts.isEmpty())
+        return facts;
+    facts << Fact{Words::tr("Net paid"), money(cost.netMinor), true};
+    if (record.state == PaymentState::Completed)
+        facts << Fact{Words::tr("Refundable"), money(cost.refundableMinor)};
+    return facts;
+}
 
 QString sourceText(const PaymentRecord& record)
 {
@@ -574,10 +228,10 @@ QString sourceText(const PaymentRecord& record)
 
 QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
 {
-    QVector<Fact> facts;
-    for (const Case& found : record.cases)
-        if (found.isOpen)
-            facts << Fact{Words::tr("Case"), caseSentence(found), true};
+    QVector<Fact> facts = costFactsOf(record);
+    if (record.cases.size() > 1) // a single one has its band
+        for (const Case& found : record.cases)
+            facts << Fact{Words::tr("Case"), caseTitle(found), found.isOpen};
     if (record.state == PaymentState::Unknown) {
         facts << Fact{Words::tr("Cause"), whyUnknown(record), true};
         facts += standingFactsOf(record, nowUs);
@@ -591,9 +245,6 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         if (!record.declineCode.isEmpty())
             facts << Fact{Words::tr("Decline code"), record.declineCode, false, true};
     }
-    if (record.refundedMinor > 0)
-        facts << Fact{Words::tr("Refunded"), formatter().money(record.refundedMinor, record.exponent, record.currency),
-                      true};
     if (record.source != u"account"_s)
         facts << Fact{Words::tr("Paid with"), sourceText(record)};
     facts << Fact{Words::tr("Provider"), record.provider};
@@ -635,49 +286,14 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
     return facts;
 }
 
-QVector<TimelineGroup> timelineGroups()
-{
-    return {{u"attempts"_s, Words::tr("Attempts")}, {u"inquiries"_s, Words::tr("Inquiries")},
-            {u"repeats"_s, Words::tr("Retries")},   {u"refunds"_s, Words::tr("Refunds")},
-            {u"webhooks"_s, Words::tr("Webhooks")}, {u"acts"_s, Words::tr("Operators")}};
-}
-
-QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind)
-{
-    QVector<TimelineEvent> events;
-    for (const auto& [event, lastUs] : foldRetries(record.events)) {
-        TimelineEvent words = wordsFor(record, event);
-        if (!event.operationId.isEmpty() && event.operationId != record.operationId)
-            words.text = Words::tr("Earlier use of this key: %1").arg(words.text);
-        if (kind == TimelineKind::History) {
-            words.details = lastUs > event.atUs
-                                ? Words::tr("Last retry at %1").arg(formatter().inList(lastUs, event.atUs))
-                                : rawFacts(event);
-            words.idle = false;
-        }
-        // Webhooks and refunds number their own attempts, which are not the charge's.
-        const Attempt* attempt = event.kind == u"webhook"_s || event.facts.contains(u"refundId"_s)
-                                     ? nullptr
-                                     : attemptIn(record, event.facts);
-        if (kind == TimelineKind::Summary && attempt && event.kind != u"attempt"_s && attempt->endedUs > 0)
-            words.note = u'+' + formatter().duration(attempt->endedUs - attempt->startedUs);
-        events << words;
-    }
-    markStates(record, events);
-    if (kind == TimelineKind::Summary)
-        addDistances(events);
-    return events;
-}
-
 QString ticketSummaryOf(const PaymentRecord& record)
 {
+    const StateWord status = paymentStatus(record.state, record.cost);
     QStringList lines{
         Words::tr("Payment %1").arg(record.operationId),
-        record.refundedMinor > 0 ? Words::tr("Status: %1, %2")
-                                       .arg(paymentStatus(record.state, record.chargedMinor, record.refundedMinor).word,
-                                            formatter().money(record.refundedMinor, record.exponent, record.currency))
-                                 : Words::tr("Status: %1, since %2")
-                                       .arg(wordOf(shapeOf(record.state)), formatter().full(record.stateSinceUs())),
+        status.word == wordOf(shapeOf(record.state))
+            ? Words::tr("Status: %1, since %2").arg(status.word, formatter().full(record.stateSinceUs()))
+            : Words::tr("Status: %1").arg(status.word),
         Words::tr("Amount: %1").arg(moneyOf(record)),
         Words::tr("Invoice: %1").arg(record.invoice),
         Words::tr("Merchant: %1, idempotency key %2").arg(record.merchant, record.key),
@@ -686,6 +302,10 @@ QString ticketSummaryOf(const PaymentRecord& record)
             .arg(record.provider, record.providerReference.isEmpty() ? u"–"_s : record.providerReference),
         Words::tr("Attempts: %1").arg(record.attempts.size()),
     };
+    for (const Fact& fact : costFactsOf(record))
+        lines << fact.label + u": "_s + fact.value;
+    for (const Case& found : record.cases)
+        lines << caseTitle(found);
     if (record.state == PaymentState::Unknown)
         lines << Words::tr("Cause: %1").arg(whyUnknown(record));
     if (record.state == PaymentState::Failed)

@@ -4,7 +4,6 @@
 #include "ui/db/problem.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_record.h"
-#include "ui/widgets/diagrams/timeline.h"
 #include "ui/widgets/panels/facts_list.h"
 
 namespace tekil::ui::payments {
@@ -14,6 +13,7 @@ using ui::problemOf;
 
 QString sentenceOf(const FilterProblem& problem);
 
+QString codeSentence(const QString& code); // empty if the code is not known
 QString reasonWords(const QString& code); // why payments are unknown, of many at once
 QString reasonInShort(const QString& code); // the same for a cell of a list
 QString whyUnknown(const PaymentRecord& record); // "No answer within 5 s after the request was sent"
@@ -22,12 +22,10 @@ QString failureSentence(const QString& code); // of a decline's or a failure's c
 QString attemptOutcome(const Attempt& attempt);
 
 QString sourceText(const PaymentRecord& record); // "token", "wallet 102"
+QString caseTitle(const Case& found); // "Case 3, open: Duplicate charge"
+QVector<Fact> costFactsOf(const PaymentRecord& record); // none if it cost just its amount
 QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs);
 QVector<Fact> requestFactsOf(const PaymentRecord& record);
-
-enum class TimelineKind : std::uint8_t { Summary, History }; // History: every event, none folded, with its facts
-QVector<TimelineGroup> timelineGroups();
-QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind);
 
 // A clean text for a ticket: no customer, no description, no bodies.
 QString ticketSummaryOf(const PaymentRecord& record);

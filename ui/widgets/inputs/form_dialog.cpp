@@ -187,7 +187,7 @@ int FormDialog::wantedHeight() const
     QLayout* body = m_scroll->widget()->layout();
     const int bodyHeight = body->hasHeightForWidth() ? body->heightForWidth(px(m_width)) : body->sizeHint().height();
     const int rest = sizeHint().height() - m_scroll->sizeHint().height();
-    return std::min(most, bodyHeight + rest + px(8));
+    return std::min(most, m_steadyHeight > 0 ? px(m_steadyHeight) : bodyHeight + rest + px(8));
 }
 
 void FormDialog::grow()

@@ -64,6 +64,7 @@ public:
     Button* cancelButton() const { return m_cancel; }
     Button* actButton() const { return m_act; } // no default; its key is Ctrl+Enter
     void grow(); // its body has become longer
+    void setSteadyHeight(int height) { m_steadyHeight = height; } // whatever its body needs
 
 protected:
     void keyPressEvent(QKeyEvent* event) override; // Enter in a field does not throw the form away
@@ -78,7 +79,7 @@ private:
     QVBoxLayout* m_body;
     MessageBand* m_band;
     Button *m_cancel, *m_act;
-    int m_width;
+    int m_width, m_steadyHeight = 0;
 };
 
 } // namespace tekil::ui

@@ -1,0 +1,15 @@
+// Every request under one idempotency key, for a key that may have no payment.
+#pragma once
+
+#include "ui/db/session.h"
+#include "ui/widgets/inputs/form_dialog.h"
+
+namespace tekil::ui::payments {
+
+class KeyHistoryDialog : public FormDialog {
+    Q_OBJECT
+public:
+    KeyHistoryDialog(Session* session, const QString& key, QWidget* over);
+};
+
+} // namespace tekil::ui::payments

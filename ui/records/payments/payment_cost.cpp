@@ -1,0 +1,96 @@
+#include "ui/records/payments/payment_cost.h"
+
+#include "ui/widgets/text/format.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace tekil::ui::payments {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct CostText {
+    Q_DECLARE_TR_FUNCTIONS(PaymentStatus)
+};
+
+QString statusText(ExtraCharge::Status status)
+{
+    switch (status) {
+    case ExtraCharge::Status::Due: return CostText::tr("refund due");
+    case ExtraCharge::Status::Refunding: return CostText::tr("refund in progress");
+    case ExtraCharge::Status::RefundUnknown: return CostText::tr("refund sent, outcome unknown");
+    case ExtraCharge::Status::Refunded: return CostText::tr("refunded");
+    case ExtraCharge::Status::Closed: return CostText::tr("case closed without a refund");
+    }
+    return {};
+}
+
+} // namespace
+
+PaymentCost costOf(const QString& json)
+{
+    const QJsonObject cost = QJsonDocument::fromJson(json.toUtf8()).object();
+    const auto number = [&cost](QStringView name) { return cost.value(name).toInteger(); };
+    return {.chargedMinor = number(u"charged_minor"),
+            .adjustedMinor = number(u"adjusted_minor"),
+            .refundedMinor = number(u"refunded_minor"),
+            .refundHeldMinor = number(u"refund_held_minor"),
+            .chargedBackMinor = number(u"charged_back_minor"),
+            .extraCharges = static_cast<int>(number(u"extra_charges")),
+            .extraMinor = number(u"extra_minor"),
+            .extraRefundedMinor = number(u"extra_refunded_minor"),
+            .netMinor = number(u"net_minor"),
+            .refundableMinor = number(u"refundable_minor")};
+}
+
+QVector<ExtraCharge> extraChargesOf(const Rows& rows)
+{
+    using enum ExtraCharge::Status;
+    static const QHash<QString, ExtraCharge::Status> statuses{{u"refunding"_s, Refunding},
+                                                              {u"refund_unknown"_s, RefundUnknown},
+                                                              {u"refunded"_s, Refunded},
+                                                              {u"closed"_s, Closed}};
+    QVector<ExtraCharge> charges;
+    for (const Row& row : rows)
+        charges << ExtraCharge{row.int64(0), row.text(1),
+                               Amount{row.int64(2), static_cast<int>(row.int64(4)), row.text(3)},
+                               statuses.value(row.text(5), Due)};
+    return charges;
+}
+
+QString extraChargeText(const ExtraCharge& charge)
+{
+    return CostText::tr("%1, reference %2: %3", "an amount, a reference, the status of its refund")
+        .arg(formatter().money(charge.amount.minor, charge.amount.exponent, charge.amount.currency),
+             charge.reference.isEmpty() ? u"–"_s : charge.reference, statusText(charge.status));
+}
+
+StateWord paymentStatus(PaymentState state, const PaymentCost& cost)
+{
+    const Shape shape = shapeOf(state);
+    if (cost.hasUnrefundedExtra() && state == PaymentState::Failed)
+        return {Shape::Warning, CostText::tr("Failed, but charged"), u"FailedButCharged"_s};
+    if (cost.hasUnrefundedExtra())
+        return {Shape::Warning,
+                cost.extraCharges == 1 ? CostText::tr("Charged twice")
+                                       : CostText::tr("Charged %1 times").arg(cost.extraCharges + 1),
+                u"ChargedTwice"_s};
+    if (state == PaymentState::Completed) {
+        if (cost.chargedBackMinor > 0)
+            return {shape, CostText::tr("Charged back"), u"ChargedBack"_s};
+        if (cost.refundedMinor > 0 && cost.refundedMinor < cost.chargedMinor)
+            return {shape, CostText::tr("Partly refunded"), u"PartlyRefunded"_s};
+        if (cost.refundedMinor > 0)
+            return {shape, CostText::tr("Refunded"), u"Refunded"_s};
+        if (cost.adjustedMinor != 0)
+            return {shape, CostText::tr("Amount adjusted"), u"Adjusted"_s};
+        if (cost.extraCharges > 0)
+            return {shape, CostText::tr("Duplicate refunded"), u"DuplicateRefunded"_s};
+    }
+    return {shape, wordOf(shape), QString::fromStdString(std::string(nameOf(state)))};
+}
+
+} // namespace tekil::ui::payments
