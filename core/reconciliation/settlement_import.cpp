@@ -318,7 +318,8 @@ Result<void> Import::run()
     const auto turn = transaction->run(sql::settlement::takeTurn, db::Params().add(m_provider.id));
     if (!turn)
         return turn.error();
-    letPaymentsGoFirst(*turn);
+    if (m_options.lowersPriority)
+        letPaymentsGoFirst(*turn);
     // Only now: whoever had the turn may have brought the same.
     const auto known = isKnown(*transaction, sound.ok());
     if (!known)

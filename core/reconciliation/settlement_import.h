@@ -49,6 +49,7 @@ struct ImportOptions {
     // The last thing in the transaction that stores a file: what it writes stays with the import, or neither does.
     std::function<Result<void>(db::Transaction&, const ImportReport&)> within = {};
     std::string sheet = {}; // of a workbook, as ReadingOptions::sheet
+    bool lowersPriority = true; // of the connection's server process, for as long as it lives
 };
 
 enum class ImportState : std::uint8_t {

@@ -152,7 +152,8 @@ std::string HistoryWriter::import(const HistoryFile& file)
              .provider = file.provider,
              .name = file.name,
              .channel = file.channel,
-             .by = file.channel == reconciliation::Channel::Folder ? "folder" : "operations1"});
+             .by = file.channel == reconciliation::Channel::Folder ? "folder" : "operations1",
+             .lowersPriority = false});
     if (fd >= 0)
         ::close(fd);
     if (!succeeded(report) || !succeeded(reconciliation::applyConsequences(m_owner, m_engine)))
