@@ -150,15 +150,25 @@ Connection::Connection(Profile profile, QString password, QString purpose, std::
     : m_profile(std::move(profile)), m_password(std::move(password)), m_purpose(std::move(purpose)),
       m_wire(std::move(wire)), m_access(access), m_name(uniqueName()), m_thread(QThread::currentThread())
 {
+    addDriver();
+}
+
+void Connection::addDriver()
+{
     m_database = QSqlDatabase::addDatabase(u"QPSQL"_s, m_name);
     m_database.setNumericalPrecisionPolicy(QSql::HighPrecision);
+}
+
+void Connection::removeDriver()
+{
+    m_database = QSqlDatabase();
+    QSqlDatabase::removeDatabase(m_name);
 }
 
 Connection::~Connection()
 {
     close();
-    m_database = QSqlDatabase();
-    QSqlDatabase::removeDatabase(m_name);
+    removeDriver();
 }
 
 std::optional<OpenError> Connection::open()
@@ -193,9 +203,14 @@ std::optional<OpenError> Connection::open()
 void Connection::close()
 {
     m_wire->detach();
-    m_kept.clear();
     if (m_database.isValid())
         m_database.close();
+    if (m_kept.empty())
+        return;
+    // While its driver exists, each statement would try to deallocate itself and log that the connection is gone.
+    removeDriver();
+    m_kept.clear();
+    addDriver();
 }
 
 bool Connection::isOpen() const

@@ -111,6 +111,8 @@ private:
     Result<void> command(const QString& text);
     Result<Rows> runPrepared(QSqlQuery& statement, const Query& query);
     Result<Rows> readAll(QSqlQuery& statement, const Query& query);
+    void addDriver();
+    void removeDriver();
     Result<void> isOnItsThread() const;
     Error errorOf(const QSqlError& error) const;
 
