@@ -359,7 +359,7 @@ QWidget* RequestDetail::buildFooter()
 
 void RequestDetail::connectParts()
 {
-    connect(m_session, &Session::changed, this, [this] {
+    connect(m_session, &Session::changedThrottled, this, [this] {
         if (isVisible())
             refresh();
     });

@@ -8,7 +8,7 @@ namespace tekil::ui {
 
 RecordInspector::RecordInspector(Session* session) : m_session(session)
 {
-    connect(session, &Session::changed, this, [this] {
+    connect(session, &Session::changedThrottled, this, [this] {
         if (isVisible())
             refresh();
     });

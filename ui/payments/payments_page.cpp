@@ -32,7 +32,8 @@ PaymentsPage::PaymentsPage(Session* session)
                          .syntax = paymentSyntax<PaymentFilter::parse>(filterOffers),
                          .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s},
                          .selectsMany = true,
-                         .reading = ListSpec::Reading::FromSignIn})
+                         .reading = ListSpec::Reading::FromSignIn,
+                         .followsPayments = true})
 {
     connect(static_cast<PaymentSource*>(spec().source), &PaymentSource::rowsRead, model(), &KeysetModel::updateRows);
     start();

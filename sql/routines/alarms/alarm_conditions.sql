@@ -1,11 +1,16 @@
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
+-- PL/pgSQL keeps the plan, which takes longer to make than to run.
 create or replace function tekil.alarm_conditions(moment timestamptz)
     returns table (kind text, subject text, priority int, items bigint, began_at timestamptz, worsened_at timestamptz,
         threshold bigint)
-    language sql stable rows 10
+    language plpgsql stable rows 10
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
 as $$
+#variable_conflict use_column
+begin
+    return query
     with live as (
         select i.instance_id, i.draining_at from tekil.engine_instance i
          where i.ended_at is null and i.heartbeat_at >= moment - interval '5 seconds')
@@ -96,6 +101,7 @@ as $$
            case when moment < e.at then e.at - interval '90 days' else e.at end, null
       from (select max(day)::timestamp as last_day from tekil.holiday) h
      cross join lateral (select (date_trunc('year', h.last_day) + interval '1 year') at time zone 'UTC' as at) e
-     where moment >= e.at - interval '90 days'
+     where moment >= e.at - interval '90 days';
+end
 $$;
 revoke all on function tekil.alarm_conditions(timestamptz) from public;

@@ -140,7 +140,7 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
     m_late.setSingleShot(true);
     connect(&m_late, &QTimer::timeout, this, &PaymentInspector::showLate);
     connect(session, &Session::changed, this, [this] {
-        if (isVisible())
+        if (isVisible() && !window()->isMinimized())
             refresh();
     });
     connect(session, &Session::stateChanged, this, &PaymentInspector::onStateChanged);
@@ -180,6 +180,11 @@ void PaymentInspector::openInWindow(const QString& operationId)
     connect(m_session, &QObject::destroyed, window, &QWidget::close);
     auto* seconds = new QTimer(window);
     connect(seconds, &QTimer::timeout, window, &PaymentInspector::tick);
+    // The session signals no changes while the main window is minimized.
+    connect(seconds, &QTimer::timeout, window, [window, session = m_session] {
+        if (session->isMinimized() && !session->isPaused() && window->isVisible() && !window->isMinimized())
+            window->refresh();
+    });
     seconds->start(1000);
     window->open(operationId);
     window->show();
