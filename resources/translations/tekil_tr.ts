@@ -12090,12 +12090,12 @@
         <translation>Anahtar geçmişi</translation>
     </message>
     <message>
-        <source>Requests with the key %1. A refused request is not charged. Refusals are kept for 7 days.</source>
-        <translation>%1 anahtarlı istekler. Reddedilen istek tahsil edilmez. Retler 7 gün saklanır.</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>Kapat</translation>
+    </message>
+    <message>
+        <source>Requests with the key “%1”. Refusals are kept for 7 days.</source>
+        <translation>“%1” anahtarlı istekler. Retler 7 gün saklanır.</translation>
     </message>
 </context>
 <context>

@@ -60,7 +60,7 @@ class TruthTest : public ConsoleTest {
         return id;
     }
     // Requests the action from case 1, checks what its approver reads, and has it approved and executed.
-    void actOnCase(const QString& kind, const QString& approverReads)
+    void actOnCase(const QString& kind, const QStringList& approverReads)
     {
         m_window = m_console->signInAt(u"reconciliation"_s, u"operations1"_s);
         m_window->page()->open(u"case/1"_s);
@@ -78,7 +78,8 @@ class TruthTest : public ConsoleTest {
         QTRY_VERIFY_WITH_TIMEOUT(!m_console->sql(pending).empty(), kWait);
         m_window = m_console->signInAt(u"approvals"_s, u"finance1"_s);
         m_window->page()->open(QString::fromStdString(m_console->sql(pending)));
-        QTRY_VERIFY_WITH_TIMEOUT(shows(WholeConsole::approvals(m_window)->detail(), approverReads), kWait);
+        for (const QString& text : approverReads)
+            QTRY_VERIFY_WITH_TIMEOUT(shows(WholeConsole::approvals(m_window)->detail(), text), kWait);
         shootScreens(*m_window, u"truth-approval-"_s + kind);
         m_console->seed().approve("finance1", m_console->sql(pending));
         m_console->seed().executeActions();
@@ -88,8 +89,8 @@ private Q_SLOTS:
     void aSecondChargeShowsEverywhereUntilItIsRefunded()
     {
         const std::string id = settled(77'701, true);
-        actOnCase(u"book_difference"_s, u"Duplicate charge. Post 777.01 TRY"_s);
-        QVERIFY(shows(m_window, u"The customer is owed this charge"_s));
+        actOnCase(u"book_difference"_s,
+                  {u"Duplicate charge. Post 777.01 TRY"_s, u"The customer is owed this charge"_s});
         openPayment(id);
         QCOMPARE(cell(u"state"_s) + u' ' + cell(u"net"_s), u"Charged twice 1,554.02"_s);
         QVERIFY(
@@ -107,7 +108,7 @@ private Q_SLOTS:
                                  kWait);
         QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->badge(), 1, kWait);
 
-        actOnCase(u"refund_charge"_s, u"Refund the extra charge of 777.01 TRY on invoice 77"_s);
+        actOnCase(u"refund_charge"_s, {u"Refund the extra charge of 777.01 TRY on invoice 77"_s});
         m_console->seed().endRefunds("refunded");
         openPayment(id);
         QCOMPARE(cell(u"state"_s) + u' ' + cell(u"net"_s), u"Duplicate refunded 777.01"_s);
@@ -118,7 +119,7 @@ private Q_SLOTS:
     void aPostedDifferenceChangesThePaymentAndIsReported()
     {
         const std::string id = settled(70'000, false);
-        actOnCase(u"book_difference"_s, u"Charge amount mismatch. Post 77.01 TRY"_s);
+        actOnCase(u"book_difference"_s, {u"Charge amount mismatch. Post 77.01 TRY"_s});
         openPayment(id);
         QCOMPARE(cell(u"state"_s) + u' ' + cell(u"net"_s), u"Amount adjusted 700.00"_s);
         QVERIFY(message().startsWith(u"Your payment of 700.00 TRY was charged"_s));

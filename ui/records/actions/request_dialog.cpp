@@ -198,7 +198,7 @@ QWidget* RequestDialog::buildPreview()
     auto* preview = new QWidget;
     auto* effect = new QVBoxLayout(preview);
     effect->setContentsMargins(0, 0, 0, 0);
-    setSteadyHeight(720);
+    setSteadyHeight(660);
     effect->setSpacing(px(8));
     effect->addWidget(m_effectTitle);
     m_effectNote->setWordWrap(true);

@@ -13,14 +13,13 @@ using namespace Qt::Literals::StringLiterals;
 
 KeyHistoryDialog::KeyHistoryDialog(Session* session, const QString& key, QWidget* over) : FormDialog(over, 640)
 {
-    setHeading(
-        tr("Key history"),
-        tr("Requests with the key %1. A refused request is not charged. Refusals are kept for 7 days.").arg(key));
+    setHeading(tr("Key history"), tr("Requests with the key “%1”. Refusals are kept for 7 days.").arg(key));
     actButton()->hide();
     cancelButton()->setText(tr("Close"));
     auto* timeline = new Timeline;
-    timeline->setMinimumHeight(px(240));
     body()->addWidget(timeline);
+    body()->addStretch(1);
+    setSteadyHeight(480);
     session->ask(Lane::Inspector, {statement(sql::console::payments::keyRequests, {{u":key"_s, key}})}, this,
                  [this, timeline, key](const Answer& got) {
                      if (got.failed()) {

@@ -92,6 +92,12 @@ QString plainToolTip(const QString& text)
     return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
+// The marks of these capitals stand above Lato's ascent, where a label of the font's own height would cut them off.
+static int roomForMarks(const QString& text)
+{
+    return std::ranges::any_of(text, [](QChar c) { return QStringView(u"İÖÜĞ").contains(c); }) ? px(4) : 0;
+}
+
 Label::Label(const QString& text, Face face, QFont::Weight weight, Ink ink, QWidget* parent)
     : QLabel(text, parent), m_face(face), m_weight(weight)
 {
@@ -119,7 +125,7 @@ QSize Label::minimumSizeHint() const
     QSize size = QLabel::minimumSizeHint();
     if (m_elided)
         size.setWidth(0);
-    return size;
+    return size + QSize(0, roomForMarks(text()));
 }
 
 // Nested layouts ask this many times for each change, and QLabel shapes the whole text every time.
@@ -132,7 +138,7 @@ int Label::heightForWidth(int width) const
         m_heights.clear();
     }
     if (!m_heights.contains(width))
-        m_heights.insert(width, QLabel::heightForWidth(width));
+        m_heights.insert(width, QLabel::heightForWidth(width) + roomForMarks(text()));
     return m_heights.value(width);
 }
 

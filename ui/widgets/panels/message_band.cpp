@@ -45,11 +45,15 @@ MessageBand::MessageBand(Kind kind, QWidget* parent)
     words->setSpacing(oneLine ? px(8) : px(2));
     words->addWidget(m_sentence);
     words->addWidget(m_whatToDo, oneLine ? 1 : 0);
-    m_sentence->setElided(!oneLine);
-    m_whatToDo->setElided(true);
+    m_whatToDo->setElided(oneLine);
+    if (!oneLine)
+        for (Label* line : {m_sentence, m_whatToDo}) {
+            line->setWordWrap(true);
+            line->setMinimumWidth(px(120)); // not that of a long path or id
+        }
     m_sentence->setSelectable();
     m_row->addLayout(words, 1);
-    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Preferred, oneLine ? QSizePolicy::Fixed : QSizePolicy::Maximum);
 }
 
 void MessageBand::setKind(Kind kind)
