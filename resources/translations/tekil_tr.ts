@@ -2602,6 +2602,14 @@
         <source>threshold %1</source>
         <translation>eşik %1</translation>
     </message>
+    <message>
+        <source>total · %1</source>
+        <translation>toplam · %1</translation>
+    </message>
+    <message>
+        <source>highest in this range</source>
+        <translation>bu aralıktaki en yüksek</translation>
+    </message>
 </context>
 <context>
     <name>ChartLines</name>
@@ -2624,6 +2632,22 @@
     <message>
         <source>refunds</source>
         <translation>iade</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>şu an</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <translation>son dakika</translation>
+    </message>
+    <message>
+        <source>average, last minute</source>
+        <translation>ortalama, son dakika</translation>
+    </message>
+    <message>
+        <source>p99, last minute</source>
+        <translation>p99, son dakika</translation>
     </message>
 </context>
 <context>
@@ -2839,10 +2863,6 @@
     <message>
         <source>Show Unknown payments</source>
         <translation>Belirsiz ödemeleri göster</translation>
-    </message>
-    <message>
-        <source>Show payments</source>
-        <translation>Ödemeleri göster</translation>
     </message>
     <message>
         <source>Open Reconciliation</source>
@@ -3358,6 +3378,14 @@
     <message>
         <source>Exported at</source>
         <translation>Oluşturma zamanı</translation>
+    </message>
+</context>
+<context>
+    <name>Figures</name>
+    <message>
+        <source>+%1 more</source>
+        <comment>currencies</comment>
+        <translation>+%1 daha</translation>
     </message>
 </context>
 <context>
@@ -4482,11 +4510,6 @@
 <context>
     <name>Overview</name>
     <message>
-        <source>peak %1</source>
-        <comment>the most in one second of the last minute</comment>
-        <translation>en çok %1</translation>
-    </message>
-    <message>
         <source>since %1</source>
         <translation>başlangıç %1</translation>
     </message>
@@ -4629,6 +4652,15 @@
     <message>
         <source>nothing posted</source>
         <translation>kayıt yapılmadı</translation>
+    </message>
+    <message>
+        <source>last %1 s</source>
+        <translation>son %1 sn</translation>
+    </message>
+    <message>
+        <source>1 min peak %1</source>
+        <comment>the most in one second of the last minute</comment>
+        <translation>1 dk tepe %1</translation>
     </message>
 </context>
 <context>
@@ -11099,6 +11131,25 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::charts::MetricChart</name>
+    <message>
+        <source>Show payments of %1</source>
+        <translation>Ödemeleri göster: %1</translation>
+    </message>
+    <message>
+        <source>Show payments of the whole range</source>
+        <translation>Tüm aralığın ödemelerini göster</translation>
+    </message>
+    <message>
+        <source>Show all series</source>
+        <translation>Tüm serileri göster</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>Uzaklaştır</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::charts::RangeBox</name>
     <message>
         <source>Last 5 minutes</source>
@@ -11830,6 +11881,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::metrics::ChartsPanel</name>
+    <message>
+        <source>Show payments</source>
+        <translation>Ödemeleri göster</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::metrics::MetricsPage</name>
     <message>
         <source>Charts</source>
@@ -11888,10 +11946,6 @@
         <translation>tüm motorlar</translation>
     </message>
     <message>
-        <source>all engines · drag across a chart to zoom</source>
-        <translation>tüm motorlar · yakınlaştırmak için grafikte sürükleyin</translation>
-    </message>
-    <message>
         <source>%1 per point</source>
         <translation>Nokta başına %1</translation>
     </message>
@@ -11914,6 +11968,10 @@
     <message>
         <source>Export</source>
         <translation>Dışa aktar</translation>
+    </message>
+    <message>
+        <source>all engines · drag to zoom · click a legend entry to isolate it</source>
+        <translation>tüm motorlar · yakınlaştırmak için sürükleyin · tek seri için adına tıklayın</translation>
     </message>
 </context>
 <context>
@@ -12070,6 +12128,14 @@
     <message>
         <source>last minute; thicker lines carry more payments</source>
         <translation>son bir dakika; çizgi kalınlığı ödeme adedini gösterir</translation>
+    </message>
+    <message>
+        <source>Show payments</source>
+        <translation>Ödemeleri göster</translation>
+    </message>
+    <message>
+        <source>Show payments of the whole range</source>
+        <translation>Tüm aralığın ödemelerini göster</translation>
     </message>
 </context>
 <context>

@@ -1,7 +1,6 @@
 #include "ui/charts/chart_labels.h"
 
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/text/metric_text.h"
 #include "ui/widgets/theme/state_shape.h"
 
 #include <QPainter>
@@ -33,25 +32,40 @@ int draw(QPainter& painter, const QRect& box, Qt::Alignment side, const QString&
     return QFontMetrics(font).horizontalAdvance(text);
 }
 
-} // namespace
-
-QPen linePen(qsizetype index, const Tokens& tokens)
+void drawInRoom(QPainter& painter, const QRect& box, const QString& text, const QFont& font, const QColor& color)
 {
-    const std::array pens{QPen(tokens.ink, 1.25), QPen(tokens.ink2, 1, Qt::DashLine), QPen(tokens.ink3, 1, Qt::DotLine),
-                          QPen(tokens.flow, 1)};
-    return pens.at(static_cast<std::size_t>(index) % pens.size());
+    draw(painter, box, Qt::AlignLeft, QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()), font, color);
 }
 
-ChartLabels::ChartLabels(const Plot& plot, QSize size, bool headline, std::optional<std::int64_t> crosshair)
-    : m_plot(plot), m_headline(headline), m_crosshair(crosshair), m_top(plot.axisTop())
+// Centred on `x`, but inside `row`.
+QRect labelBox(const QString& text, qreal x, const QRect& row)
 {
-    m_title = QRect(px(16), px(6), size.width() - px(28), px(20));
-    m_legendColumns = m_title.width() >= px(520) ? 4 : 2;
-    m_legend = QRect(m_title.left(), m_title.bottom() + 1, m_title.width(),
-                     plot.lines.size() > m_legendColumns ? px(34) : px(24));
-    const int topLabel = QFontMetrics(faceFont(Face::Small)).horizontalAdvance(valueText(m_top, unitOf(plot.metric)));
-    m_area = QRect(QPoint(std::max(px(60), topLabel + px(14)), m_legend.bottom() + px(3)),
-                   QPoint(m_title.right(), size.height() - px(22)));
+    const int width = QFontMetrics(faceFont(Face::Small)).horizontalAdvance(text);
+    return {std::min(std::max(qRound(x) - width / 2, row.left()), row.right() - width), row.top(), width, row.height()};
+}
+
+} // namespace
+
+ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_t> crosshair)
+    : m_plot(plot), m_crosshair(crosshair), m_title(px(16), px(6), size.width() - px(28), px(20)),
+      m_headline(m_title.left(), m_title.bottom() + 1, m_title.width(), px(24))
+{
+    int top = m_headline.bottom() + 1;
+    if (hasLegend()) {
+        const auto entries = static_cast<int>(plot.lines.size());
+        const int fitting = std::max(m_title.width() / px(124), 2), rows = (entries + fitting - 1) / fitting;
+        m_legendColumns = (entries + rows - 1) / rows;
+        m_firstEntry = QRect(m_title.left() - px(4), top,
+                             std::min((m_title.width() + px(8)) / m_legendColumns, px(200)), px(rows == 1 ? 22 : 18));
+        top += rows * m_firstEntry.height();
+    }
+    top += px(9); // for the upper half of the highest tick's label
+    const int bottom = size.height() - px(22);
+    m_valueTicks = valueTicks(plot.axisTop(), unitOf(plot.metric), std::clamp((bottom - top) / px(18), 1, 5));
+    int widest = 0;
+    for (const Tick& tick : std::as_const(m_valueTicks))
+        widest = std::max(widest, QFontMetrics(faceFont(Face::Small)).horizontalAdvance(tick.text));
+    m_area = QRect(QPoint(std::max(px(60), widest + px(14)), top), QPoint(m_title.right(), bottom));
 }
 
 qreal ChartLabels::xOf(std::int64_t second) const
@@ -69,11 +83,11 @@ std::int64_t ChartLabels::secondAt(qreal x) const
 
 qreal ChartLabels::yOf(std::int64_t value) const
 {
-    return m_area.top() + m_area.height() * (1 - qreal(value) / (qreal(m_top) * kHeadroom));
+    return m_area.top() + m_area.height() * (1 - qreal(value) / qreal(axisTop()));
 }
 
 // Without a crosshair: the last point, unless the range ends in a gap.
-std::int64_t ChartLabels::shownSecond() const
+std::int64_t ChartLabels::markedSecond() const
 {
     std::int64_t last = 0;
     for (const Line& line : m_plot.lines)
@@ -83,31 +97,96 @@ std::int64_t ChartLabels::shownSecond() const
                                                                                                : m_plot.range.until);
 }
 
+QRect ChartLabels::legendEntry(qsizetype line) const
+{
+    const auto index = static_cast<int>(line);
+    return m_firstEntry.translated(index % m_legendColumns * m_firstEntry.width(),
+                                   index / m_legendColumns * m_firstEntry.height());
+}
+
+qsizetype ChartLabels::legendEntryAt(QPoint position) const
+{
+    for (qsizetype i = 0; hasLegend() && i < m_plot.lines.size(); ++i)
+        if (legendEntry(i).contains(position))
+            return i;
+    return -1;
+}
+
+bool ChartLabels::hasSamples() const
+{
+    return std::ranges::any_of(m_plot.lines, [](const Line& line) { return !line.points.isEmpty(); });
+}
+
+QString ChartLabels::textOf(std::optional<std::int64_t> value) const
+{
+    return value ? valueText(*value, unitOf(m_plot.metric)) : u"–"_s;
+}
+
+ChartLabels::Headline ChartLabels::headline() const
+{
+    const auto about = [this](const QString& period) {
+        return m_plot.isBySubject() ? tr("total · %1").arg(period) : period;
+    };
+    if (!m_crosshair && !m_plot.statePeriod.isEmpty())
+        return {textOf(m_plot.state.value), about(m_plot.statePeriod)};
+    const Line& line = m_plot.total;
+    const QString name = m_plot.lines.size() > 1 && !m_plot.isBySubject() ? line.label + u" · "_s : QString();
+    if (m_crosshair)
+        return {textOf(m_plot.valueAt(line, *m_crosshair)), about(name + timeText(*m_crosshair))};
+    return {textOf(line.points.isEmpty() ? std::nullopt : std::optional(line.peak())),
+            about(name + tr("highest in this range"))};
+}
+
 QStringList ChartLabels::values() const
 {
     QStringList texts;
-    for (const Line& line : m_plot.lines) {
-        const auto value = m_headline && !m_crosshair ? m_plot.state.value : m_plot.valueAt(line, shownSecond());
-        texts << (value ? valueText(*value, unitOf(m_plot.metric)) : u"–"_s);
-    }
+    for (const Line& line : m_plot.lines)
+        if (m_crosshair)
+            texts << textOf(m_plot.valueAt(line, *m_crosshair));
     return texts;
 }
 
 QString ChartLabels::timeText(std::int64_t second) const
 {
-    const std::int64_t us = second * 1'000'000;
-    return m_plot.range.seconds() > kDay ? formatter().date(us)
-                                         : formatter().shortTime(us).left(m_plot.step < 60 ? 8 : 5);
+    const std::int64_t from = second / m_plot.step * m_plot.step;
+    const auto clock = [this](std::int64_t at) {
+        return formatter().shortTime(at * 1'000'000).left(m_plot.step < 60 ? 8 : 5);
+    };
+    const auto date = [](std::int64_t at) { return formatter().date(at * 1'000'000); };
+    if (m_plot.step >= kDay)
+        return m_plot.step == kDay ? date(from) : date(from) + u" – "_s + date(from + m_plot.step - kDay);
+    const QString time = m_plot.step == 1 ? clock(from) : clock(from) + u'–' + clock(from + m_plot.step);
+    return m_plot.range.seconds() > kDay ? date(from) + u' ' + time : time;
 }
 
-void ChartLabels::paint(QPainter& painter, const Tokens& tokens) const
+QVector<Tick> ChartLabels::shownTimeTicks() const
+{
+    const QFontMetrics metrics(faceFont(Face::Small));
+    return timeTicks(m_plot.range, m_area.width(),
+                     [&metrics](const QString& label) { return metrics.horizontalAdvance(label) + px(18); });
+}
+
+void ChartLabels::paintGrid(QPainter& painter, const Tokens& tokens) const
+{
+    if (!hasSamples())
+        return;
+    for (const Tick& tick : shownTimeTicks())
+        drawHairline(painter, QRectF(std::floor(xOf(tick.at)), m_area.top(), 1, m_area.height() + px(3)), Qt::LeftEdge,
+                     tokens.line);
+    for (const Tick& tick : m_valueTicks)
+        drawHairline(painter, QRectF(m_area.left(), std::floor(yOf(tick.at)), m_area.width(), 1), Qt::TopEdge,
+                     tick.at == 0 ? tokens.lineStrong : tokens.line);
+}
+
+void ChartLabels::paint(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const
 {
     paintTitle(painter, tokens);
     if (m_plot.range.seconds() == 0)
         return;
-    paintValues(painter, tokens);
+    paintHeadline(painter, tokens);
+    paintLegend(painter, tokens, hoveredEntry);
     paintTimeAxis(painter, tokens);
-    if (std::ranges::all_of(m_plot.lines, [](const Line& line) { return line.points.isEmpty(); })) {
+    if (!hasSamples()) {
         draw(painter, m_area, Qt::AlignHCenter, tr("No samples"), faceFont(Face::Second), tokens.ink3);
         return;
     }
@@ -124,7 +203,7 @@ void ChartLabels::paintTitle(QPainter& painter, const Tokens& tokens) const
         rest.setLeft(rest.left() + px(22));
     }
     QString title = metricTitle(m_plot.metric);
-    if (m_plot.metric == u"latency"_s && !m_plot.lines.value(0).subject.isEmpty())
+    if (m_plot.metric == u"latency"_s && m_plot.isBySubject())
         title += u' ' + QCoreApplication::translate("ChartLines", qPrintable(m_plot.lines.front().code));
     const QFont font = faceFont(Face::Second, QFont::DemiBold), small = faceFont(Face::Small);
     const int used = draw(painter, rest, Qt::AlignLeft,
@@ -136,41 +215,50 @@ void ChartLabels::paintTitle(QPainter& painter, const Tokens& tokens) const
         draw(painter, rest, Qt::AlignRight, threshold, small, tokens.ink3);
 }
 
-void ChartLabels::paintValues(QPainter& painter, const Tokens& tokens) const
+void ChartLabels::paintHeadline(QPainter& painter, const Tokens& tokens) const
 {
+    const Headline text = headline();
+    const bool alarmed = m_plot.state.alarmPriority > 0 && !m_crosshair && !m_plot.statePeriod.isEmpty();
+    const int used = draw(painter, m_headline, Qt::AlignLeft, text.value, faceFont(Face::Title, QFont::DemiBold),
+                          alarmed ? hueOf(alarmShape(m_plot.state.alarmPriority), tokens) : tokens.ink);
+    drawInRoom(painter, m_headline.adjusted(used + px(8), px(6), 0, 0), text.period, faceFont(Face::Small),
+               tokens.ink2);
+}
+
+void ChartLabels::paintLegend(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const
+{
+    const QFont labelFont = faceFont(Face::Small), valueFont = faceFont(Face::Small, QFont::Bold);
     const QStringList texts = values();
-    if (texts.size() == 1 && m_plot.lines.front().subject.isEmpty()) {
-        const bool alarmed = m_plot.state.alarmPriority > 0 && !m_crosshair;
-        draw(painter, m_legend, Qt::AlignLeft, texts.front(), faceFont(Face::Title, QFont::DemiBold),
-             alarmed ? hueOf(alarmShape(m_plot.state.alarmPriority), tokens) : tokens.ink);
-        return;
-    }
-    const QFont labelFont = faceFont(Face::Small), valueFont = faceFont(Face::Second, QFont::Bold);
-    const QSize size(m_legend.width() / m_legendColumns, m_legend.height() / (texts.size() > m_legendColumns ? 2 : 1));
-    for (int i = 0; i < texts.size(); ++i) {
-        QRect cell(m_legend.topLeft() + QPoint(i % m_legendColumns * size.width(), i / m_legendColumns * size.height()),
-                   size);
-        painter.setPen(linePen(i, tokens));
-        painter.drawLine(QLineF(0, 0, px(15), 0).translated(cell.left(), cell.center().y() + 1.5));
-        cell.adjust(px(20), 0, -px(4), 0);
-        const int room = cell.width() - QFontMetrics(valueFont).horizontalAdvance(texts.at(i)) - px(5);
-        const QString label = QFontMetrics(labelFont).elidedText(m_plot.lines.at(i).label, Qt::ElideMiddle, room);
-        cell.setLeft(cell.left() + draw(painter, cell, Qt::AlignLeft, label, labelFont, tokens.ink2) + px(5));
-        draw(painter, cell, Qt::AlignLeft, texts.at(i), valueFont, tokens.ink);
+    const bool isolates = std::ranges::any_of(m_plot.lines, &Line::isHidden);
+    for (qsizetype i = 0; hasLegend() && i < m_plot.lines.size(); ++i) {
+        const Line& line = m_plot.lines.at(i);
+        QRect cell = legendEntry(i);
+        if (const bool isolated = isolates && !line.isHidden; isolated || i == hoveredEntry) {
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(isolated ? tokens.selection : tokens.hover);
+            painter.drawRoundedRect(cell, px(3), px(3));
+        }
+        QPen pen = seriesPen(line.style, tokens);
+        pen.setWidthF(line.isHidden ? 1 : line.style.dash > 0 ? 2 : 3);
+        painter.setPen(pen);
+        painter.drawLine(QLineF(px(4), 0, px(18), 0).translated(cell.left(), cell.center().y() + 1.5));
+        cell.adjust(px(23), 0, -px(2), 0);
+        const int room = cell.width() - QFontMetrics(valueFont).horizontalAdvance(texts.value(i)) - px(5);
+        const QString label = QFontMetrics(labelFont).elidedText(line.label, Qt::ElideMiddle, room);
+        const int used = draw(painter, cell, Qt::AlignLeft, label, labelFont, line.isHidden ? tokens.ink3 : tokens.ink);
+        draw(painter, cell.adjusted(used + px(5), 0, 0, 0), Qt::AlignLeft, texts.value(i), valueFont,
+             line.isHidden ? tokens.ink3 : tokens.ink);
     }
 }
 
 void ChartLabels::paintValueAxis(QPainter& painter, const Tokens& tokens) const
 {
-    const auto label = [&](std::int64_t value, const QString& text) {
-        const QRect box(0, qRound(yOf(value)) - px(7), m_area.left() - px(6), px(14));
-        draw(painter, box, Qt::AlignRight, text, faceFont(Face::Small), tokens.ink3);
-    };
-    label(m_top, valueText(m_top, unitOf(m_plot.metric)));
-    if (m_area.height() > px(20))
-        label(0, u"0"_s);
-    if (const auto threshold = m_plot.state.threshold; threshold && *threshold <= m_top) {
-        QPen pen(*threshold < m_top ? tokens.ink : tokens.control, 1, Qt::SolidLine, Qt::FlatCap);
+    for (const Tick& tick : m_valueTicks)
+        if (tick.at > 0 || m_area.height() >= px(14))
+            draw(painter, QRect(0, qRound(yOf(tick.at)) - px(7), m_area.left() - px(6), px(14)), Qt::AlignRight,
+                 tick.text, faceFont(Face::Small), tokens.ink3);
+    if (const auto threshold = m_plot.state.threshold; threshold && *threshold <= axisTop()) {
+        QPen pen(m_plot.highest() > *threshold ? tokens.ink : tokens.control, 1, Qt::SolidLine, Qt::FlatCap);
         pen.setDashPattern({3, 3});
         painter.setPen(pen);
         const qreal y = std::floor(yOf(*threshold)) + 0.5;
@@ -180,34 +268,23 @@ void ChartLabels::paintValueAxis(QPainter& painter, const Tokens& tokens) const
 
 void ChartLabels::paintTimeAxis(QPainter& painter, const Tokens& tokens) const
 {
-    const QRect row(m_area.left(), m_area.bottom() + px(3), m_area.width(), px(18));
-    const QFont font = faceFont(Face::Small);
-    drawHairline(painter, row, Qt::TopEdge, tokens.line);
-    if (m_crosshair) {
-        const std::int64_t bucket = *m_crosshair / m_plot.step * m_plot.step;
-        const QString text = formatter().date(bucket * 1'000'000) + u' ' + formatter().shortTime(bucket * 1'000'000);
-        const int width = QFontMetrics(font).horizontalAdvance(text);
-        const int left = std::min(std::max(qRound(xOf(bucket)) - width / 2, row.left()), row.right() - width);
-        draw(painter, QRect(left, row.top(), width, row.height()), Qt::AlignLeft, text, font, tokens.ink);
-        return;
-    }
-    const int width = draw(painter, row, Qt::AlignRight, timeText(m_plot.range.until), font, tokens.ink3) + px(12);
-    if (row.width() > 2 * width)
-        draw(painter, row, Qt::AlignLeft, timeText(m_plot.range.from), font, tokens.ink3);
-    if (row.width() > 3 * width)
-        draw(painter, row, Qt::AlignHCenter, timeText(m_plot.range.from + m_plot.range.seconds() / 2), font,
-             tokens.ink3);
+    const QRect row(m_area.left() - px(4), m_area.bottom() + px(4), m_area.width() + px(14), px(18));
+    // A label is never moved off its tick.
+    for (const Tick& tick : shownTimeTicks())
+        if (const QRect box = labelBox(tick.text, xOf(tick.at), row);
+            std::abs(box.center().x() - xOf(tick.at)) <= px(6))
+            draw(painter, box, Qt::AlignLeft, tick.text, faceFont(Face::Small), tokens.ink3);
 }
 
 void ChartLabels::paintMarkers(QPainter& painter, const Tokens& tokens) const
 {
-    const std::int64_t bucket = shownSecond() / m_plot.step * m_plot.step;
+    const std::int64_t bucket = markedSecond() / m_plot.step * m_plot.step;
     if (m_crosshair)
         drawHairline(painter, QRectF(xOf(bucket), m_area.top(), 1, m_area.height()), Qt::LeftEdge, tokens.control);
     painter.setPen(Qt::NoPen);
-    for (qsizetype i = 0; i < m_plot.lines.size(); ++i)
-        if (const auto value = m_plot.valueAt(m_plot.lines.at(i), bucket)) {
-            painter.setBrush(linePen(i, tokens).color());
+    for (const Line& line : m_plot.lines)
+        if (const auto value = m_plot.valueAt(line, bucket); value && !line.isHidden) {
+            painter.setBrush(seriesPen(line.style, tokens).color());
             painter.drawEllipse(QPointF(xOf(bucket), yOf(*value)), 2.5, 2.5);
         }
 }

@@ -1,46 +1,57 @@
-// The layout of a chart, and everything in it except the series: title, values, axes, threshold and crosshair.
+// The layout of a chart, and everything in it except the series: title, headline, legend, axes, grid and crosshair.
 #pragma once
 
+#include "ui/charts/axis.h"
 #include "ui/charts/plot.h"
-#include "ui/widgets/theme/theme.h"
 
 #include <QCoreApplication>
-#include <QPen>
 
 namespace tekil::ui::charts {
-
-inline constexpr qreal kHeadroom = 1.15; // of the value axis above Plot::axisTop()
-
-QPen linePen(qsizetype index, const Tokens& tokens);
 
 class ChartLabels {
     Q_DECLARE_TR_FUNCTIONS(ChartLabels)
 public:
-    // A headline chart shows the metric's current value; any other shows the last point of each line.
-    ChartLabels(const Plot& plot, QSize size, bool headline, std::optional<std::int64_t> crosshair);
+    struct Headline {
+        QString value, period; // "16/s", "peak, last minute"
+        friend bool operator==(const Headline&, const Headline&) = default;
+    };
+
+    ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_t> crosshair);
 
     QRect plotArea() const { return m_area; }
+    std::int64_t axisTop() const { return m_valueTicks.last().at; }
     qreal xOf(std::int64_t second) const;
     std::int64_t secondAt(qreal x) const; // within the range
-    QStringList values() const; // one for each line
-    void paint(QPainter& painter, const Tokens& tokens) const;
+    QRect legendEntry(qsizetype line) const; // empty without a legend
+    qsizetype legendEntryAt(QPoint position) const; // -1 for none
+
+    // The value at the crosshair; otherwise the current one, or the highest of a range in the past.
+    Headline headline() const;
+    QStringList values() const; // at the crosshair, one for each line
+    QString timeText(std::int64_t second) const; // of the bucket that holds it
+
+    void paintGrid(QPainter& painter, const Tokens& tokens) const; // below the series
+    void paint(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const;
 
 private:
+    bool hasLegend() const { return m_plot.lines.size() > 1 || m_plot.isBySubject(); }
+    bool hasSamples() const;
     qreal yOf(std::int64_t value) const;
-    std::int64_t shownSecond() const;
-    QString timeText(std::int64_t second) const;
+    QString textOf(std::optional<std::int64_t> value) const;
+    std::int64_t markedSecond() const;
+    QVector<Tick> shownTimeTicks() const;
     void paintTitle(QPainter& painter, const Tokens& tokens) const;
-    void paintValues(QPainter& painter, const Tokens& tokens) const;
+    void paintHeadline(QPainter& painter, const Tokens& tokens) const;
+    void paintLegend(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const;
     void paintValueAxis(QPainter& painter, const Tokens& tokens) const;
     void paintTimeAxis(QPainter& painter, const Tokens& tokens) const;
     void paintMarkers(QPainter& painter, const Tokens& tokens) const;
 
     const Plot& m_plot;
-    const bool m_headline;
     const std::optional<std::int64_t> m_crosshair;
-    const std::int64_t m_top;
+    QVector<Tick> m_valueTicks;
     int m_legendColumns = 1;
-    QRect m_title, m_legend, m_area;
+    QRect m_title, m_headline, m_firstEntry, m_area;
 };
 
 } // namespace tekil::ui::charts

@@ -1,10 +1,11 @@
 #include "ui/charts/metric_chart.h"
 
-#include "ui/widgets/text/metric_text.h"
+#include "ui/charts/payments_filter.h"
 
 #include <QApplication>
 #include <QChart>
 #include <QLineSeries>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QValueAxis>
 
@@ -18,6 +19,7 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr std::int64_t kShortestSelectionSeconds = 5;
+constexpr int kCoarsePoints = 100; // with more, several lines cover each other, and one fills a small chart
 
 // A series joins all its points, so each run between gaps needs its own.
 QVector<QVector<QPointF>> segmentsOf(const Line& line, const Plot& plot)
@@ -66,8 +68,10 @@ MetricChart::MetricChart(const QString& metric, bool headline, QWidget* parent)
 void MetricChart::link(const QVector<MetricChart*>& charts)
 {
     for (const MetricChart* source : charts)
-        for (const MetricChart* target : charts)
+        for (const MetricChart* target : charts) {
             connect(source, &MetricChart::crosshairMoved, target, &MetricChart::setCrosshair);
+            connect(source, &MetricChart::subjectIsolated, target, &MetricChart::setSubject);
+        }
 }
 
 QSize MetricChart::sizeHint() const
@@ -77,9 +81,47 @@ QSize MetricChart::sizeHint() const
 
 void MetricChart::setHistory(const MetricHistory& history)
 {
-    m_plot = plotOf(m_plot.metric, history);
-    if (m_headline)
+    if (history.breakdown != m_history.breakdown) {
+        m_subject.clear();
+        m_lineCode.clear();
+    }
+    m_history = history;
+    updatePlot();
+}
+
+void MetricChart::setSubject(const QString& subject)
+{
+    m_subject = subject;
+    updatePlot();
+}
+
+void MetricChart::isolate(qsizetype line)
+{
+    const Line chosen = m_plot.lines.value(line);
+    if (m_plot.isBySubject()) {
+        Q_EMIT subjectIsolated(chosen.subject);
+    } else {
+        m_lineCode = chosen.code;
+        updatePlot();
+    }
+}
+
+qsizetype MetricChart::isolatedLine() const
+{
+    const QString key = m_plot.isBySubject() ? m_subject : m_lineCode;
+    const auto found = std::ranges::find(m_plot.lines, key, &Line::key);
+    return found == m_plot.lines.end() ? -1 : found - m_plot.lines.begin();
+}
+
+void MetricChart::updatePlot()
+{
+    m_plot = plotOf(m_plot.metric, m_history, m_plot.isBySubject() ? m_subject : m_lineCode);
+    if (m_plot.isBySubject() || m_headline)
+        m_plot.coarsen(kCoarsePoints);
+    if (m_headline) {
         m_plot.lines.resize(1);
+        m_plot.lines.front().style = {.isNeutral = true};
+    }
     setAccessibleName(metricTitle(m_plot.metric));
     viewport()->setAccessibleName(accessibleName());
     updateSeries();
@@ -104,23 +146,28 @@ void MetricChart::updateSeries()
     // Qt Charts recomputes every series at each change of an axis or pen, so the old points go first.
     for (QLineSeries* series : std::as_const(m_series))
         series->replace(QVector<QPointF>());
-    // The margin keeps a line at zero from being clipped.
-    const QRectF area = labels().plotArea();
-    const qreal top = qreal(m_plot.axisTop()) / 1'000 * kHeadroom, margin = 2;
-    m_chart->setPlotArea(area.adjusted(0, 0, 0, margin));
-    m_valueAxis->setRange(-top * margin / std::max(area.height(), 1.0), top);
+    // The margin keeps a line at either end of the axis from being clipped.
+    const ChartLabels layout = labels();
+    const QRectF area = layout.plotArea();
+    const qreal top = qreal(layout.axisTop()) / 1'000, margin = 2, beyond = top * margin / std::max(area.height(), 1.0);
+    m_chart->setPlotArea(area.adjusted(0, -margin, 0, margin));
+    m_valueAxis->setRange(-beyond, top + beyond);
     m_timeAxis->setRange(qreal(m_plot.range.from), qreal(std::max(m_plot.range.until, m_plot.range.from + 1)));
     m_mainSeries.clear();
     qsizetype used = 0;
-    for (qsizetype i = m_plot.lines.size() - 1; i >= 0; --i) // the main line is drawn last
-        for (const QVector<QPointF>& segment : segmentsOf(m_plot.lines.at(i), m_plot)) {
+    for (qsizetype i = m_plot.lines.size() - 1; i >= 0; --i) { // the main line is drawn last
+        const Line& line = m_plot.lines.at(i);
+        if (line.isHidden)
+            continue;
+        m_mainSeries.clear();
+        for (const QVector<QPointF>& segment : segmentsOf(line, m_plot)) {
             QLineSeries* series = seriesAt(used++);
-            series->setPen(linePen(i, tokensFor(this)));
+            series->setPen(seriesPen(line.style, tokensFor(this)));
             series->setPointsVisible(segment.size() == 1);
             series->replace(segment);
-            if (i == 0)
-                m_mainSeries << series;
+            m_mainSeries << series;
         }
+    }
     viewport()->update();
 }
 
@@ -135,11 +182,28 @@ QVector<QVector<QPointF>> MetricChart::drawnSegments() const
 void MetricChart::setCrosshair(std::optional<std::int64_t> second)
 {
     m_crosshair = second;
-    QStringList spoken = labels().values();
-    for (qsizetype i = 0; i < spoken.size(); ++i)
-        spoken[i].prepend(m_plot.lines.at(i).label + u' ');
+    const ChartLabels layout = labels();
+    const QStringList values = layout.values();
+    QStringList spoken{layout.headline().value + u' ' + layout.headline().period};
+    for (qsizetype i = 0; m_plot.lines.size() > 1 && i < m_plot.lines.size(); ++i)
+        if (!m_plot.lines.at(i).isHidden)
+            spoken << (m_plot.lines.at(i).label + u' ' + values.value(i)).trimmed();
     setAccessibleDescription(spoken.join(u", "_s));
     viewport()->update();
+}
+
+void MetricChart::moveCrosshair(int buckets, bool selects)
+{
+    const std::int64_t last = m_plot.range.until - 1, from = m_crosshair.value_or(last);
+    m_selectionStart = selects ? std::optional(m_selectionStart.value_or(from)) : std::nullopt;
+    Q_EMIT crosshairMoved(std::clamp(from + buckets * m_plot.step, m_plot.range.from, last));
+}
+
+// Whole buckets, so that a selected peak is still in view at the finer resolution.
+TimeRange MetricChart::bucketsBetween(std::int64_t one, std::int64_t other) const
+{
+    const std::int64_t step = m_plot.step;
+    return {std::min(one, other) / step * step, std::min((std::max(one, other) / step + 1) * step, m_plot.range.until)};
 }
 
 bool MetricChart::finishSelection()
@@ -148,11 +212,14 @@ bool MetricChart::finishSelection()
     viewport()->update();
     if (!start || !m_crosshair)
         return false;
-    // Whole buckets, so that a selected peak is still in view at the finer resolution.
-    const std::int64_t step = m_plot.step, from = std::min(*start, *m_crosshair) / step * step;
-    const std::int64_t until = std::min((std::max(*start, *m_crosshair) / step + 1) * step, m_plot.range.until);
+    const auto [from, until] = bucketsBetween(*start, *m_crosshair);
     Q_EMIT rangeSelected({std::min(from, until - kShortestSelectionSeconds), until});
     return true;
+}
+
+QString MetricChart::paymentsIn(TimeRange range) const
+{
+    return paymentsFilter(range, m_history.breakdown, m_plot.isBySubject() ? isolatedSubject() : QString());
 }
 
 void MetricChart::drawBackground(QPainter* painter, const QRectF&)
@@ -161,18 +228,19 @@ void MetricChart::drawBackground(QPainter* painter, const QRectF&)
     painter->fillRect(rect(), tokens.base);
     drawHairline(*painter, rect(), Qt::RightEdge, tokens.line);
     drawHairline(*painter, rect(), Qt::BottomEdge, tokens.line);
-    if (!m_selectionStart || !m_crosshair)
-        return;
     const ChartLabels layout = labels();
-    QRectF selection = layout.plotArea();
-    selection.setLeft(layout.xOf(*m_selectionStart));
-    selection.setRight(layout.xOf(*m_crosshair));
-    painter->fillRect(selection.normalized(), tokens.selection);
+    if (m_selectionStart && m_crosshair) {
+        QRectF selection = layout.plotArea();
+        selection.setLeft(layout.xOf(*m_selectionStart));
+        selection.setRight(layout.xOf(*m_crosshair));
+        painter->fillRect(selection.normalized(), tokens.selection);
+    }
+    layout.paintGrid(*painter, tokens);
 }
 
 void MetricChart::drawForeground(QPainter* painter, const QRectF&)
 {
-    labels().paint(*painter, tokensFor(this));
+    labels().paint(*painter, tokensFor(this), m_hoveredEntry);
     if (hasFocus())
         drawRing(*painter, rect(), px(2), px(4), tokensFor(this).focus);
 }
@@ -200,35 +268,66 @@ void MetricChart::mouseMoveEvent(QMouseEvent* event)
                           && std::abs(event->pos().x() - m_pressedAt.x()) >= QApplication::startDragDistance();
     if (dragging && !m_selectionStart)
         m_selectionStart = layout.secondAt(m_pressedAt.x());
-    const bool onPlot = m_selectionStart || event->pos().x() >= layout.plotArea().left();
+    m_hoveredEntry = m_selectionStart ? -1 : layout.legendEntryAt(event->pos());
+    viewport()->setCursor(m_hoveredEntry >= 0 ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool onPlot = m_selectionStart
+                        || (event->pos().x() >= layout.plotArea().left()
+                            && event->pos().y() >= layout.plotArea().top() - px(8));
     Q_EMIT crosshairMoved(onPlot ? std::optional(layout.secondAt(event->position().x())) : std::nullopt);
 }
 
 void MetricChart::mouseReleaseEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton && !finishSelection() && m_headline)
+    if (event->button() != Qt::LeftButton || finishSelection())
+        return;
+    if (const qsizetype entry = labels().legendEntryAt(event->pos()); entry >= 0)
+        isolate(entry == isolatedLine() ? -1 : entry);
+    else if (m_headline)
         Q_EMIT activated();
 }
 
 void MetricChart::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton && !m_headline)
+    if (event->button() == Qt::LeftButton && !m_headline && labels().legendEntryAt(event->pos()) < 0)
         Q_EMIT activated();
+}
+
+// The filters are fixed when the menu opens, because the range moves on and the crosshair goes with the focus.
+void MetricChart::contextMenuEvent(QContextMenuEvent* event)
+{
+    if (m_plot.range.seconds() == 0)
+        return;
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const auto offer = [&](const QString& text, TimeRange range) {
+        menu->addAction(text, this, [this, filter = paymentsIn(range)] { Q_EMIT paymentsWanted(filter); });
+    };
+    if (m_crosshair)
+        offer(tr("Show payments of %1").arg(labels().timeText(*m_crosshair)),
+              bucketsBetween(*m_crosshair, *m_crosshair));
+    offer(tr("Show payments of the whole range"), m_plot.range);
+    if (isolatedLine() >= 0)
+        menu->addAction(tr("Show all series"), this, [this] { isolate(-1); });
+    if (!m_history.endsNow)
+        menu->addAction(tr("Zoom out"), this, &MetricChart::zoomOutWanted);
+    menu->popup(event->globalPos());
 }
 
 void MetricChart::keyPressEvent(QKeyEvent* event)
 {
     const int key = event->key();
+    const bool isPlain = !(event->modifiers() & (Qt::ControlModifier | Qt::AltModifier)) && m_plot.range.seconds() > 0;
     if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         if (!finishSelection())
             Q_EMIT activated();
-    } else if ((key == Qt::Key_Left || key == Qt::Key_Right) && m_plot.range.seconds() > 0) {
-        const std::int64_t last = m_plot.range.until - 1, from = m_crosshair.value_or(last);
-        m_selectionStart = event->modifiers().testFlag(Qt::ShiftModifier)
-                               ? std::optional(m_selectionStart.value_or(from))
-                               : std::nullopt;
-        Q_EMIT crosshairMoved(
-            std::clamp(from + (key == Qt::Key_Left ? -m_plot.step : m_plot.step), m_plot.range.from, last));
+    } else if (isPlain && (key == Qt::Key_Left || key == Qt::Key_Right)) {
+        moveCrosshair(key == Qt::Key_Left ? -1 : 1, event->modifiers().testFlag(Qt::ShiftModifier));
+    } else if (isPlain && (key == Qt::Key_Up || key == Qt::Key_Down) && m_plot.lines.size() > 1) {
+        const qsizetype choices = m_plot.lines.size() + 1; // each line, and all of them
+        isolate((isolatedLine() + 1 + (key == Qt::Key_Down ? 1 : choices - 1)) % choices - 1);
+    } else if (isPlain && key == Qt::Key_P) {
+        Q_EMIT paymentsWanted(paymentsIn(
+            m_crosshair ? bucketsBetween(m_selectionStart.value_or(*m_crosshair), *m_crosshair) : m_plot.range));
     } else {
         event->ignore();
     }
@@ -250,6 +349,7 @@ void MetricChart::focusOutEvent(QFocusEvent* event)
 
 void MetricChart::leaveEvent(QEvent*)
 {
+    m_hoveredEntry = -1;
     if (!m_selectionStart)
         Q_EMIT crosshairMoved(std::nullopt);
 }

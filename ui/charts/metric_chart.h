@@ -1,4 +1,4 @@
-// One metric's chart, with a crosshair and range selection by mouse or keyboard.
+// One metric's chart, with a crosshair, range selection and a legend that isolates a line, by mouse or keyboard.
 #pragma once
 
 #include "ui/charts/chart_labels.h"
@@ -14,16 +14,17 @@ namespace tekil::ui::charts {
 class MetricChart : public QGraphicsView {
     Q_OBJECT
 public:
-    // A headline chart shows only its main line and the current value, and one click activates it.
+    // A headline chart shows only its main line, and one click activates it.
     MetricChart(const QString& metric, bool headline, QWidget* parent = nullptr);
 
-    // Gives the charts one crosshair.
+    // Gives the charts one crosshair, and isolates a merchant or provider in all of them.
     static void link(const QVector<MetricChart*>& charts);
 
     void setHistory(const MetricHistory& history);
     const Plot& plot() const { return m_plot; }
-    ChartLabels labels() const { return {m_plot, size(), m_headline, m_crosshair}; }
-    // The main line as Qt Charts draws it: (second, value) points, one list for each run without a gap.
+    ChartLabels labels() const { return {m_plot, size(), m_crosshair}; }
+    QString isolatedSubject() const { return m_history.bySubject.contains(m_subject) ? m_subject : QString(); }
+    // The first visible line as Qt Charts draws it: (second, value) points, one list for each run without a gap.
     QVector<QVector<QPointF>> drawnSegments() const;
 
     QSize sizeHint() const override;
@@ -32,6 +33,9 @@ public:
 Q_SIGNALS:
     void crosshairMoved(std::optional<std::int64_t> second);
     void rangeSelected(tekil::ui::charts::TimeRange range);
+    void subjectIsolated(const QString& subject); // empty: show all
+    void paymentsWanted(const QString& filter);
+    void zoomOutWanted();
     void focused();
     void activated(); // Enter or a double click
 
@@ -43,19 +47,30 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
     void leaveEvent(QEvent* event) override;
 
 private:
+    void updatePlot();
     void updateSeries();
     QLineSeries* seriesAt(qsizetype index);
     void setCrosshair(std::optional<std::int64_t> second);
+    void setSubject(const QString& subject);
+    void isolate(qsizetype line); // shows all lines if there is no such line
+    qsizetype isolatedLine() const; // -1 for none
+    void moveCrosshair(int buckets, bool selects);
+    TimeRange bucketsBetween(std::int64_t one, std::int64_t other) const;
     bool finishSelection();
+    QString paymentsIn(TimeRange range) const;
 
     const bool m_headline;
+    MetricHistory m_history;
     Plot m_plot;
+    QString m_subject, m_lineCode; // isolated: on the whole page, and in this chart
+    qsizetype m_hoveredEntry = -1;
     QChart* m_chart;
     QValueAxis *m_timeAxis, *m_valueAxis;
     QVector<QLineSeries*> m_series; // reused between refreshes

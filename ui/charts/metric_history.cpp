@@ -12,7 +12,7 @@ namespace {
 Sample sampleOf(const Row& row)
 {
     Sample sample{row.int64(0), row.int64Or(3, 0)};
-    int column = 4;
+    int column = 5;
     for (std::optional<std::int64_t>& value : sample.values)
         value = row.optionalInt64(column++);
     return sample;
@@ -64,8 +64,10 @@ MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows
         history.total << sampleOf(row);
     }
     if (breakdown != Breakdown::None)
-        for (const Row& row : rows.at(2))
+        for (const Row& row : rows.at(2)) {
             history.bySubject[row.text(2)] << sampleOf(row);
+            history.subjectIds.insert(row.text(2), row.int64Or(4, 0));
+        }
     return history;
 }
 

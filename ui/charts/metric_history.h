@@ -61,7 +61,9 @@ struct MetricHistory {
     Breakdown breakdown = Breakdown::None;
     QVector<Sample> total;
     QMap<QString, QVector<Sample>> bySubject;
+    QMap<QString, std::int64_t> subjectIds;
     QMap<QString, MetricState> states; // by metric
+    bool endsNow = true; // false for a zoomed range, to which the current values do not belong
 };
 
 QVector<Query> historyQueries(TimeRange range, Breakdown breakdown);

@@ -1,6 +1,7 @@
 #include "ui/charts/plot.h"
 
 #include "core/base/check.h"
+#include "ui/widgets/text/metric_text.h"
 
 #include <QCoreApplication>
 
@@ -22,7 +23,8 @@ struct LineSpec {
 
 struct ChartSpec {
     QString metric;
-    QVector<LineSpec> lines;
+    const char* statePeriod; // what the metric's value in console.metrics() covers
+    QVector<LineSpec> lines; // a line's position is its colour
     QVector<Breakdown> breakdowns = {};
 };
 
@@ -30,26 +32,34 @@ const QVector<ChartSpec>& chartSpecs()
 {
     constexpr const char* kPeak = QT_TRANSLATE_NOOP("ChartLines", "peak");
     constexpr const char* kAverage = QT_TRANSLATE_NOOP("ChartLines", "average");
+    constexpr const char* kNow = QT_TRANSLATE_NOOP("ChartLines", "now");
+    constexpr const char* kMinute = QT_TRANSLATE_NOOP("ChartLines", "last minute");
+    constexpr const char* kMinuteAverage = QT_TRANSLATE_NOOP("ChartLines", "average, last minute");
     static const QVector<Breakdown> merchant{Breakdown::Merchant}, both{Breakdown::Merchant, Breakdown::Provider};
     static const QVector<ChartSpec> specs{
-        {u"peak_tps"_s, {{Value::PeakTps, kPeak}, {Value::Tps, kAverage, 10}}, both},
+        {u"peak_tps"_s, kMinute, {{Value::PeakTps, kPeak}, {Value::Tps, kAverage, 10}}, both},
         {u"latency"_s,
+         QT_TRANSLATE_NOOP("ChartLines", "p99, last minute"),
          {{Value::PeakP99, QT_TRANSLATE_NOOP("ChartLines", "peak p99"), 300},
           {Value::P99, "p99"},
           {Value::P95, "p95"},
           {Value::P50, "p50"}},
          both},
-        {u"duplicate_ratio"_s, {{Value::PeakDuplicates, kPeak, 60}, {Value::Duplicates, kAverage}}, merchant},
-        {u"unique_conflict_rate"_s, {{Value::PeakConflicts, kPeak}, {Value::Conflicts, kAverage, 10}}, merchant},
-        {u"db_lock_wait"_s, {{Value::PeakLockWait, kPeak, 60}, {Value::LockWait, kAverage}}},
-        {u"hot_account_rate"_s, {{Value::PeakHotAccount, kPeak, 60}, {Value::HotAccount, kAverage}}},
+        {u"duplicate_ratio"_s, kMinute, {{Value::PeakDuplicates, kPeak, 60}, {Value::Duplicates, kAverage}}, merchant},
+        {u"unique_conflict_rate"_s,
+         kMinuteAverage,
+         {{Value::PeakConflicts, kPeak}, {Value::Conflicts, kAverage, 10}},
+         merchant},
+        {u"db_lock_wait"_s, kMinuteAverage, {{Value::PeakLockWait, kPeak, 60}, {Value::LockWait, kAverage}}},
+        {u"hot_account_rate"_s, kMinute, {{Value::PeakHotAccount, kPeak, 60}, {Value::HotAccount, kAverage}}},
         {u"unknown_count"_s,
+         kNow,
          {{Value::UnknownPayments, QT_TRANSLATE_NOOP("ChartLines", "payments")},
           {Value::UnknownRefunds, QT_TRANSLATE_NOOP("ChartLines", "refunds")}},
          both},
-        {u"reconcile_age"_s, {{Value::ReconcileAge, kPeak}}, both},
-        {u"outbox_backlog"_s, {{Value::OutboxBacklog, kPeak}}},
-        {u"index_size"_s, {{Value::IndexSize, kPeak}}}};
+        {u"reconcile_age"_s, kNow, {{Value::ReconcileAge, kPeak}}, both},
+        {u"outbox_backlog"_s, kNow, {{Value::OutboxBacklog, kPeak}}},
+        {u"index_size"_s, kNow, {{Value::IndexSize, kPeak}}}};
     return specs;
 }
 
@@ -63,6 +73,55 @@ Line lineOf(const LineSpec& spec, const QString& subject, const QVector<Sample>&
         if (const auto value = sample[spec.value])
             line.points.append({sample.at, *value});
     return line;
+}
+
+// The colour follows from the id alone. Of subjects that share a colour, the later ones are dashed.
+SeriesStyle styleOf(const QString& subject, const MetricHistory& history)
+{
+    const auto colorOf = [](std::int64_t id) { return static_cast<int>((id + kSeriesColors - 1) % kSeriesColors); };
+    const std::int64_t id = history.subjectIds.value(subject);
+    const auto precedes = [&](std::int64_t other) { return other < id && colorOf(other) == colorOf(id); };
+    return {colorOf(id), static_cast<int>(std::ranges::count_if(history.subjectIds, precedes))};
+}
+
+QVector<Line> subjectLines(const LineSpec& spec, const MetricHistory& history, const QString& isolated)
+{
+    QVector<Line> lines;
+    for (const auto& [subject, samples] : history.bySubject.asKeyValueRange()) {
+        lines << lineOf(spec, subject, samples);
+        lines.last().style = styleOf(subject, history);
+    }
+    std::ranges::stable_sort(lines, std::greater(),
+                             [&](const Line& line) { return std::pair(line.subject == isolated, line.peak()); });
+    lines.resize(std::min(lines.size(), kMostSubjects));
+    std::ranges::sort(lines, {}, [&](const Line& line) { return history.subjectIds.value(line.subject); });
+    return lines;
+}
+
+// On a page with a breakdown, colours belong to the subjects.
+QVector<Line> totalLines(const ChartSpec& spec, const MetricHistory& history)
+{
+    QVector<Line> lines;
+    for (int i = 0; i < spec.lines.size(); ++i)
+        if (spec.lines.at(i).fromStep <= history.step) {
+            lines << lineOf(spec.lines.at(i), {}, history.total);
+            lines.last().style.color = i % kSeriesColors;
+        }
+    if (lines.size() == 1 || (lines.size() == 2 && history.breakdown != Breakdown::None))
+        for (int i = 0; i < lines.size(); ++i)
+            lines[i].style = {.color = i, .isNeutral = true};
+    return lines;
+}
+
+void mergeBuckets(Line& line, std::int64_t step)
+{
+    QVector<Point> merged;
+    for (const Point& point : std::as_const(line.points)) {
+        if (const std::int64_t bucket = point.at / step * step; merged.isEmpty() || merged.last().at != bucket)
+            merged.append({bucket, point.value});
+        merged.last().value = std::max(merged.last().value, point.value);
+    }
+    line.points = merged;
 }
 
 } // namespace
@@ -79,14 +138,33 @@ std::optional<std::int64_t> Plot::valueAt(const Line& line, std::int64_t second)
     return found != line.points.end() && found->at == bucket ? std::optional(found->value) : std::nullopt;
 }
 
-std::int64_t Plot::axisTop() const
+std::int64_t Plot::highest() const
 {
     std::int64_t top = 0;
     for (const Line& line : lines)
-        top = std::max(top, line.peak());
-    if (state.threshold && (top == 0 || *state.threshold <= top * 20))
-        top = std::max(top, *state.threshold);
-    return std::max<std::int64_t>(top, 1'000);
+        if (!line.isHidden)
+            top = std::max(top, line.peak());
+    return top;
+}
+
+std::int64_t Plot::axisTop() const
+{
+    const std::int64_t least = unitOf(metric) == Unit::Count ? 5'000 : 1'000; // a single item is not a spike
+    const std::int64_t top = std::max(highest(), least);
+    return state.threshold && *state.threshold <= 2 * top ? std::max(top, *state.threshold) : top;
+}
+
+void Plot::coarsen(int points)
+{
+    constexpr std::array kSteps{5, 10, 30, 60, 300, 900, 1'800, 3'600, 10'800, 21'600, 43'200, 86'400, 604'800};
+    const auto* coarser = std::ranges::find_if(
+        kSteps, [&](std::int64_t one) { return one % step == 0 && range.seconds() <= one * points; });
+    if (range.seconds() <= step * points || coarser == kSteps.end())
+        return;
+    step = *coarser;
+    mergeBuckets(total, step);
+    for (Line& line : lines)
+        mergeBuckets(line, step);
 }
 
 QStringList allMetrics()
@@ -97,22 +175,25 @@ QStringList allMetrics()
     return metrics;
 }
 
-Plot plotOf(const QString& metric, const MetricHistory& history)
+Plot plotOf(const QString& metric, const MetricHistory& history, const QString& isolated)
 {
     const auto spec = std::ranges::find(chartSpecs(), metric, &ChartSpec::metric);
     TEKIL_CHECK(spec != chartSpecs().end());
-    QVector<LineSpec> shown = spec->lines;
-    shown.removeIf([&history](const LineSpec& line) { return line.fromStep > history.step; });
-    Plot plot{metric, history.range, history.step, history.states.value(metric), {}};
-    if (!spec->breakdowns.contains(history.breakdown) || history.bySubject.isEmpty()) {
-        for (const LineSpec& line : std::as_const(shown))
-            plot.lines << lineOf(line, {}, history.total);
-        return plot;
+    const QVector<Line> totals = totalLines(*spec, history);
+    Plot plot{metric,
+              history.range,
+              history.step,
+              history.states.value(metric),
+              history.endsNow ? QCoreApplication::translate("ChartLines", spec->statePeriod) : QString(),
+              totals.front(),
+              totals};
+    if (spec->breakdowns.contains(history.breakdown) && !history.bySubject.isEmpty()) {
+        const auto isShown = [&history](const LineSpec& line) { return line.fromStep <= history.step; };
+        plot.lines = subjectLines(*std::ranges::find_if(spec->lines, isShown), history, isolated);
     }
-    for (const auto& [subject, samples] : history.bySubject.asKeyValueRange())
-        plot.lines << lineOf(shown.front(), subject, samples);
-    std::ranges::stable_sort(plot.lines, std::greater(), &Line::peak);
-    plot.lines.resize(std::min(plot.lines.size(), kMostSubjects));
+    if (std::ranges::count(plot.lines, isolated, &Line::key) > 0)
+        for (Line& line : plot.lines)
+            line.isHidden = line.key() != isolated;
     return plot;
 }
 

@@ -1,5 +1,6 @@
 #include "ui/metrics/charts_panel.h"
 
+#include "ui/charts/payments_filter.h"
 #include "ui/widgets/text/metric_text.h"
 
 namespace tekil::ui::metrics {
@@ -9,25 +10,52 @@ using charts::MetricChart;
 
 ChartsPanel::ChartsPanel(QWidget* parent) : QWidget(parent), m_grid(new QWidget), m_footer(this, m_grid)
 {
-    constexpr int kColumns = 4;
-    auto* grid = new QGridLayout(m_grid);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setSpacing(0);
-    int cell = 0;
-    for (const QString& metric : charts::allMetrics()) {
-        auto* chart = new MetricChart(metric, false);
-        m_charts << chart;
-        const int span = cell < kColumns ? 2 : 1; // throughput and latency share the first row
-        grid->addWidget(chart, cell / kColumns, cell % kColumns, 1, span);
-        grid->setColumnStretch(cell % kColumns, 1);
-        cell += span;
-        connect(chart, &MetricChart::rangeSelected, this, &ChartsPanel::rangeSelected);
-        connect(chart, &MetricChart::focused, this, [this, metric] { select(metric); });
-        connect(chart, &MetricChart::activated, m_footer.action, &Button::click);
-    }
+    for (const QString& metric : charts::allMetrics())
+        addChart(metric);
     MetricChart::link(m_charts);
-    connect(m_footer.action, &Button::clicked, this, [this] { Q_EMIT rowsWanted(drillDownOf(m_selected, m_history)); });
+    // Rows of four, below a first row of wider charts that takes the remainder.
+    constexpr qsizetype kColumns = 4;
+    auto* rows = new QVBoxLayout(m_grid);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    QHBoxLayout* row = nullptr;
+    for (qsizetype i = 0; i < m_charts.size(); ++i) {
+        if (i == 0 || (m_charts.size() - i) % kColumns == 0) {
+            row = new QHBoxLayout;
+            rows->addLayout(row, 1);
+        }
+        row->addWidget(m_charts.at(i), 1);
+    }
+    m_footer.row->addWidget(m_payments);
+    connect(m_footer.action, &Button::clicked, this, [this] {
+        if (const std::optional<DrillDown> target = drillDown())
+            Q_EMIT rowsWanted(*target);
+    });
+    connect(m_payments, &Button::clicked, this, [this] {
+        showPayments(charts::paymentsFilter(m_history.range, m_history.breakdown, selectedChart()->isolatedSubject()));
+    });
     select(charts::allMetrics().front());
+}
+
+void ChartsPanel::addChart(const QString& metric)
+{
+    auto* chart = new MetricChart(metric, false);
+    m_charts << chart;
+    connect(chart, &MetricChart::rangeSelected, this, &ChartsPanel::rangeSelected);
+    connect(chart, &MetricChart::zoomOutWanted, this, &ChartsPanel::zoomOutWanted);
+    connect(chart, &MetricChart::paymentsWanted, this, &ChartsPanel::showPayments);
+    connect(chart, &MetricChart::focused, this, [this, metric] { select(metric); });
+    connect(chart, &MetricChart::activated, this, [this] { (drillDown() ? m_footer.action : m_payments)->click(); });
+}
+
+std::optional<DrillDown> ChartsPanel::drillDown() const
+{
+    return drillDownOf(m_selected, m_history, selectedChart()->isolatedSubject());
+}
+
+void ChartsPanel::showPayments(const QString& filter)
+{
+    Q_EMIT rowsWanted({m_payments->text(), u"payments"_s, filter});
 }
 
 MetricChart* ChartsPanel::chart(const QString& metric) const
@@ -54,8 +82,12 @@ void ChartsPanel::select(const QString& metric)
 void ChartsPanel::updateFooter()
 {
     m_footer.text->setText(metricTitle(m_selected) + u": "_s + metricDefinition(m_selected));
-    m_footer.action->setText(drillDownOf(m_selected, m_history).label);
-    m_footer.action->setEnabled(m_history.range.seconds() > 0);
+    const std::optional<DrillDown> target = drillDown();
+    m_footer.action->setText(target ? target->label : QString());
+    m_footer.action->setVisible(target.has_value());
+    m_payments->setText(tr("Show payments"));
+    for (Button* button : {m_footer.action, m_payments})
+        button->setEnabled(m_history.range.seconds() > 0);
 }
 
 } // namespace tekil::ui::metrics

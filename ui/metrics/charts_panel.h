@@ -1,4 +1,4 @@
-// The ten charts, with the definition of the selected one and the way to its rows.
+// The charts, with the definition of the selected one and the way to its rows.
 #pragma once
 
 #include "ui/charts/metric_chart.h"
@@ -17,17 +17,23 @@ public:
     charts::MetricChart* chart(const QString& metric) const;
     charts::MetricChart* selectedChart() const { return chart(m_selected); }
     QWidget* grid() const { return m_grid; }
-    Button* rowsButton() const { return m_footer.action; }
+    Button* rowsButton() const { return m_footer.action; } // hidden if the rows are the payments of the range
+    Button* paymentsButton() const { return m_payments; }
 
 Q_SIGNALS:
     void rangeSelected(tekil::ui::charts::TimeRange range);
+    void zoomOutWanted();
     void rowsWanted(const tekil::ui::metrics::DrillDown& target);
 
 private:
+    void addChart(const QString& metric);
+    std::optional<DrillDown> drillDown() const;
+    void showPayments(const QString& filter);
     void updateFooter();
 
     QWidget* m_grid;
     PanelFooter m_footer;
+    Button* m_payments = new Button({});
     QVector<charts::MetricChart*> m_charts;
     charts::MetricHistory m_history;
     QString m_selected;

@@ -1,9 +1,8 @@
 #include "ui/metrics/drill_down.h"
 
-#include "ui/widgets/text/format.h"
+#include "ui/charts/payments_filter.h"
 
 #include <QCoreApplication>
-#include <QDateTime>
 
 #include <algorithm>
 
@@ -20,14 +19,6 @@ constexpr std::int64_t kUnknownLookbackSeconds = 5;
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(DrillDown)
 };
-
-QString term(const QString& field, std::int64_t from, std::int64_t until)
-{
-    const auto text = [](std::int64_t second) {
-        return QDateTime::fromSecsSinceEpoch(second, formatter().zone()).toString(Qt::ISODate);
-    };
-    return u"%1:%2..%3"_s.arg(field, text(from), text(until - 1));
-}
 
 std::int64_t oldestUnreconciled(const charts::MetricHistory& history)
 {
@@ -55,30 +46,34 @@ std::int64_t hottestAccount(const charts::MetricHistory& history)
 
 } // namespace
 
-DrillDown drillDownOf(const QString& metric, const charts::MetricHistory& history)
+std::optional<DrillDown> drillDownOf(const QString& metric, const charts::MetricHistory& history,
+                                     const QString& subject)
 {
-    const auto [from, until] = history.range;
+    const auto payments = [&](const QString& field, std::int64_t createdFrom) {
+        return charts::periodTerm(field, history.range) + u' '
+               + charts::paymentsFilter({createdFrom, history.range.until}, history.breakdown, subject);
+    };
     if (metric == u"index_size"_s)
-        return {Text::tr("Show table sizes"), u"engines"_s};
+        return DrillDown{Text::tr("Show table sizes"), u"engines"_s};
     if (metric == u"db_lock_wait"_s)
-        return {Text::tr("Show current lock waits"), u"engines"_s};
+        return DrillDown{Text::tr("Show current lock waits"), u"engines"_s};
     if (const std::int64_t account = hottestAccount(history); metric == u"hot_account_rate"_s && account != 0)
-        return {Text::tr("Show account %1").arg(account), u"accounts"_s, {}, QString::number(account)};
+        return DrillDown{Text::tr("Show account %1").arg(account), u"accounts"_s, {}, QString::number(account)};
     if (metric == u"duplicate_ratio"_s || metric == u"unique_conflict_rate"_s)
-        return {Text::tr("Show retried payments"), u"payments"_s,
-                term(u"retried"_s, from, until) + u' ' + term(u"created"_s, from - kRetryLookbackSeconds, until)};
+        return DrillDown{Text::tr("Show retried payments"), u"payments"_s,
+                         payments(u"retried"_s, history.range.from - kRetryLookbackSeconds)};
     const auto occurs = [&history](charts::Value value) {
         return std::ranges::any_of(history.total, [value](const charts::Sample& sample) { return sample[value] > 0; });
     };
     if (metric == u"unknown_count"_s && occurs(charts::Value::UnknownRefunds)
         && !occurs(charts::Value::UnknownPayments))
-        return {Text::tr("Show Unknown refunds"), u"unknown"_s, u"tab:refunds"_s};
+        return DrillDown{Text::tr("Show Unknown refunds"), u"unknown"_s, u"tab:refunds"_s};
     if (metric == u"reconcile_age"_s && ageIsNotFromPayments(history))
-        return {Text::tr("Open Reconciliation"), u"reconciliation"_s};
+        return DrillDown{Text::tr("Open Reconciliation"), u"reconciliation"_s};
     if (metric == u"unknown_count"_s || metric == u"reconcile_age"_s)
-        return {Text::tr("Show Unknown payments"), u"payments"_s,
-                term(u"unknown"_s, from, until) + u' ' + term(u"created"_s, oldestUnreconciled(history), until)};
-    return {Text::tr("Show payments"), u"payments"_s, term(u"created"_s, from, until)};
+        return DrillDown{Text::tr("Show Unknown payments"), u"payments"_s,
+                         payments(u"unknown"_s, oldestUnreconciled(history))};
+    return std::nullopt;
 }
 
 } // namespace tekil::ui::metrics

@@ -12,6 +12,8 @@ struct DrillDown {
     QString record = {}; // opened instead of a list
 };
 
-DrillDown drillDownOf(const QString& metric, const charts::MetricHistory& history);
+// Nothing where those rows are simply the payments of the range. `subject` is an isolated merchant or provider.
+std::optional<DrillDown> drillDownOf(const QString& metric, const charts::MetricHistory& history,
+                                     const QString& subject);
 
 } // namespace tekil::ui::metrics

@@ -73,6 +73,7 @@ void MetricsPage::connectPanels()
         m_zooms << range;
         viewChanged();
     });
+    connect(m_charts, &ChartsPanel::zoomOutWanted, this, &MetricsPage::clearFilter);
     connect(m_charts, &ChartsPanel::rowsWanted, this, [this](const DrillDown& target) {
         if (target.record.isEmpty())
             Q_EMIT listWanted(target.page, target.filter);
@@ -98,7 +99,10 @@ PolledPage::Read MetricsPage::nextRead()
     const TimeRange range = m_zooms.isEmpty() ? charts::latest(m_range->seconds(), session()->serverNowUs())
                                               : m_zooms.last();
     const auto breakdown = static_cast<Breakdown>(m_breakdown->currentIndex());
-    return {m_reader.queries(range, breakdown), [this](const QVector<Rows>& rows) { m_history = m_reader.take(rows); }};
+    return {m_reader.queries(range, breakdown), [this, endsNow = m_zooms.isEmpty()](const QVector<Rows>& rows) {
+                m_history = m_reader.take(rows);
+                m_history.endsNow = endsNow;
+            }};
 }
 
 void MetricsPage::refreshNow()
@@ -161,14 +165,14 @@ QString MetricsPage::subtitle() const
 {
     if (m_tabs->currentIndex() != ChartsTab)
         return tr("all engines");
-    return m_zooms.isEmpty() ? tr("all engines · drag across a chart to zoom") : rangeText();
+    return m_zooms.isEmpty() ? tr("all engines · drag to zoom · click a legend entry to isolate it") : rangeText();
 }
 
 QStringList MetricsPage::statusParts() const
 {
     QStringList parts;
     if (m_tabs->currentIndex() == ChartsTab && !m_history.total.isEmpty())
-        parts << tr("%1 per point").arg(valueText(m_history.step * 1'000, Unit::Seconds));
+        parts << tr("%1 per point").arg(valueText(m_charts->selectedChart()->plot().step * 1'000, Unit::Seconds));
     if (m_tabs->currentIndex() == AlarmsTab && m_alarmRows && m_alarmRows->size() == AlarmsPanel::kMostRows)
         parts << tr("Latest %1 alarms").arg(AlarmsPanel::kMostRows);
     if (!m_savedFile.isEmpty())

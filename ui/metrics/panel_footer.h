@@ -11,6 +11,7 @@ struct PanelFooter {
     // Lays out the panel with `content` above the footer.
     PanelFooter(QWidget* panel, QWidget* content);
 
+    QHBoxLayout* row;
     Label* text;
     Button* action;
 };

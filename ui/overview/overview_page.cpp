@@ -2,6 +2,7 @@
 #include "ui/overview/overview_page.h"
 
 #include "core/base/clock.h"
+#include "ui/charts/payments_filter.h"
 #include "ui/overview/engine_list.h"
 #include "ui/records/overview/books_line.h"
 #include "ui/widgets/inputs/controls.h"
@@ -67,6 +68,12 @@ void OverviewPage::build()
     m_scope->setElided(true);
     head->addWidget(m_scope, 1);
     head->addWidget(m_range);
+    m_payments = new Button({});
+    head->addWidget(m_payments);
+    connect(m_payments, &Button::clicked, this, [this] {
+        Q_EMIT listWanted(u"payments"_s,
+                          charts::paymentsFilter(charts::latest(m_range->seconds(), m_session->serverNowUs())));
+    });
     connect(m_range, &QComboBox::currentIndexChanged, this, &OverviewPage::refreshNow);
     column->addLayout(head);
     column->addWidget(m_failure);
@@ -123,6 +130,8 @@ QLayout* OverviewPage::buildCharts()
         connect(chart, &charts::MetricChart::activated, this, [this, metric] {
             Q_EMIT listWanted(u"metrics"_s, u"%1 all %2"_s.arg(metric).arg(m_range->seconds()));
         });
+        connect(chart, &charts::MetricChart::paymentsWanted, this,
+                [this](const QString& filter) { Q_EMIT listWanted(u"payments"_s, filter); });
         connect(chart, &charts::MetricChart::rangeSelected, this, [this, metric](charts::TimeRange range) {
             Q_EMIT listWanted(
                 u"metrics"_s,
@@ -253,6 +262,8 @@ QStringList OverviewPage::statusParts() const
 void OverviewPage::retranslate()
 {
     m_title->setText(tr("Overview"));
+    m_payments->setText(tr("Show payments"));
+    m_payments->setAccessibleName(tr("Show payments of the whole range"));
     m_flowTitle->setText(tr("Live payments"));
     m_flowScope->setText(tr("last minute; thicker lines carry more payments"));
     show();

@@ -40,6 +40,7 @@ public:
     const std::optional<Reading>& reading() const { return m_reading; }
     MetricTile* tile(Tile which) const { return m_tiles[static_cast<std::size_t>(which)]; }
     const QVector<charts::MetricChart*>& headlineCharts() const { return m_charts; }
+    Button* paymentsButton() const { return m_payments; }
     BooksLine* books() const { return m_books; }
     EngineList* engines() const { return m_engines; }
     FlowDiagram* flow() const { return m_flow; }
@@ -69,6 +70,7 @@ private:
     FlowDiagram* m_flow;
     EngineList* m_engines;
     charts::RangeBox* m_range;
+    Button* m_payments = nullptr;
     QVector<charts::MetricChart*> m_charts;
     Hatch* m_hatch;
     charts::HistoryReader m_history;

@@ -1,5 +1,5 @@
 -- Metric history for a range. Values are in thousandths, in the order of charts::Value.
-select extract(epoch from s.at)::bigint, s.step_seconds, s.subject, s.hot_account_id,
+select extract(epoch from s.at)::bigint, s.step_seconds, s.subject, s.hot_account_id, n.subject_id,
        (s.tps * 1000)::bigint, (s.peak_tps * 1000)::bigint,
        (s.p50 * 1000)::bigint, (s.p95 * 1000)::bigint, (s.p99 * 1000)::bigint, (s.peak_p99 * 1000)::bigint,
        (s.duplicate_ratio * 1000)::bigint, (s.peak_duplicate_ratio * 1000)::bigint,
@@ -8,3 +8,5 @@ select extract(epoch from s.at)::bigint, s.step_seconds, s.subject, s.hot_accoun
        (s.hot_account_rate * 1000)::bigint, (s.peak_hot_account_rate * 1000)::bigint,
        s.unknown_payments * 1000, s.unknown_refunds * 1000, s.reconcile_age * 1000, s.outbox_backlog * 1000, s.index_size * 1000
   from console.metric_series(to_timestamp(:since::bigint), to_timestamp(:until::bigint), :breakdown) s
+  left join console.metric_subject n on n.scope = :breakdown and n.name = s.subject
+ order by s.subject, s.at

@@ -3,6 +3,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_misread.h"
+#include "ui/charts/payments_filter.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/metrics/threshold_dialog.h"
 #include "ui/overview/overview_page.h"
@@ -10,10 +11,12 @@
 #include "ui/records/actions/request_dialog.h"
 #include "ui/shell/alarm_notifier.h"
 #include "ui/shell/appearance.h"
+#include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
 
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -65,6 +68,18 @@ class MetricsPageTest : public ConsoleTest {
                           type == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton, held, {});
         QApplication::sendEvent(chart()->viewport(), &event);
     }
+    QString paymentsFilter() const
+    {
+        return static_cast<payments::PaymentsPage*>(m_window->page(u"payments"_s))->filter();
+    }
+    static QStringList visibleLines(const MetricChart* chart)
+    {
+        QStringList keys;
+        for (const charts::Line& line : chart->plot().lines)
+            if (!line.isHidden)
+                keys << line.key();
+        return keys;
+    }
     void save(const QString& format, const QString& path)
     {
         for (QAction* action : m_page->findChildren<QAction*>(Qt::FindDirectChildrenOnly))
@@ -106,8 +121,8 @@ private Q_SLOTS:
         QCOMPARE(chart()->drawnSegments(), expected);
         view(u"peak_tps merchant"_s);
         QCOMPARE(chart()->plot().lines.size(), 2);
-        QCOMPARE(chart()->plot().lines.front().subject, u"market"_s);
-        QCOMPARE(chart()->plot().lines.front().peak(), 97'000);
+        QCOMPARE(chart()->plot().lines.last().subject, u"market"_s);
+        QCOMPARE(chart()->plot().lines.last().peak(), 97'000);
         QCOMPARE(chart(u"duplicate_ratio"_s)->plot().lines.front().subject, u"shop"_s);
         m_page->showFiltered(u"peak_tps all 31536000"_s);
         QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().step, 86'400, kWait);
@@ -131,6 +146,90 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().range.seconds(), 60, kWait);
     }
 
+    void aMerchantKeepsItsColourInEveryChartAndRange()
+    {
+        open();
+        view(u"peak_tps merchant"_s);
+        const auto styles = [this](const QString& metric) {
+            QMap<QString, charts::SeriesStyle> bySubject;
+            for (const charts::Line& line : chart(metric)->plot().lines)
+                bySubject.insert(line.subject, line.style);
+            return bySubject;
+        };
+        const auto first = styles(u"peak_tps"_s); // where market is highest; shop has all the duplicates
+        QVERIFY(first.value(u"shop"_s).color != first.value(u"market"_s).color);
+        QCOMPARE(styles(u"duplicate_ratio"_s), first);
+        m_page->showFiltered(u"peak_tps merchant 300 %1 %2"_s.arg(m_start + 40).arg(m_start + 60));
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().lines.size(), 1, kWait);
+        QCOMPARE(styles(u"peak_tps"_s).value(u"shop"_s), first.value(u"shop"_s));
+        m_page->showFiltered(u"peak_tps merchant 300"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->plot().step, 5, kWait);
+        QCOMPARE(chart()->plot().highest(), 97'000); // merged buckets keep the peak
+    }
+
+    void theLegendIsolatesAMerchantInAllChartsByMouseAndKeyboard()
+    {
+        open();
+        view(u"peak_tps merchant"_s);
+        const auto clickShop = [this] {
+            QTest::mouseClick(chart()->viewport(), Qt::LeftButton, {}, chart()->labels().legendEntry(0).center());
+        };
+        clickShop();
+        QCOMPARE(visibleLines(chart(u"duplicate_ratio"_s)), QStringList{u"shop"_s});
+        QCOMPARE(chart()->labels().axisTop(), 3'000); // no longer market's 97
+        QCOMPARE(chart()->drawnSegments().size(), 2);
+        clickShop();
+        QCOMPARE(visibleLines(chart()).size(), 2);
+        QTest::keyClick(chart(), Qt::Key_Up);
+        QCOMPARE(visibleLines(chart()), QStringList{u"market"_s});
+        m_page->chartsPanel()->paymentsButton()->click();
+        QCOMPARE(paymentsFilter(), charts::paymentsFilter({m_start, m_start + 60}) + u" merchant:market"_s);
+        view(u"latency all"_s);
+        QTest::keyClick(chart(u"latency"_s), Qt::Key_Down);
+        QCOMPARE(visibleLines(chart(u"latency"_s)), QStringList{u"p99"_s});
+    }
+
+    void headlinesNameTheirPeriodAndAgreeOnBothPages()
+    {
+        using Headline = charts::ChartLabels::Headline;
+        const auto now = static_cast<int>(QDateTime::currentSecsSinceEpoch() - m_start);
+        record(now - 5, now - 5, 1, 16, 0);
+        record(now - 4, now + 120, 1, 5, 0);
+        open();
+        QCOMPARE(chart()->labels().headline(), (Headline{u"100/s"_s, u"highest in this range"_s}));
+        mouse(QEvent::MouseMove, 3);
+        QCOMPARE(chart()->labels().headline(), (Headline{u"3/s"_s, formatter().shortTime((m_start + 3) * 1'000'000)}));
+        Q_EMIT chart()->crosshairMoved(std::nullopt);
+        const Headline current{u"16/s"_s, u"last minute"_s};
+        QVERIFY(m_page->clearFilter());
+        QTRY_COMPARE_WITH_TIMEOUT(chart()->labels().headline(), current, kWait);
+        m_window->showPage(u"overview"_s);
+        const auto* overview = static_cast<overview::OverviewPage*>(m_window->page());
+        QTRY_COMPARE_WITH_TIMEOUT(overview->headlineCharts().front()->labels().headline(), current, kWait);
+    }
+
+    void aChartOpensThePaymentsAtItsCrosshair()
+    {
+        open();
+        mouse(QEvent::MouseMove, 10);
+        QContextMenuEvent menuKey(QContextMenuEvent::Keyboard, {}, {});
+        QApplication::sendEvent(chart(), &menuKey);
+        auto* menu = chart()->findChild<QMenu*>();
+        QVERIFY(menu);
+        menu->actions().front()->trigger();
+        menu->close();
+        QCOMPARE(paymentsFilter(), charts::paymentsFilter({m_start + 10, m_start + 11}));
+        view(u"index_size all"_s);
+        mouse(QEvent::MouseMove, 20);
+        QTest::keyClick(chart(), Qt::Key_Right, Qt::ShiftModifier);
+        QTest::keyClick(chart(), Qt::Key_P);
+        QCOMPARE(paymentsFilter(), charts::paymentsFilter({m_start + 20, m_start + 22}));
+        m_window->showPage(u"overview"_s);
+        static_cast<overview::OverviewPage*>(m_window->page())->paymentsButton()->click();
+        QCOMPARE(m_window->page()->id(), u"payments"_s);
+        QVERIFY(paymentsFilter().startsWith(u"created:"_s));
+    }
+
     void aRangeOpensTheRowsBehindIt()
     {
         const auto payment = [this](const std::string& state, const std::string& invoice, int second) {
@@ -152,7 +251,7 @@ private Q_SLOTS:
         for (const auto& row :
              {std::pair(u"peak_tps"_s, inside), {u"duplicate_ratio"_s, retried}, {u"unknown_count"_s, unknown}}) {
             view(row.first + u" all"_s);
-            m_page->chartsPanel()->rowsButton()->click();
+            QTest::keyClick(chart(row.first), Qt::Key_Return);
             QCOMPARE(m_window->page()->id(), u"payments"_s);
             QTRY_VERIFY2_WITH_TIMEOUT(list->model()->rowCount() == 1 && list->model()->recordId(0) == row.second,
                                       qPrintable(row.first), kWait);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 
 namespace tekil::ui {
 
@@ -74,22 +75,15 @@ QString numberText(std::int64_t thousandths)
                                                : formatter().amount(tenths, 1);
 }
 
-QString bytesText(std::int64_t thousandths)
+QString bytesText(const QString& number, std::int64_t scale)
 {
     static const QStringList units{u"B"_s, u"KiB"_s, u"MiB"_s, u"GiB"_s, u"TiB"_s};
-    qsizetype unit = 0;
-    for (; thousandths >= 1'024'000 && unit + 1 < units.size(); ++unit)
-        thousandths /= 1'024;
-    return numberText(thousandths) + u' ' + units.at(unit);
+    return number + u' ' + units.at(std::countr_zero(static_cast<std::uint64_t>(scale)) / 10);
 }
 
-QString secondsText(std::int64_t thousandths)
+QString secondsText(const QString& number, std::int64_t scale)
 {
-    if (thousandths < 120'000)
-        return Text::tr("%1 s").arg(numberText(thousandths));
-    if (thousandths < 7'200'000)
-        return Text::tr("%1 min").arg(numberText(thousandths / 60));
-    return Text::tr("%1 h").arg(numberText(thousandths / 3'600));
+    return (scale == 1 ? Text::tr("%1 s") : scale == 60 ? Text::tr("%1 min") : Text::tr("%1 h")).arg(number);
 }
 
 } // namespace
@@ -145,18 +139,36 @@ QString unitCode(Unit unit)
     return {};
 }
 
+std::int64_t displayScale(std::int64_t thousandths, Unit unit)
+{
+    constexpr std::int64_t kTebibyte = std::int64_t{1} << 40;
+    if (unit == Unit::Seconds)
+        return thousandths < 120'000 ? 1 : thousandths < 7'200'000 ? 60 : 3'600;
+    if (unit == Unit::Milliseconds && thousandths >= 1'000'000)
+        return 1'000 * displayScale(thousandths / 1'000, Unit::Seconds);
+    std::int64_t scale = 1;
+    while (unit == Unit::Bytes && thousandths / scale >= 1'024'000 && scale < kTebibyte)
+        scale *= 1'024;
+    return scale;
+}
+
 QString valueText(std::int64_t thousandths, Unit unit)
 {
-    const QString number = numberText(thousandths);
+    return valueText(thousandths, unit, displayScale(thousandths, unit));
+}
+
+QString valueText(std::int64_t thousandths, Unit unit, std::int64_t scale)
+{
+    const QString number = numberText(thousandths / scale);
     switch (unit) {
     case Unit::PerSecond: return Text::tr("%1/s").arg(number);
-    case Unit::Milliseconds: return thousandths < 1'000'000 ? number + u" ms"_s : secondsText(thousandths / 1'000);
+    case Unit::Milliseconds: return scale == 1 ? number + u" ms"_s : secondsText(number, scale / 1'000);
     case Unit::MillisecondsPerSecond: return Text::tr("%1/s").arg(number + u" ms"_s);
     case Unit::Percent: return formatter().language() == Language::Turkish ? u'%' + number : number + u'%';
-    case Unit::Count: return numberText(thousandths);
-    case Unit::Seconds: return secondsText(thousandths);
+    case Unit::Count: return number;
+    case Unit::Seconds: return secondsText(number, scale);
     case Unit::Hours: return Text::tr("%1 h").arg(number);
-    case Unit::Bytes: return bytesText(thousandths);
+    case Unit::Bytes: return bytesText(number, scale);
     }
     return {};
 }

@@ -28,6 +28,9 @@ Unit unitOf(const QString& metric);
 QString unitName(Unit unit); // "milliseconds"
 QString unitCode(Unit unit); // as in tekil.metric
 QString valueText(std::int64_t thousandths, Unit unit); // "11.8 ms", "6.1%", "18.4 GiB"
+// How many of the unit make one of the unit that a value is shown in: 60 for seconds that are shown as minutes.
+std::int64_t displayScale(std::int64_t thousandths, Unit unit);
+QString valueText(std::int64_t thousandths, Unit unit, std::int64_t scale); // in another value's display unit
 QString thresholdText(const QString& metric, std::optional<std::int64_t> threshold); // whole units; "Off"
 QString metricOfLimit(const QString& limitId); // empty unless the limit is an alarm threshold
 

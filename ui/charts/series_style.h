@@ -1,0 +1,22 @@
+// The colours of chart series: distinct for colour-blind readers, and apart from the state hues.
+#pragma once
+
+#include "ui/widgets/theme/theme.h"
+
+#include <QPen>
+
+namespace tekil::ui::charts {
+
+inline constexpr int kSeriesColors = 6;
+
+struct SeriesStyle {
+    int color = 0; // below kSeriesColors
+    int dash = 0; // above 0 for a series whose colour another one on the page has too
+    bool isNeutral = false; // grey: colour 0 is the main line, and any other a lighter one
+    friend bool operator==(const SeriesStyle&, const SeriesStyle&) = default;
+};
+
+QColor seriesColor(int index, Theme theme);
+QPen seriesPen(const SeriesStyle& style, const Tokens& tokens);
+
+} // namespace tekil::ui::charts
