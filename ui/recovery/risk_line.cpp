@@ -1,6 +1,7 @@
 // Figures in ink; only the share bars carry the hue of Unknown, and a triangle stands where the limit is passed.
 #include "ui/recovery/risk_line.h"
 
+#include "ui/widgets/text/figures.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/state_shape.h"
 #include "ui/widgets/theme/theme.h"
@@ -22,7 +23,7 @@ namespace {
 
 const QString kNotKnown = u"–"_s;
 constexpr int kFirst = 248, kPad = 16;           // the sum's own place, where there is room
-constexpr int kCell = 104, kCellPad = 12, kSum = 94;
+constexpr int kCell = 120, kCellPad = 12, kSum = 104;
 
 QFont plain()
 {
@@ -34,14 +35,15 @@ QFont strong()
     return faceFont(Face::Second, QFont::DemiBold);
 }
 
-// One line however many currencies there are, so that the table below does not move. Sums that do not fit are named by
-// their currency, and the tooltip has them all.
-QString sumsLine(const AmountSums& money, qsizetype from, int room)
+// In a fixed number of lines, so that the table below does not move. The tooltip has any sums that do not fit.
+void paintSums(QPainter& painter, const QStringList& sums, QPoint baseline, int room, int lines)
 {
-    const QFontMetrics metrics(plain());
-    if (QString sums = money.texts().mid(from).join(u"  "_s); metrics.horizontalAdvance(sums) <= room)
-        return sums;
-    return metrics.elidedText(money.currencies().mid(from).join(u", "_s), Qt::ElideRight, room);
+    const Face face = sums.size() > 1 ? Face::Small : Face::Second;
+    for (const QString& line : wrapSums(sums, face, room, lines)) {
+        painter.setFont(fontWithRoom(face, QFont::Normal, room, line));
+        painter.drawText(baseline, line);
+        baseline.ry() += px(14);
+    }
 }
 
 class AgeCell : public QAbstractButton {
@@ -84,13 +86,14 @@ protected:
             painter.fillRect(rect(), t.hover);
         drawHairline(painter, rect(), Qt::LeftEdge, t.line);
         const int left = px(kCellPad), room = width() - 2 * left;
-        write(painter, isOver() ? strong() : plain(), isOver() ? t.ink : t.ink2, left, px(10), px(20), text());
+        write(painter, isOver() ? strong() : plain(), isOver() ? t.ink : t.ink2, left, px(5), px(20), text());
         if (isOver())
             paintLimit(painter, left + QFontMetrics(strong()).horizontalAdvance(text()) + px(6), t);
-        write(painter, faceFont(Face::Figure, QFont::DemiBold), m_sums.payments > 0 ? t.ink : t.ink3, left, px(30),
+        write(painter, faceFont(Face::Figure, QFont::DemiBold), m_sums.payments > 0 ? t.ink : t.ink3, left, px(23),
               px(28), m_figure);
-        write(painter, plain(), t.ink2, left, px(58), px(20), sumsLine(m_sums.money, 0, room));
-        const QRect bar(left, height() - px(16), room, px(4));
+        painter.setPen(t.ink2);
+        paintSums(painter, m_sums.money.texts(), {left, px(62)}, room, 4);
+        const QRect bar(left, height() - px(9), room, px(4));
         painter.fillRect(bar, t.line);
         if (m_of > 0 && m_sums.payments > 0)
             painter.fillRect(
@@ -106,10 +109,10 @@ private:
     // The triangle says it alone where there is no room.
     void paintLimit(QPainter& painter, int x, const Tokens& t) const
     {
-        drawShape(painter, QRect(x, px(13), px(14), px(14)), Shape::Warning, Strength::Subject, t);
+        drawShape(painter, QRect(x, px(8), px(14), px(14)), Shape::Warning, Strength::Subject, t);
         const QString limit = RiskLine::tr("over the limit");
         if (x + px(20) + QFontMetrics(plain()).horizontalAdvance(limit) <= width())
-            write(painter, plain(), t.ink2, x + px(20), px(10), px(20), limit);
+            write(painter, plain(), t.ink2, x + px(20), px(5), px(20), limit);
     }
     static void write(QPainter& painter, const QFont& font, const QColor& color, int x, int top, int height,
                       const QString& text)
@@ -264,21 +267,20 @@ void RiskLine::paintEvent(QPaintEvent*)
     const int left = px(kPad);
     painter.setFont(plain());
     painter.setPen(t.ink2);
-    painter.drawText(QPoint(left, px(24)), tr("Amount at risk"));
+    painter.drawText(QPoint(left, px(20)), tr("Amount at risk"));
     const QFont sum = faceFont(Face::Sum, QFont::DemiBold);
     painter.setFont(sum);
     painter.setPen(t.ink);
-    painter.drawText(QPoint(left, px(54)), figure());
+    painter.drawText(QPoint(left, px(49)), figure());
     const QVector<Amount>& amounts = m_reading.all.money.amounts();
     painter.setFont(faceFont(Face::Body));
     painter.setPen(t.ink3);
     if (!amounts.isEmpty())
-        painter.drawText(QPoint(left + QFontMetrics(sum).horizontalAdvance(figure()) + px(6), px(54)),
+        painter.drawText(QPoint(left + QFontMetrics(sum).horizontalAdvance(figure()) + px(6), px(49)),
                          amounts.front().currency);
-    painter.setFont(plain());
     painter.setPen(t.ink2);
-    painter.drawText(QPoint(left, px(78)),
-                     sumsLine(m_reading.all.money, amounts.isEmpty() ? 0 : 1, places.sum.width() - 2 * left));
+    paintSums(painter, m_reading.all.money.texts().mid(amounts.isEmpty() ? 0 : 1), {left, px(68)},
+              places.sum.width() - 2 * left, 3);
 }
 
 } // namespace tekil::ui::recovery

@@ -277,7 +277,7 @@ private Q_SLOTS:
             count.heldMinor = 100;
             reading.counts << count;
         }
-        QCOMPARE(overview::heldText(reading, PaymentState::Unknown), u"1.00 TRY + EUR"_s);
+        QCOMPARE(overview::heldSums(reading, PaymentState::Unknown), (QStringList{u"1.00 TRY"_s, u"1.00 EUR"_s}));
     }
 
     void qtsOwnButtonsHideTheirMnemonic()

@@ -5,6 +5,7 @@
 #include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 #include <algorithm>
 
@@ -54,8 +55,9 @@ TileFace lineTile(const QString& name, const Reading& reading, const CountOf& co
     const Rate rate = rateOf(now.payments, now.seconds);
     face.value = rate.figure;
     face.unit = rate.unit;
+    face.period = OverviewWords::tr("last %1 s").arg(kNowSeconds);
     if (minute.seconds > 0 && rate.unit == rateOf(1, 1).unit) // the peak is per second
-        face.note = OverviewWords::tr("peak %1", "the most in one second of the last minute")
+        face.note = OverviewWords::tr("1 min peak %1", "the most in one second of the last minute")
                         .arg(formatter().count(minute.peak));
     SparkValues line;
     for (const FlowSecond& second : reading.flow)
@@ -74,10 +76,14 @@ TileFace oldestTile(const QString& name, const std::optional<OpenPayment>& oldes
     return face;
 }
 
-QString openCount(const Reading& reading, PaymentState state)
+void showHeld(TileFace& face, const Reading& reading, PaymentState state)
 {
-    const QString held = heldText(reading, state);
-    return held.isEmpty() ? OverviewWords::tr("nothing open") : OverviewWords::tr("%1 open").arg(held);
+    const QStringList sums = heldSums(reading, state);
+    if (sums.size() > 1)
+        face.sums = sums;
+    face.words = sums.isEmpty()     ? OverviewWords::tr("nothing open")
+                 : sums.size() == 1 ? OverviewWords::tr("%1 open").arg(sums.front())
+                                    : QString();
 }
 
 } // namespace
@@ -93,21 +99,15 @@ Rate rateOf(std::int64_t payments, std::int64_t seconds)
             OverviewWords::tr("/min", "a minute")};
 }
 
-QString heldText(const Reading& reading, PaymentState state)
+QStringList heldSums(const Reading& reading, PaymentState state)
 {
-    const StateCount* largest = nullptr;
-    QStringList others;
-    for (const StateCount& one : reading.counts)
-        if (one.state == state && one.payments > 0) {
-            others << one.currency;
-            if (!largest || one.payments > largest->payments)
-                largest = &one;
-        }
-    if (!largest)
-        return {};
-    others.removeAll(largest->currency);
-    const QString money = formatter().money(largest->heldMinor, largest->exponent, largest->currency);
-    return others.isEmpty() ? money : money + u" + "_s + others.join(u", "_s);
+    QVector<StateCount> counts = reading.counts;
+    std::ranges::stable_sort(counts, std::greater(), &StateCount::payments);
+    QStringList sums;
+    for (const StateCount& one : std::as_const(counts))
+        if (one.state == state && one.payments > 0)
+            sums << formatter().money(one.heldMinor, one.exponent, one.currency);
+    return sums;
 }
 
 TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs)
@@ -126,7 +126,7 @@ TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs)
         face.note = OverviewWords::tr("%n payments", nullptr,
                                       static_cast<int>(reading.payments(PaymentState::Processing)));
         face.moreWords = face.words;
-        face.words = openCount(reading, PaymentState::Processing);
+        showHeld(face, reading, PaymentState::Processing);
         return face;
     }
     case Tile::Unknown: {
@@ -137,7 +137,7 @@ TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs)
         face.asks = count > 0;
         if (count > 0)
             face.shape = Shape::Unknown;
-        face.words = openCount(reading, PaymentState::Unknown);
+        showHeld(face, reading, PaymentState::Unknown);
         if (count > 0)
             face.moreWords = OverviewWords::tr("awaiting outcome");
         return face;
@@ -182,19 +182,25 @@ FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
     };
     const auto count = [&](PaymentState state) { return formatter().count(reading.payments(state)); };
     const auto held = [&](PaymentState state) {
-        const QString text = heldText(reading, state);
-        return text.isEmpty() ? OverviewWords::tr("nothing open") : text;
+        const QStringList sums = heldSums(reading, state);
+        return sums.isEmpty() ? QStringList{OverviewWords::tr("nothing open")} : sums;
     };
+    QSet<QString> currencies;
+    for (const StateCount& one : reading.counts)
+        currencies << one.currency;
+    face.currencies = static_cast<int>(currencies.size());
     face.nodes.insert(PaymentState::Processing, {count(PaymentState::Processing), held(PaymentState::Processing),
                                                  oldest(reading.oldestProcessing), false});
     face.nodes.insert(PaymentState::Unknown,
                       {count(PaymentState::Unknown), held(PaymentState::Unknown), oldest(reading.oldestUnknown),
                        reading.payments(PaymentState::Unknown) > 0});
+    face.nodes.insert(PaymentState::Completed, {count(PaymentState::Completed),
+                                                {OverviewWords::tr("posted to the ledger")},
+                                                OverviewWords::tr("total"),
+                                                false});
     face.nodes.insert(
-        PaymentState::Completed,
-        {count(PaymentState::Completed), OverviewWords::tr("posted to the ledger"), OverviewWords::tr("total"), false});
-    face.nodes.insert(PaymentState::Failed, {count(PaymentState::Failed), OverviewWords::tr("nothing posted"),
-                                             OverviewWords::tr("total"), false});
+        PaymentState::Failed,
+        {count(PaymentState::Failed), {OverviewWords::tr("nothing posted")}, OverviewWords::tr("total"), false});
     for (const PaymentTransition& row : kPaymentTransitions) {
         const Sum sum = minute([&row](const FlowSecond& second) { return second.of(row); });
         face.ways.append({row.from, row.to, sum.payments, rateOf(sum.payments, sum.seconds).text()});

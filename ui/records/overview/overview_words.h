@@ -17,8 +17,8 @@ struct Rate {
 };
 Rate rateOf(std::int64_t payments, std::int64_t seconds);
 
-// The money of a state, the largest sum first: "44,032.40 TRY +2" where there are two more currencies.
-QString heldText(const Reading& reading, PaymentState state);
+// The money of a state: one sum per currency, the currency with the most payments first.
+QStringList heldSums(const Reading& reading, PaymentState state);
 
 enum class Tile : std::uint8_t { Payments, Completed, Failed, OldestProcessing, Unknown, OldestUnknown };
 inline constexpr int kTiles = 6;

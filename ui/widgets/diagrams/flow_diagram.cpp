@@ -20,6 +20,8 @@ namespace {
 constexpr std::array kOrder{PaymentState::Processing, PaymentState::Unknown, PaymentState::Completed,
                             PaymentState::Failed};
 
+constexpr int kEndHeight = 76, kSumLine = 18; // a node with one line of sums, and each further line
+
 QPainterPath rounded(const QVector<QPointF>& points)
 {
     QPainterPath path(points.first());
@@ -50,8 +52,9 @@ public:
     {
         m_face = face;
         const QString word = wordOf(shapeOf(m_state));
-        setAccessibleName(QStringList{word, face.count, face.held, face.more}.join(QStringView(u", ")));
-        setToolTip(face.held);
+        setAccessibleName(
+            QStringList{word, face.count, face.held.join(QStringView(u", ")), face.more}.join(QStringView(u", ")));
+        setToolTip(face.held.join(u'\n'));
         update();
     }
 
@@ -107,8 +110,6 @@ private:
         painter.setFont(countFont);
         painter.drawText(QPoint(inner.right() - countWidth, baselineOf(head)), m_face.count);
 
-        const QFontMetrics metrics(faceFont(Face::Second));
-        painter.setFont(faceFont(Face::Second));
         const int small = px(14);
         const QRect second = head.translated(0, line + px(2));
         const Shape kept = isEnd(m_state) ? m_state == PaymentState::Completed ? Shape::Finalized : Shape::Released
@@ -118,12 +119,17 @@ private:
         drawShape(painter, QRect(inner.left() + px(1), second.center().y() - small / 2, small, small), kept,
                   Strength::Subject, quiet);
         painter.setPen(t.ink2);
-        painter.setFont(faceFont(faceWithRoom(Face::Second, QFont::Normal, inner.right() - left, m_face.held)));
-        painter.drawText(QPoint(left, baselineOf(second)), m_face.held);
-        painter.setFont(faceFont(Face::Second));
+        const int room = inner.right() + px(6) - left;
+        const int lines = 1 + std::max(0, height() - px(8) - px(kEndHeight) + px(2)) / px(kSumLine);
+        QRect row = second;
+        for (const QString& sums : wrapSums(m_face.held, Face::Second, room, lines)) {
+            painter.setFont(fontWithRoom(Face::Second, QFont::Normal, room, sums));
+            painter.drawText(QPoint(left, baselineOf(row)), sums);
+            row.translate(0, px(kSumLine));
+        }
+        painter.setFont(fontWithRoom(Face::Second, QFont::Normal, room, m_face.more));
         painter.setPen(m_face.asks ? t.ink : t.ink2);
-        painter.drawText(QPoint(left, baselineOf(second.translated(0, px(18)))),
-                         metrics.elidedText(m_face.more, Qt::ElideRight, inner.right() - left));
+        painter.drawText(QPoint(left, baselineOf(second.translated(0, lines * px(kSumLine)))), m_face.more);
     }
 
     PaymentState m_state;
@@ -172,33 +178,28 @@ void FlowDiagram::setFace(const FlowFace& face)
     update();
 }
 
-// What the money that is held needs beside its lock.
-int FlowDiagram::heldWidth() const
+// How far the final states stand above and below the middle.
+int FlowDiagram::endOffset() const
 {
-    const QFontMetrics metrics(faceFont(Face::Second));
-    return px(56)
-           + std::max(metrics.horizontalAdvance(m_face.nodes.value(PaymentState::Processing).held),
-                      metrics.horizontalAdvance(m_face.nodes.value(PaymentState::Unknown).held));
+    return std::clamp(height() / 2 - px(46), px(52), px(148));
 }
 
+int FlowDiagram::sumLines() const
+{
+    const int room = 2 * (endOffset() - px(14)) - px(kEndHeight);
+    return std::clamp(m_face.currencies, 1, 1 + std::max(room, 0) / px(kSumLine));
+}
+
+// The places depend on the size of the diagram, never on the figures.
 QRect FlowDiagram::nodeRect(PaymentState state) const
 {
-    const int high = px(76), entry = px(84), end = px(196);
-    const int inner = std::clamp(heldWidth(), std::clamp(width() / 5, px(148), px(180)),
-                                 std::max(px(180), width() * 28 / 100));
-    const int middle = height() / 2 - high / 2;
-    const int spread = std::clamp(height() / 2 - high, px(52), px(132));
-    const int right = width() - end - px(8);
-    switch (state) {
-    case PaymentState::Processing: return {entry, middle, inner, high};
-    case PaymentState::Unknown: {
-        const int from = entry + inner;
-        return {from + (right - from - inner) * 45 / 100, middle, inner, high};
-    }
-    case PaymentState::Completed: return {right, middle - spread, end, high};
-    case PaymentState::Failed: return {right, middle + spread, end, high};
-    }
-    return {};
+    const int entry = px(80), endWidth = px(188), right = width() - endWidth - px(8);
+    if (isEnd(state))
+        return {right, (height() - px(kEndHeight)) / 2 + (state == PaymentState::Completed ? -1 : 1) * endOffset(),
+                endWidth, px(kEndHeight)};
+    const int wide = std::clamp((right - entry - 2 * px(44)) / 2, px(132), px(200));
+    const int high = px(kEndHeight) + (sumLines() - 1) * px(kSumLine), gap = (right - entry - 2 * wide) / 2;
+    return {state == PaymentState::Processing ? entry : entry + wide + gap, (height() - high) / 2, wide, high};
 }
 
 void FlowDiagram::arrange()
@@ -214,26 +215,24 @@ FlowDiagram::Line FlowDiagram::lineOf(const PaymentTransition& row) const
     const QRectF from = nodeRect(row.from), to = nodeRect(row.to);
     const bool upper = row.to == PaymentState::Completed;
     if (row.to == PaymentState::Unknown) {
+        const int ring = m_face.nodes.value(row.to).asks ? px(4) : 1;
         const bool labelFitsBetween = to.left() - from.right() >= px(76);
-        return {{QPointF(from.right() + 1, from.center().y()), QPointF(to.left() - px(5), to.center().y())},
+        return {{QPointF(from.right() + 1, from.center().y()), QPointF(to.left() - ring, to.center().y())},
                 labelFitsBetween ? QPointF(from.right() + px(14), to.center().y() - px(9))
-                                 : QPointF((from.right() + to.left()) / 2 - px(24), to.top() - px(9)),
-                false};
+                                 : QPointF((from.right() + to.left()) / 2 - px(24), to.top() - px(9))};
     }
     if (row.from == PaymentState::Unknown) {
         const qreal fork = (from.right() + to.left()) / 2;
         const qreal y = to.center().y() + (upper ? px(20) : -px(20));
         const qreal start = from.center().y() + (upper ? -px(10) : px(10));
+        const int ring = m_face.nodes.value(row.from).asks ? px(3) : 1;
         return {
-            {QPointF(from.right() + px(4), start), QPointF(fork, start), QPointF(fork, y), QPointF(to.left() - 1, y)},
-            QPointF(fork - px(12),
-                    upper ? std::min(y + px(16), from.top() - px(10)) : std::max(y - px(6), from.bottom() + px(20))),
-            true};
+            {QPointF(from.right() + ring, start), QPointF(fork, start), QPointF(fork, y), QPointF(to.left() - 1, y)},
+            QPointF(fork + px(12), upper ? to.bottom() + px(22) : to.top() - px(8))};
     }
     const qreal x = from.left() + px(32), y = to.center().y() + (upper ? -px(14) : px(14));
     return {{QPointF(x, upper ? from.top() - 1 : from.bottom() + 1), QPointF(x, y), QPointF(to.left() - 1, y)},
-            QPointF(x + px(22), y - px(9)),
-            false};
+            QPointF(x + px(22), y - px(9))};
 }
 
 void FlowDiagram::paintWay(QPainter& painter, const Line& line, std::int64_t perMinute, const QString& rate) const
@@ -255,10 +254,7 @@ void FlowDiagram::paintWay(QPainter& painter, const Line& line, std::int64_t per
     const QFont font = faceFont(Face::Body, QFont::Medium);
     painter.setFont(font);
     painter.setPen(perMinute > 0 ? t.ink : t.ink3);
-    QPointF at = line.label - QPointF(0, line.labelEnds ? 0 : width / 2);
-    if (line.labelEnds)
-        at.rx() -= QFontMetricsF(font).horizontalAdvance(rate) + width / 2;
-    painter.drawText(at, rate);
+    painter.drawText(line.label - QPointF(0, width / 2), rate);
 }
 
 void FlowDiagram::paintEvent(QPaintEvent*)
@@ -271,8 +267,8 @@ void FlowDiagram::paintEvent(QPaintEvent*)
         paintWay(painter, lineOf({way.from, way.to}), way.perMinute, way.rate);
     const QRectF first = nodeRect(PaymentState::Processing);
     const qreal y = first.center().y();
-    paintWay(painter, {{QPointF(0, y), QPointF(first.left() - 1, y)}, QPointF(0, y - px(12)), false},
-             m_face.cameAMinute, m_face.came);
+    paintWay(painter, {{QPointF(0, y), QPointF(first.left() - 1, y)}, QPointF(0, y - px(12))}, m_face.cameAMinute,
+             m_face.came);
     painter.setFont(faceFont(Face::Second));
     painter.setPen(t.ink2);
     painter.drawText(QPointF(0, y + px(24)), tr("accepted", "payments that came, below their arrow"));

@@ -12,7 +12,7 @@ namespace tekil::ui {
 
 struct FlowNodeFace {
     QString count; // "38"
-    QString held; // "21,480.10 TRY +2", or what became of the reservations
+    QStringList held; // one sum per currency, or what became of the reservations
     QString more; // "oldest 1.9 s"
     bool asks = false; // drawn with a ring: somebody has to look
 };
@@ -28,6 +28,7 @@ struct FlowFace {
     QVector<FlowWay> ways; // one for each row of the transition table
     std::int64_t cameAMinute = 0;
     QString came; // "412.7 /s"
+    int currencies = 1; // the open states have a line for each, used or not, so that no box moves
 };
 
 class FlowNode;
@@ -54,11 +55,11 @@ protected:
 private:
     struct Line {
         QVector<QPointF> points;
-        QPointF label; // where its rate begins or, for a fork, ends
-        bool labelEnds = false;
+        QPointF label; // where its rate begins
     };
     void arrange();
-    int heldWidth() const;
+    int endOffset() const;
+    int sumLines() const;
     QRect nodeRect(PaymentState state) const;
     Line lineOf(const PaymentTransition& row) const;
     void paintWay(QPainter& painter, const Line& line, std::int64_t perMinute, const QString& rate) const;

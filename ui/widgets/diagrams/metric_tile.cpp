@@ -19,11 +19,11 @@ void MetricTile::setFace(const TileFace& face)
 {
     m_face = face;
     QStringList all{face.name, (face.value + QChar(u' ') + face.unit).trimmed()};
-    for (const QString& more : {face.note, face.words, face.moreWords})
+    for (const QString& more : QStringList{face.period, face.note, face.words, face.moreWords} + face.sums)
         if (!more.isEmpty())
             all << more;
     setAccessibleName(all.join(QStringView(u", ")));
-    setToolTip(face.words);
+    setToolTip(face.sums.isEmpty() ? face.words : face.sums.join(u'\n'));
     update();
 }
 
@@ -50,6 +50,12 @@ void MetricTile::paintEvent(QPaintEvent*)
     painter.setPen(m_face.asks ? t.ink : t.ink2);
     painter.drawText(QPoint(x, baselineOf(QRect(x, inner.top(), 1, px(20)))),
                      painter.fontMetrics().elidedText(m_face.name, Qt::ElideRight, inner.right() - x));
+    const int nameRight = x + painter.fontMetrics().horizontalAdvance(m_face.name);
+    painter.setFont(faceFont(Face::Small));
+    painter.setPen(t.ink3);
+    if (const int left = inner.right() - painter.fontMetrics().horizontalAdvance(m_face.period);
+        left > nameRight + px(4))
+        painter.drawText(QPoint(left, baselineOf(QRect(x, inner.top(), 1, px(20)))), m_face.period);
 
     const QFont big = faceFont(faceWithRoom(Face::Figure, QFont::DemiBold, inner.width(), m_face.value),
                                QFont::DemiBold);
@@ -62,13 +68,35 @@ void MetricTile::paintEvent(QPaintEvent*)
     const int unitLeft = inner.left() + bigMetrics.horizontalAdvance(m_face.value) + px(5);
     painter.setPen(t.ink2);
     painter.drawText(QPoint(unitLeft, baseline), m_face.unit);
-    const int noteLeft = inner.right() - smallMetrics.horizontalAdvance(m_face.note);
-    // What has no room beside the value is not shown at all; the tile's accessible name has it.
-    if (noteLeft > unitLeft + smallMetrics.horizontalAdvance(m_face.unit) + px(8))
-        painter.drawText(QPoint(noteLeft, baseline), m_face.note);
-    paintWords(painter, inner);
+    const int valueRight = unitLeft + smallMetrics.horizontalAdvance(m_face.unit);
+    if (m_face.sums.isEmpty()) {
+        painter.setFont(faceFont(Face::Small));
+        // What has no room beside the value is not shown at all; the tile's accessible name has it.
+        if (const int left = inner.right() - painter.fontMetrics().horizontalAdvance(m_face.note);
+            left > valueRight + px(6))
+            painter.drawText(QPoint(left, baseline), m_face.note);
+        paintWords(painter, inner);
+    } else {
+        paintSums(painter, inner, valueRight);
+    }
     if (hasFocus())
         drawRing(painter, rect(), px(2), px(4), t.focus);
+}
+
+// A column at the right. It starts beside the value if there is room, and otherwise below it.
+void MetricTile::paintSums(QPainter& painter, const QRect& inner, int valueRight) const
+{
+    const QFontMetrics metrics(faceFont(Face::Small));
+    const bool beside = std::ranges::all_of(m_face.sums.mid(0, 2), [&](const QString& sum) {
+        return valueRight + metrics.horizontalAdvance(sum) <= inner.right();
+    });
+    int baseline = inner.top() + px(beside ? 36 : 66);
+    painter.setPen(tokensFor(this).ink);
+    for (const QString& sum : wrapSums(m_face.sums, Face::Small, 0, beside ? 5 : 3)) {
+        painter.setFont(fontWithRoom(Face::Small, QFont::Normal, inner.width(), sum));
+        painter.drawText(QPoint(inner.right() - painter.fontMetrics().horizontalAdvance(sum), baseline), sum);
+        baseline += px(15);
+    }
 }
 
 void MetricTile::paintWords(QPainter& painter, const QRect& inner) const

@@ -16,6 +16,8 @@ struct TileFace {
     QString note;  // at the right of the value: "peak 31 /s"
     QString words; // below: "44,032.40 TRY held"
     QString moreWords;
+    QString period; // of the value, at the right of the name: "last 10 s"
+    QStringList sums; // one per currency, in place of the note and the words
     std::optional<SparkValues> line;
     std::optional<Shape> shape; // before the name
     bool asks = false;          // the value stands in the shape's hue
@@ -35,6 +37,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
+    void paintSums(QPainter& painter, const QRect& inner, int valueRight) const;
     void paintWords(QPainter& painter, const QRect& inner) const;
 
     TileFace m_face;

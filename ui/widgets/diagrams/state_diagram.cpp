@@ -9,9 +9,18 @@
 #include <QPainter>
 #include <QPainterPath>
 
+#include <cmath>
+
 namespace tekil::ui {
 
 namespace {
+
+constexpr int kExit = 12; // from the left of Processing, where the arrows to the final states leave it
+
+QFont timeFont()
+{
+    return faceFont(Face::Second, QFont::Bold);
+}
 
 class StateNode : public QGraphicsObject {
 public:
@@ -24,7 +33,7 @@ public:
     PaymentState state() const { return m_state; }
     void setStanding(bool current, bool passed) { m_current = current, m_passed = passed; }
 
-    QRectF boundingRect() const override { return m_rect.adjusted(-px(24), -px(6), px(24), px(22)); }
+    QRectF boundingRect() const override { return m_rect.adjusted(-px(80), -px(6), px(80), px(22)); }
 
     void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override
     {
@@ -54,13 +63,12 @@ public:
         painter->drawText(QPointF(x + size + px(6), baselineOf(m_rect)), word);
         painter->setFont(faceFont(Face::Second));
         painter->setPen(t.ink3);
-        const QRectF under(m_rect.left() - px(20), m_rect.bottom() + px(m_current ? 5 : 3), m_rect.width() + px(40),
-                           px(16));
-        const bool right = isEnd(m_state);
-        painter->drawText(
-            right ? QRectF(under.left() - px(20), under.top(), m_rect.right() - under.left() + px(20), under.height())
-                  : under,
-            (right ? Qt::AlignRight : Qt::AlignHCenter) | Qt::AlignVCenter, m_caption);
+        // Under Processing, the caption leaves room at its left for the arrow to Failed.
+        const qreal width = QFontMetricsF(painter->font()).horizontalAdvance(m_caption);
+        const qreal left = isEnd(m_state)                        ? m_rect.right() - width
+                           : m_state == PaymentState::Processing ? m_rect.left() + px(kExit + 8)
+                                                                 : m_rect.center().x() - width / 2;
+        painter->drawText(QPointF(left, m_rect.bottom() + px(m_current ? 18 : 16)), m_caption);
     }
 
 protected:
@@ -79,8 +87,9 @@ private:
 
 class StateEdge : public QGraphicsItem {
 public:
-    StateEdge(const QVector<QPointF>& points, StateDiagram::Edge edge, const QString& time, StateDiagram* view)
-        : m_points(points), m_edge(edge), m_time(time), m_view(view)
+    StateEdge(const QVector<QPointF>& points, StateDiagram::Edge edge, const QString& time, QPointF timeAt,
+              StateDiagram* view)
+        : m_points(points), m_edge(edge), m_time(time), m_timeAt(timeAt), m_view(view)
     {
         setZValue(edge == StateDiagram::Edge::Closed ? -2 : -1);
     }
@@ -89,7 +98,8 @@ public:
     {
         QPainterPath path;
         path.addPolygon(QPolygonF(m_points));
-        return path.boundingRect().adjusted(-px(8), -px(22), px(8), px(8));
+        return path.boundingRect().adjusted(-px(8), -px(8), px(8), px(8))
+               | QFontMetricsF(timeFont()).boundingRect(m_time).translated(m_timeAt).adjusted(-2, -2, 2, 2);
     }
 
     void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override
@@ -114,11 +124,8 @@ public:
         if (m_time.isEmpty())
             return;
         painter->setPen(t.ink);
-        painter->setFont(faceFont(Face::Second, QFont::Bold));
-        const QPointF from = m_points.first();
-        // The time stands on its line: a straight one above its middle, a bent one above its last part.
-        const qreal left = m_points.size() == 2 ? from.x() : m_points.at(m_points.size() - 2).x();
-        painter->drawText(QRectF(left, tip.y() - px(20), tip.x() - left - px(4), px(16)), Qt::AlignCenter, m_time);
+        painter->setFont(timeFont());
+        painter->drawText(m_timeAt, m_time);
     }
 
 private:
@@ -143,6 +150,7 @@ private:
     QVector<QPointF> m_points;
     StateDiagram::Edge m_edge;
     QString m_time;
+    QPointF m_timeAt; // the start of its baseline
     StateDiagram* m_view;
 };
 
@@ -161,7 +169,7 @@ StateDiagram::StateDiagram(QWidget* parent) : QGraphicsView(parent)
 
 QSize StateDiagram::sizeHint() const
 {
-    return {px(408), px(124)};
+    return {px(408), px(140)};
 }
 
 void StateDiagram::setWay(const StateWay& way)
@@ -190,19 +198,24 @@ StateDiagram::Edge StateDiagram::edgeOf(const PaymentTransition& row) const
 
 QRectF StateDiagram::nodeRect(PaymentState state) const
 {
-    const qreal width = viewport()->width() - 2 * px(4);
-    const qreal node = std::min<qreal>(px(104), width * 0.25), height = px(28);
-    const qreal row = px(46), upper = px(14), lower = px(76);
-    const qreal left = px(4), right = left + width - node;
-    // Unknown stands a little left of the middle: the fork to the ends needs room at its right.
-    const qreal middle = left + (width - node) / 2 + px(2);
+    const auto widthOf = [](PaymentState one) {
+        return px(34) + QFontMetrics(faceFont(Face::Body, QFont::DemiBold)).horizontalAdvance(wordOf(shapeOf(one)));
+    };
+    const qreal first = widthOf(PaymentState::Processing), middle = widthOf(PaymentState::Unknown);
+    const qreal last = std::max(widthOf(PaymentState::Completed), widthOf(PaymentState::Failed));
+    const qreal left = px(4), right = viewport()->width() - px(4) - last, height = px(28);
     switch (state) {
-    case PaymentState::Processing: return {left, row, node - px(2), height};
-    case PaymentState::Unknown: return {middle, row, node - px(6), height};
-    case PaymentState::Completed: return {right, upper, node, height};
-    case PaymentState::Failed: return {right, lower, node, height};
+    case PaymentState::Processing: return {left, qreal(px(54)), first, height};
+    case PaymentState::Unknown: return {std::round((left + first + right - middle) / 2), qreal(px(54)), middle, height};
+    case PaymentState::Completed: return {right, qreal(px(18)), last, height};
+    case PaymentState::Failed: return {right, qreal(px(90)), last, height};
     }
     return {};
+}
+
+qreal StateDiagram::ringOf(PaymentState state) const
+{
+    return !m_way.steps.isEmpty() && m_way.steps.last().state == state ? px(3) : 0;
 }
 
 void StateDiagram::addNode(PaymentState state)
@@ -231,22 +244,27 @@ void StateDiagram::addEdge(const PaymentTransition& row)
     const QRectF from = nodeRect(row.from), to = nodeRect(row.to);
     const Edge edge = edgeOf(row);
     const bool upper = row.to == PaymentState::Completed;
-    QVector<QPointF> points;
-    if (row.to == PaymentState::Unknown) {
-        points = {QPointF(from.right(), from.center().y()), QPointF(to.left() - px(3), to.center().y())};
-    } else if (row.from == PaymentState::Unknown) {
-        const qreal fork = (from.right() + to.left()) / 2 - px(4);
-        const qreal y = to.center().y() + (upper ? px(6) : -px(6));
-        points = {QPointF(from.right() + px(3), from.center().y()), QPointF(fork, from.center().y()), QPointF(fork, y),
-                  QPointF(to.left(), y)};
-    } else {
-        const qreal y = to.center().y() + (upper ? -px(6) : px(6));
-        // The lower way begins below the time that stands under its node.
-        const qreal start = upper ? from.top() : from.bottom() + px(19);
-        points = {QPointF(from.center().x(), start), QPointF(from.center().x(), y), QPointF(to.left(), y)};
-    }
     const StateStep* reached = edge == Edge::Taken ? stepOf(row.to) : nullptr;
-    scene()->addItem(new StateEdge(points, edge, reached ? reached->after : QString(), this));
+    const QString time = reached ? reached->after : QString();
+    const qreal timeWidth = QFontMetricsF(timeFont()).horizontalAdvance(time);
+    const qreal ring = ringOf(row.from), tip = to.left() - ringOf(row.to), middle = from.center().y();
+    QVector<QPointF> points;
+    QPointF timeAt; // beside its arrow, where no node, caption or other arrow can be
+    if (row.to == PaymentState::Unknown) {
+        points = {{from.right() + ring, middle}, {tip, middle}};
+        const bool fitsBetween = timeWidth + px(6) <= tip - from.right();
+        timeAt = {(from.right() + tip - timeWidth) / 2, fitsBetween ? middle - px(7) : from.top() - px(7)};
+    } else if (row.from == PaymentState::Unknown) {
+        const qreal fork = (from.right() + to.left()) / 2 - px(3), y = to.center().y() + (upper ? px(6) : -px(6));
+        points = {{from.right() + ring, middle}, {fork, middle}, {fork, y}, {tip, y}};
+        timeAt = upper ? QPointF(fork - px(6) - timeWidth, from.top() - px(7))
+                       : QPointF(fork + px(7), to.top() - px(9));
+    } else {
+        const qreal x = from.left() + px(kExit), y = to.center().y() + (upper ? -px(6) : px(6));
+        points = {{x, upper ? from.top() - ring : from.bottom() + ring}, {x, y}, {tip, y}};
+        timeAt = {x + px(8), upper ? y - px(7) : y + px(17)};
+    }
+    scene()->addItem(new StateEdge(points, edge, time, timeAt, this));
 }
 
 void StateDiagram::build()

@@ -44,6 +44,7 @@ protected:
 private:
     void build();
     QRectF nodeRect(PaymentState state) const;
+    qreal ringOf(PaymentState state) const; // around the current state
     void addNode(PaymentState state);
     void addEdge(const PaymentTransition& row);
     const StateStep* stepOf(PaymentState state) const;

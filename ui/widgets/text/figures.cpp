@@ -1,6 +1,8 @@
 // Room is made by smaller faces and by more lines.
 #include "ui/widgets/text/figures.h"
 
+#include <QCoreApplication>
+
 namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
@@ -9,6 +11,35 @@ Face faceWithRoom(Face largest, QFont::Weight weight, qreal room, const QString&
 {
     return faceWithRoom(largest, room,
                         [&](Face face) { return QFontMetricsF(faceFont(face, weight)).horizontalAdvance(text); });
+}
+
+QFont fontWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text)
+{
+    QFont font = faceFont(faceWithRoom(largest, weight, room, text), weight);
+    if (const qreal width = QFontMetricsF(font).horizontalAdvance(text); width > room && room > 0)
+        font.setStretch(std::max(1, static_cast<int>(100 * room / width) - 1));
+    return font;
+}
+
+QStringList wrapSums(const QStringList& sums, Face face, int room, int lines)
+{
+    const QFontMetrics metrics(faceFont(face));
+    QStringList packed;
+    for (qsizetype shown = sums.size(); shown >= 0; --shown) {
+        QStringList parts = sums.first(shown);
+        if (shown < sums.size())
+            parts << QCoreApplication::translate("Figures", "+%1 more", "currencies").arg(sums.size() - shown);
+        packed.clear();
+        for (const QString& part : std::as_const(parts)) {
+            if (!packed.isEmpty() && metrics.horizontalAdvance(packed.last() + u" · "_s + part) <= room)
+                packed.last() += u" · "_s + part;
+            else
+                packed << part;
+        }
+        if (packed.size() <= lines)
+            break;
+    }
+    return packed;
 }
 
 } // namespace tekil::ui

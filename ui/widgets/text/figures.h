@@ -21,4 +21,10 @@ Face faceWithRoom(Face largest, qreal room, WidthIn widthIn)
 }
 Face faceWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text);
 
+// That face's font, condensed if even the smallest face is too wide.
+QFont fontWithRoom(Face largest, QFont::Weight weight, qreal room, const QString& text);
+
+// Packs whole sums into at most `lines` lines of `room` pixels. Those that find no place are counted: "+2 more".
+QStringList wrapSums(const QStringList& sums, Face face, int room, int lines);
+
 } // namespace tekil::ui
