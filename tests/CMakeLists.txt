@@ -159,6 +159,7 @@ if(TEKIL_UI)
   tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # this and the next have a real engine
   tekil_tests(ui engine tekil_test_ui tekil_console_engine)
   add_dependencies(test_ui_engine tekild)
+  add_dependencies(test_system_workspace tekil) # it ends the console's display
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 1000)
   set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)

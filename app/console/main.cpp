@@ -1,6 +1,7 @@
 // tekil: the console. Without --connect it brings a local workspace with it, and an engine in it.
 #include "app/console/desktop_notification.h"
 #include "app/console/display.h"
+#include "app/console/display_loss.h"
 #include "app/console/engine/console_engine.h"
 #include "tekil_version.h"
 #include "ui/pages/all_pages.h"
@@ -8,10 +9,10 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/desk.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/screen_fit.h"
 
 #include <CLI/CLI.hpp>
 #include <QApplication>
-#include <QScreen>
 #include <QSettings>
 #include <QSocketNotifier>
 #include <spdlog/sinks/stdout_sinks.h>
@@ -108,6 +109,7 @@ int runDesk(const Options& options, const sigset_t& signals)
     std::unique_ptr<console::ConsoleEngine> engine;
     if (options.connect.empty())
         engine = std::make_unique<console::ConsoleEngine>(directory, options.demo, options.listen);
+    const console::DisplayLossGuard guard([&engine] { engine.reset(); }); // drains, and closes the workspace
 
     ui::DeskOptions desk{placeOf(options, directory), QString::fromStdString(options.login),
                          QString::fromStdString(options.open)};
@@ -118,7 +120,7 @@ int runDesk(const Options& options, const sigset_t& signals)
     QObject::connect(&shown, &ui::Desk::finished, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
     QObject::connect(&ui::AlarmNotifier::instance(), &ui::AlarmNotifier::raised, &shown, &console::notifyDesktop);
     ui::MainWindow* window = shown.openWindow();
-    window->resize(window->size().boundedTo(window->screen()->availableSize()));
+    ui::fitToScreen(window);
     if (options.demo && options.login.empty())
         window->enterDemo();
     if (engine)
