@@ -110,14 +110,44 @@ void KeysetModel::readAgain()
 
 void KeysetModel::refresh()
 {
-    m_outdated = isAsking(Job::First) || isAsking(Job::Refresh);
+    m_outdated = isAsking(Job::First) || isAsking(Job::Refresh) || isAsking(Job::Window);
     if (m_failed || m_outdated)
         return;
+    if (heldBack() > kRefreshSpare && m_tailMore && !m_rows.empty())
+        return refreshBehindHeld();
     const int limit = std::min(rowCount() + kRefreshSpare, kWindowRows);
     if (m_atHead || m_rows.empty())
         ask(Job::Refresh, PageRequest::Place::Head, {}, limit);
     else
         ask(Job::Refresh, PageRequest::Place::From, m_rows.front().cursor, limit);
+}
+
+void KeysetModel::refreshBehindHeld()
+{
+    ask(Job::Window, PageRequest::Place::From, m_rows.front().cursor,
+        std::min(rowCount() + kRefreshSpare, kWindowRows));
+    growHead();
+}
+
+void KeysetModel::applyRefresh(const Page& page, Job job)
+{
+    QVector<RecordRow> rows = page.rows;
+    const bool holds = job == Job::Refresh && m_atHead && !m_following && !m_rows.empty();
+    const auto firstKnown = std::ranges::find_if(page.rows,
+                                                 [this](const RecordRow& row) { return m_ids.contains(row.id); });
+    if (holds && page.more && firstKnown - page.rows.begin() > kRefreshSpare) {
+        m_tailMore = true; // so many have arrived that they push shown rows out of this page
+        return refreshBehindHeld();
+    }
+    // The spare rows are for arrivals. Kept at the tail, they would lengthen the window at every refresh.
+    while (m_tailMore && rows.size() > std::max(rowCount(), kPageRows) && !m_ids.contains(rows.back().id))
+        rows.removeLast();
+    m_tailMore = page.more || rows.size() < page.rows.size();
+    // Where no known row is left there is nothing to stand before: the answer is the window.
+    const qsizetype held = holds && firstKnown != page.rows.end() ? firstKnown - page.rows.begin() : 0;
+    applyAll(rows.mid(held));
+    if (m_atHead && job == Job::Refresh)
+        setHeld(rows.first(held));
 }
 
 void KeysetModel::relabel(const QVector<Column>& columns)
@@ -177,22 +207,8 @@ void KeysetModel::onPage(const Page& page)
         m_tailMore = page.more;
         applyAll(page.rows);
         break;
-    case Job::Refresh: {
-        QVector<RecordRow> rows = page.rows;
-        // The spare rows are for arrivals. Kept at the tail, they would lengthen the window at every refresh.
-        while (m_tailMore && rows.size() > std::max(rowCount(), kPageRows) && !m_ids.contains(rows.back().id))
-            rows.removeLast();
-        m_tailMore = page.more || rows.size() < page.rows.size();
-        QVector<RecordRow> fresh;
-        if (m_atHead && !m_following && !m_rows.empty())
-            while (!rows.isEmpty() && !m_ids.contains(rows.front().id))
-                fresh << rows.takeFirst();
-        // Where no known row is left there is nothing to stand before: the answer is the window.
-        applyAll(rows.isEmpty() && !fresh.isEmpty() ? std::exchange(fresh, {}) : rows);
-        if (m_atHead)
-            setHeld(fresh);
-        break;
-    }
+    case Job::Refresh:
+    case Job::Window: applyRefresh(page, job); break;
     case Job::Tail: appendTail(page); break;
     case Job::Head: prependHead(page); break;
     case Job::Grow:
@@ -375,12 +391,15 @@ void KeysetModel::setHeld(QVector<RecordRow> rows)
 void KeysetModel::showHeldBack()
 {
     m_following = true;
+    if (const quint64 window = m_asked.key(Job::Window); m_asked.remove(window))
+        m_source->cancel(window); // its answer would lack the rows shown now
     if (m_held.isEmpty())
         return;
     const QVector<RecordRow> rows = std::exchange(m_held, {});
     addRows(0, rows);
     trimTail();
     Q_EMIT heldBackChanged(0);
+    refresh(); // they may have changed while they waited
 }
 
 void KeysetModel::setFollowing(bool following)

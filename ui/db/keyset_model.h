@@ -117,7 +117,8 @@ public:
     void fetchMore(const QModelIndex& parent) override;
 
 private:
-    enum class Job : std::uint8_t { First, Tail, Head, Refresh, Grow };
+    // Window: a refresh from the first shown row on, while too many rows are held back to read them again too.
+    enum class Job : std::uint8_t { First, Tail, Head, Refresh, Window, Grow };
 
     void ask(Job job, PageRequest::Place place, const QString& cursor, int limit);
     void forget();
@@ -126,6 +127,8 @@ private:
     void onFailure(const PageFailure& failure);
     void setStatus(const RecordStatus& status);
 
+    void refreshBehindHeld();
+    void applyRefresh(const Page& page, Job job);
     void applyAll(QVector<RecordRow> rows);
     void removeGone(const QVector<RecordRow>& rows);
     void updateRow(int row, const RecordRow& now);

@@ -70,6 +70,10 @@ void ListPage::buildTable()
             views()->setChosen({});
         requery();
     });
+    connect(m_table, &RecordTable::aimEnded, this, [this] {
+        if (m_missed)
+            refreshIfShown();
+    });
     connect(m_table, &RecordTable::emptyActionRequested, this, &ListPage::onEmptyAction);
     connect(m_table, &RecordTable::selectionChanged, this, &ListPage::updateSoon);
     connect(m_model, &RecordModel::statusChanged, this, &ListPage::updateState);
@@ -230,6 +234,7 @@ void ListPage::refreshIfShown()
 {
     m_missed = !m_started || !m_session->state().reads()
                || (!isVisible() && m_spec.reading != ListSpec::Reading::OnWorkChanges);
+    m_missed = m_missed || m_table->isAiming(); // rows that leave or arrive in the middle would move the target
     if (m_missed)
         return;
     m_model->setNow(m_session->serverNowUs());

@@ -111,8 +111,10 @@ private Q_SLOTS:
         m_console->seed().payment("Completed", "3");
         m_console->seed().finish(id, "captured");
         m_console->seed().ringDoorbell();
-        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 3, kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(cell(2, u"state"_s), u"Completed"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->heldBack(), 1, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(cell(1, u"state"_s), u"Completed"_s, kWait);
+        page()->model()->showHeldBack();
+        QCOMPARE(page()->model()->rowCount(), 3);
         QCOMPARE(page()->table()->currentId(), QString::fromStdString(id));
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record() && inspector()->record()->state == PaymentState::Completed,
                                  kWait);
@@ -562,6 +564,7 @@ private Q_SLOTS:
         other.sql("alter database " + m_console->database().name() + " allow_connections true");
         QTRY_VERIFY_WITH_TIMEOUT(!band()->isVisible(), 2 * kWait);
         QVERIFY(isCurrent(page()));
+        page()->table()->clearSelection(); // or the new payment would wait
         m_console->seed().payment("Completed", "99");
         m_console->seed().ringDoorbell();
         QTRY_COMPARE_WITH_TIMEOUT(cell(0, u"invoice"_s), u"99"_s, kWait);

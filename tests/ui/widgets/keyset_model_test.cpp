@@ -252,6 +252,29 @@ private Q_SLOTS:
         source.answerAll();
         QCOMPARE(model.recordId(0), u"id-314"_s);
     }
+    void shownRowsStayHoweverManyAreHeldBack()
+    {
+        FakeSource source(300);
+        KeysetModel model(columns(), &source);
+        model.setQuery({});
+        source.answerAll();
+        model.setFollowing(false);
+        for (const int last : {450, 1'000, 1'010}) {
+            for (int number = 300; number <= last; ++number)
+                source.rows[number] = QString::number(last);
+            model.refresh();
+            source.answerAll();
+            QCOMPARE(model.heldBack(), last - 300);
+            QCOMPARE(model.recordId(0), u"id-300"_s);
+            QCOMPARE(model.raw(0, 1).toInt(), last);
+            QCOMPARE(model.rowOf(u"id-101"_s), 199);
+        }
+        model.refresh(); // still unanswered when the reader asks for the new rows
+        model.showHeldBack();
+        source.answerAll();
+        for (int row = 0; row < 900; ++row)
+            QCOMPARE(model.recordId(row), u"id-%1"_s.arg(1'010 - row));
+    }
     void knownRowsAreUpdatedInPlaceAndOthersIgnored()
     {
         FakeSource source(10);

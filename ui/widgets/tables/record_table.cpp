@@ -17,6 +17,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace tekil::ui {
 
@@ -26,6 +27,7 @@ namespace {
 
 constexpr int kHeadMargin = 20; // rows from the top at which earlier ones are asked for
 constexpr int kSaveDelayMs = 400;
+constexpr int kAimMs = 1'500;
 
 int rowHeightOf(Density density)
 {
@@ -57,6 +59,7 @@ RecordTable::RecordTable(const QString& accessibleName, QWidget* parent)
     m_failure->hide();
     m_notice->hide();
     m_newRows->hide();
+    m_newRows->setWeight(Button::Weight::Primary);
     m_newRows->setFocusPolicy(Qt::TabFocus);
     m_main->setAccessibleName(accessibleName);
     setFocusProxy(m_main);
@@ -64,6 +67,8 @@ RecordTable::RecordTable(const QString& accessibleName, QWidget* parent)
     m_save.setSingleShot(true);
     m_save.setInterval(kSaveDelayMs);
     connect(&m_save, &QTimer::timeout, this, &RecordTable::saveState);
+    m_aim.setSingleShot(true);
+    connect(&m_aim, &QTimer::timeout, this, &RecordTable::aimEnded);
     connect(m_newRows, &Button::clicked, this, &RecordTable::showHeldBack);
     connect(m_marks, &ChangeMarks::changed, this, [this] {
         m_main->viewport()->update();
@@ -200,6 +205,10 @@ void RecordTable::connectModel()
             });
     connect(m_main->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this, repaint] {
         repaint();
+        // A selection also ends inside a removal of rows, where the model must not be changed again.
+        QMetaObject::invokeMethod(this, &RecordTable::updateFollowing,
+                                  m_main->selectionModel()->hasSelection() ? Qt::DirectConnection
+                                                                           : Qt::QueuedConnection);
         Q_EMIT selectionChanged(selectedIds());
     });
 }
@@ -396,6 +405,10 @@ QString RecordTable::currentId() const
 
 bool RecordTable::select(const QString& id)
 {
+    if (!id.isEmpty() && m_model->heldBack() > 0 && m_model->rowOf(id) < 0) {
+        m_model->showHeldBack();
+        updateFollowing();
+    }
     const int row = m_model->rowOf(id);
     if (row >= 0) {
         m_lost.clear();
@@ -424,7 +437,8 @@ int RecordTable::widthOf(int column) const
         return m_widths.value(about.id);
     const QFont font = faceFont(Face::Body, about.kind == ColumnKind::Money ? QFont::Medium : QFont::Normal);
     const int edges = leftPadding(*m_main->horizontalHeader(), column) + px(8) + 1;
-    return std::max(px(about.width), QFontMetrics(font).horizontalAdvance(m_longest.value(about.id)) + edges);
+    const int marks = about.whole && about.kind == ColumnKind::State ? px(40) : 0; // its shape, and a pending request's
+    return std::max(px(about.width), QFontMetrics(font).horizontalAdvance(m_longest.value(about.id)) + edges + marks);
 }
 
 void RecordTable::applyColumns()
@@ -487,7 +501,8 @@ void RecordTable::layoutFrozen()
     m_notice->setGeometry(body);
     m_notice->raise();
     const QSize chip = m_newRows->sizeHint();
-    m_newRows->setGeometry(body.center().x() - chip.width() / 2, body.top() + px(8), chip.width(), chip.height());
+    // On the header, where it neither hides a row nor takes a click that was meant for one.
+    m_newRows->setGeometry(body.right() - px(12) - chip.width(), m_main->y() + px(2), chip.width(), px(24));
     m_newRows->raise();
 }
 
@@ -579,6 +594,19 @@ void RecordTable::onHover(int row)
 {
     m_main->setHoverRow(row);
     m_frozen->setHoverRow(row);
+    if (row < 0)
+        return;
+    m_aim.start(kAimMs);
+    m_pointing = true;
+    updateFollowing();
+}
+
+// New rows wait behind "Show new" while they would move what the reader is looking at.
+void RecordTable::updateFollowing()
+{
+    if (m_model)
+        m_model->setFollowing(m_main->verticalScrollBar()->value() == 0 && !m_pointing
+                              && !m_main->selectionModel()->hasSelection());
 }
 
 void RecordTable::onScrolled()
@@ -586,7 +614,7 @@ void RecordTable::onScrolled()
     if (!m_model || m_keeping)
         return;
     const int value = m_main->verticalScrollBar()->value();
-    m_model->setFollowing(value == 0);
+    updateFollowing();
     if (m_model->canFetchHead() && value < kHeadMargin * rowHeight())
         m_model->fetchHead();
 }
@@ -690,7 +718,18 @@ void RecordTable::showHeldBack()
 {
     m_main->verticalScrollBar()->setValue(0);
     m_model->showHeldBack();
+    updateFollowing();
     m_main->setFocus();
+}
+
+bool RecordTable::event(QEvent* event)
+{
+    if ((event->type() == QEvent::Leave || event->type() == QEvent::Hide) && std::exchange(m_pointing, false)) {
+        if (isAiming())
+            m_aim.start(0);
+        updateFollowing();
+    }
+    return QWidget::event(event);
 }
 
 void RecordTable::resizeEvent(QResizeEvent* event)

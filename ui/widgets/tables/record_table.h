@@ -67,6 +67,9 @@ public:
     QStringList chosenColumns() const; // the reader's choice, whatever there is room for
     QMenu* columnMenu();              // filled anew whenever it opens
 
+    // The pointer has just moved over the rows, so a click may follow: rows should not move until aimEnded().
+    bool isAiming() const { return m_aim.isActive(); }
+
     void copySelection(bool csvWithHeader);
 
     RecordView* mainView() const { return m_main; }
@@ -80,8 +83,10 @@ Q_SIGNALS:
     void selectionChanged(const QStringList& ids);
     void copied(int rows);
     void emptyActionRequested();
+    void aimEnded();
 
 protected:
+    bool event(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -105,6 +110,7 @@ private:
     void onHeaderClicked(int column);
     void onHover(int row);
     void onScrolled();
+    void updateFollowing();
     void keepPlace();
     void restorePlace();
     void rememberRemoved(int first, int last);
@@ -139,7 +145,8 @@ private:
     int m_placeOffset = 0;
     bool m_keeping = false;
     bool m_laying = false;
-    QTimer m_save;
+    bool m_pointing = false; // from a row until the pointer leaves the table, which includes "Show new"
+    QTimer m_save, m_aim;
 };
 
 } // namespace tekil::ui
