@@ -9,6 +9,7 @@
 
 #include <QAbstractButton>
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QEvent>
 #include <QFontMetrics>
 #include <QPainter>
@@ -57,7 +58,11 @@ protected:
             painter.fillRect(QRect(0, 0, px(2), height()), t.ink);
         drawHairline(painter, rect(), Qt::BottomEdge, t.line);
         const int size = px(16), left = px(44);
-        drawShape(painter, QRect(px(16), (height() - size) / 2, size, size), Shape::Unknown, Strength::Subject, t);
+        const QRect sign(px(16), (height() - size) / 2, size, size);
+        if (isChecked()) // a click removes this filter
+            drawIcon(painter, sign, Icon::Close, t.ink);
+        else
+            drawShape(painter, sign, Shape::Unknown, Strength::Subject, t);
         const QFont strong = faceFont(Face::Body, QFont::DemiBold), second = faceFont(Face::Second);
         const QRect upper(0, px(3), width(), px(20)), lower(0, px(22), width(), px(20));
         painter.setFont(strong);
@@ -123,6 +128,7 @@ CauseList::CauseList(QWidget* parent)
     whole->setContentsMargins(0, 0, 0, 0);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
+    m_column->addStretch(1);
     m_area->setWidget(m_content);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
@@ -180,9 +186,7 @@ QAbstractButton* CauseList::rowOf(const QString& key) const
 void CauseList::choose(const QString& key, bool checked)
 {
     m_key = checked ? key : QString();
-    const auto rows = m_content->findChildren<QAbstractButton*>();
-    for (QAbstractButton* row : rows)
-        row->setChecked(row->objectName() == m_key);
+    showRows();
     Q_EMIT causeChosen();
 }
 
@@ -192,6 +196,7 @@ void CauseList::showRows()
     QSet<QAbstractButton*> gone;
     for (QAbstractButton* row : m_content->findChildren<QAbstractButton*>())
         gone.insert(row);
+    const int place = m_key.isEmpty() || !rowOf(m_key) ? -1 : m_column->indexOf(rowOf(m_key));
     int rows = 0;
     const auto show = [&](const QString& key, const QString& title, const QString& detail, const AmountSums& money) {
         auto* row = static_cast<CauseRow*>(rowOf(key));
@@ -209,14 +214,26 @@ void CauseList::showRows()
              periodOf(cause, m_nowUs) + u" · "_s
                  + tr("%n payments, same cause", nullptr, static_cast<int>(cause.sums.payments)),
              cause.sums.money);
-    if (m_reading.singles.payments > 0)
+    if (m_reading.singles.payments > 0 || isSinglesChosen()) // a filter must stay visible, even if nothing matches it
         show(kSingles, m_reading.causes.isEmpty() ? tr("No common cause") : tr("Other causes"),
              tr("%n payments to review individually", nullptr, static_cast<int>(m_reading.singles.payments)),
              m_reading.singles.money);
-    qDeleteAll(gone);
+    for (QAbstractButton* row : std::as_const(gone)) { // one of them may be handling a click
+        row->setParent(nullptr);
+        row->deleteLater();
+    }
+    if (QAbstractButton* row = m_key.isEmpty() ? nullptr : rowOf(m_key); row && m_column->indexOf(row) != place)
+        QMetaObject::invokeMethod(row, [this, row] { scrollTo(row); }, Qt::QueuedConnection);
     setFixedHeight(kShownRows * px(kRow));
     setVisible(rows > 0);
     setAccessibleName(tr("Causes"));
+}
+
+// Larger causes may have pushed the chosen one out of view.
+void CauseList::scrollTo(const QAbstractButton* row)
+{
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    m_area->ensureVisible(0, row->geometry().center().y(), 0, row->height() / 2);
 }
 
 void CauseList::changeEvent(QEvent* event)

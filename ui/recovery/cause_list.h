@@ -34,6 +34,7 @@ protected:
 
 private:
     void showRows();
+    void scrollTo(const QAbstractButton* row);
     void choose(const QString& key, bool checked);
 
     UnknownReading m_reading;

@@ -151,7 +151,10 @@ EmptyText PaymentsPanel::emptyText() const
 {
     if (m_causes->hasChoice() || m_risk->chosenAge() || !filter().isEmpty())
         return {EmptyText::Kind::NothingMatches, tr("No Unknown payments match."),
-                tr("Clear the filter to see all Unknown payments."), tr("Show all")};
+                !filter().isEmpty()     ? tr("Clear the filter to see all Unknown payments.")
+                : m_causes->hasChoice() ? tr("The list is limited to the cause chosen above.")
+                                        : tr("The list is limited to the age chosen above."),
+                tr("Show all")};
     return {EmptyText::Kind::AllDone, tr("No Unknown payments."), tr("Every payment has a known outcome."), {}};
 }
 

@@ -160,6 +160,25 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(page()->findChild<TableNotice*>()->what(), u"No Unknown payments match."_s, kWait);
     }
 
+    void aChosenCauseStaysVisibleAfterItsLastPaymentResolves()
+    {
+        unknown("1", 214'000, "18 min");
+        unknown("2", 38'990, "17 min");
+        const std::string single = unknown("3", 254'100, "27 h");
+        signIn();
+        QTest::mouseClick(page()->causes()->rowOf(CauseList::kSingles), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 1, kWait);
+        m_console->seed().finish(single, "captured");
+        m_console->seed().ringDoorbell();
+        QTRY_VERIFY_WITH_TIMEOUT(page()->reading().singles.payments == 0 && page()->model()->rowCount() == 0, kWait);
+        QAbstractButton* row = page()->causes()->rowOf(CauseList::kSingles);
+        QVERIFY(row && row->isVisible() && row->isChecked());
+        shootScreens(*m_window, u"unknown-empty-cause"_s);
+        QTest::mouseClick(row, Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
+        QVERIFY(!page()->causes()->rowOf(CauseList::kSingles));
+    }
+
     // What is listed, what is counted and what is taken are one thing, while the outage goes on and with an age chosen.
     void anOutageThatGrowsStaysChosenWhole()
     {
