@@ -3434,6 +3434,14 @@
         <source>Validation</source>
         <translation>Doğrulama</translation>
     </message>
+    <message>
+        <source>Lines</source>
+        <translation>Satırlar</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lines</source>
+        <translation>%1 / %2 satır</translation>
+    </message>
 </context>
 <context>
     <name>FileRowColumns</name>
@@ -14030,6 +14038,14 @@
     <message>
         <source>Mark as not charged…</source>
         <translation>Tahsil edilmedi…</translation>
+    </message>
+    <message>
+        <source>The list is limited to the cause chosen above.</source>
+        <translation>Liste, yukarıda seçilen nedenle sınırlı.</translation>
+    </message>
+    <message>
+        <source>The list is limited to the age chosen above.</source>
+        <translation>Liste, yukarıda seçilen süreyle sınırlı.</translation>
     </message>
 </context>
 <context>

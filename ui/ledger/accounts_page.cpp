@@ -43,7 +43,7 @@ AccountsPage::AccountsPage(Session* session)
                          .sortColumn = u"account"_s,
                          .order = Qt::AscendingOrder,
                          .syntax = FilterSyntax{parseFilter, accountFilterOffers},
-                         .listWidth = 408,
+                         .listWidth = 448,
                          .followsPayments = true}),
       m_books(new overview::BooksLine)
 {

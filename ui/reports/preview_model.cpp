@@ -3,7 +3,25 @@
 #include "ui/exports/column_totals.h"
 #include "ui/widgets/text/format.h"
 
+#include <QFontMetrics>
+
 namespace tekil::ui::reports {
+
+namespace {
+
+// As wide as its title and its longest text, in px at 96 dpi. The table sizes the columns of figures itself.
+int widthFor(const Column& column, const QVector<QVariantList>& rows, qsizetype index)
+{
+    constexpr int kLeast = 64, kMost = 360, kPadding = 26;
+    const QFontMetrics metrics(faceFont(Face::Body));
+    int widest = metrics.horizontalAdvance(column.title);
+    if (column.kind == ColumnKind::Text || column.kind == ColumnKind::Person)
+        for (const QVariantList& cells : rows)
+            widest = std::max(widest, metrics.horizontalAdvance(cells.at(index).toString()));
+    return std::clamp(widest * 100 / px(100) + kPadding, kLeast, kMost);
+}
+
+} // namespace
 
 PreviewModel::PreviewModel(const TableExport& table, const Rows& rows, QObject* parent)
     : RecordModel(parent), m_columns(table.columns), m_isComplete(rows.size() <= kMaxRows),
@@ -24,13 +42,11 @@ PreviewModel::PreviewModel(const TableExport& table, const Rows& rows, QObject* 
                 if (const qint64 us = cells.at(i).toLongLong(); cells.at(i).isValid())
                     cells[i] = QString(inZone.date(us) + u' ' + inZone.shortTime(us));
         }
-        const int usual = column.kind == ColumnKind::Text && !column.whole ? 150 : 64;
-        column.width = std::max(usual, (static_cast<int>(column.title.size()) * 7) + 28);
-        if (column.id == u"name")
-            column.width = 300;
     }
     if (m_isComplete)
         m_rows << totals.rows();
+    for (qsizetype i = 0; i < m_columns.size(); ++i)
+        m_columns[i].width = widthFor(m_columns.at(i), m_rows, i);
     // A total that is too large is a text, which a money column would show as zero.
     for (QVariantList& cells : m_rows)
         for (qsizetype i = 0; i < m_columns.size(); ++i)

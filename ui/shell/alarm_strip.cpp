@@ -38,16 +38,18 @@ AlarmLine::AlarmLine(QWidget* parent) : QAbstractButton(parent)
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
 }
 
-void AlarmLine::setWords(Shape shape, const QString& title, const QString& detail)
+void AlarmLine::setWords(Shape shape, const QString& title, const QString& advice, const QString& detail)
 {
-    if (shape == m_shape && title == text() && detail == m_detail)
+    const QString whole = advice + u" · "_s + detail;
+    if (shape == m_shape && title == text() && whole == m_detail)
         return;
     m_shape = shape;
-    m_detail = detail;
+    m_advice = advice;
+    m_detail = whole;
     setText(title);
     setAccessibleName(tr("%1: %2", "how urgent, the alarm").arg(wordOf(shape), title));
-    setAccessibleDescription(detail);
-    setToolTip(title + u'\n' + detail);
+    setAccessibleDescription(whole);
+    setToolTip(title + u'\n' + whole);
     updateGeometry();
     update();
 }
@@ -61,12 +63,12 @@ QSize AlarmLine::sizeHint() const
 {
     const int detail = m_detail.isEmpty() ? 0
                                           : px(12) + QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_detail);
-    return {std::min(titleWidth() + detail, std::max(titleWidth(), px(kLineMost))), px(24)};
+    return {std::min(titleWidth() + detail, std::max(minimumSizeHint().width(), px(kLineMost))), px(31)};
 }
 
 QSize AlarmLine::minimumSizeHint() const
 {
-    return {titleWidth(), px(24)};
+    return {std::max(titleWidth(), px(32) + QFontMetrics(faceFont(Face::Small)).horizontalAdvance(m_advice)), px(31)};
 }
 
 void AlarmLine::paintEvent(QPaintEvent*)
@@ -81,18 +83,19 @@ void AlarmLine::paintEvent(QPaintEvent*)
     }
     const int size = px(16);
     drawShape(painter, QRect(px(4), (height() - size) / 2, size, size), m_shape, Strength::Subject, t);
-    int x = px(4) + size + px(6);
+    const int left = px(4) + size + px(6), beside = titleWidth() + px(2);
+    const bool isStacked = beside + QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_advice) > width() - px(4);
     painter.setFont(titleFont());
     painter.setPen(t.ink);
-    painter.drawText(QPoint(x, baselineOf(rect())), text());
-    x += QFontMetrics(titleFont()).horizontalAdvance(text()) + px(8);
-    const QFont font = faceFont(Face::Second);
-    const int room = width() - px(4) - x;
-    if (room > px(48)) {
-        painter.setFont(font);
-        painter.setPen(t.ink2);
-        painter.drawText(QPoint(x, baselineOf(rect())), QFontMetrics(font).elidedText(m_detail, Qt::ElideRight, room));
-    }
+    painter.drawText(QPoint(left, isStacked ? px(13) : baselineOf(rect())), text());
+    painter.setFont(faceFont(isStacked ? Face::Small : Face::Second));
+    painter.setPen(t.ink2);
+    const QPoint start = isStacked ? QPoint(left, px(27)) : QPoint(beside, baselineOf(rect()));
+    QString shown = m_detail; // without the details that do not fit whole
+    while (shown.size() > m_advice.size()
+           && start.x() + painter.fontMetrics().horizontalAdvance(shown) > width() - px(4))
+        shown.truncate(shown.lastIndexOf(u" · "_s));
+    painter.drawText(start, shown);
     if (hasFocus())
         drawRing(painter, rect(), px(2), px(4), t.focus);
 }
@@ -226,8 +229,8 @@ void AlarmStrip::showAlarms()
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
         const Slot& place = m_slots.at(i);
         if (const auto at = static_cast<qsizetype>(i); at < open.size())
-            place.line->setWords(shapeOf(open.at(at)), alarmTitle(open.at(at), now),
-                                 alarmNextStep(open.at(at)) + u" · "_s + alarmDetail(open.at(at), now));
+            place.line->setWords(shapeOf(open.at(at)), alarmTitle(open.at(at), now), alarmNextStep(open.at(at)),
+                                 alarmDetail(open.at(at), now));
         place.acknowledge->setText(tr("Acknowledge"));
         place.acknowledge->setEnabled(why.isEmpty());
         place.acknowledge->setToolTip(why);
@@ -247,12 +250,8 @@ void AlarmStrip::fit()
                                         [](const Alarm& one) { return one.standing != Alarm::Standing::Open; });
     const auto waiting = m_alarms.size() - answered;
     const auto needs = [](const Slot& place) {
-        return std::max(place.line->minimumWidth(), place.line->minimumSizeHint().width())
-               + place.acknowledge->sizeHint().width() + px(16);
+        return place.line->minimumSizeHint().width() + place.acknowledge->sizeHint().width() + px(16);
     };
-    AlarmLine* first = m_slots.front().line;
-    first->setMinimumWidth(
-        std::max(first->minimumSizeHint().width(), std::min(first->sizeHint().width(), width() * 45 / 100)));
     int left = width() - px(28) - m_title->sizeHint().width() - px(150);
     qsizetype fitting = 0;
     for (std::size_t i = 0; i < m_slots.size(); ++i) {

@@ -15,12 +15,13 @@ class QMenu;
 
 namespace tekil::ui {
 
-// One alarm as a button that leads to where it is worked on: shape, title, and what is known of it while there is room.
+// One alarm as a button that leads to where it is worked on: shape, title, advice, and details while there is room.
+// The advice moves below the title rather than be cut.
 class AlarmLine : public QAbstractButton {
     Q_OBJECT
 public:
     explicit AlarmLine(QWidget* parent);
-    void setWords(Shape shape, const QString& title, const QString& detail);
+    void setWords(Shape shape, const QString& title, const QString& advice, const QString& detail);
     QString detail() const { return m_detail; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -32,7 +33,7 @@ private:
     int titleWidth() const;
 
     Shape m_shape = Shape::Alarm3;
-    QString m_detail;
+    QString m_advice, m_detail; // the detail starts with the advice
 };
 
 class AlarmStrip : public QWidget {

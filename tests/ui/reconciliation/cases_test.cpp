@@ -340,8 +340,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(files()->model()->rowCount(), 1, kWait);
         const auto shown = [this](const QString& column) { return cell(*files()->model(), 0, column); };
         QCOMPARE(shown(u"standing"_s), u"Open"_s);
-        QCOMPARE(shown(u"read"_s), u"6"_s);
-        QCOMPARE(shown(u"settled"_s), u"2"_s);
+        QCOMPARE(shown(u"settled"_s), u"2 of 4 lines"_s); // of 6 rows read
         QCOMPARE(shown(u"cases"_s), u"2"_s);
         QCOMPARE(shown(u"difference"_s), u"925.00"_s);
         QCOMPARE(shown(u"proof"_s), u"Validated"_s);
@@ -356,6 +355,8 @@ private Q_SLOTS:
         shootScreens(*m_console->window(), u"files"_s);
         detail->tabs()->setCurrentIndex(1);
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Open)->rowCount(), 2, kWait);
+        const auto* bar = detail->findChild<ActionBar*>();
+        QVERIFY(bar->button(u"payment"_s)->geometry().right() < bar->button(u"export"_s)->x());
         detail->tabs()->setCurrentIndex(3);
         QTRY_COMPARE_WITH_TIMEOUT(detail->model(FileRows::Rejects)->rowCount(), 1, kWait);
         QCOMPARE(cell(*detail->model(FileRows::Rejects), 0, u"line"_s), u"6"_s);

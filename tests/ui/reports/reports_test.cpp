@@ -1,7 +1,10 @@
 // The reports against figures worked out by hand. Istanbul's 5 March begins on 4 March at 21:00 UTC.
 #include "tests/support/process.h"
+#include "tests/support/ui_screens.h"
 #include "tests/ui/reports/export_fixture.h"
 #include "ui/reports/reports_page.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;
@@ -142,6 +145,14 @@ private Q_SLOTS:
         QVERIFY2(rows.at(1).startsWith(u"W1,1,,75.00,,TRY,") && rows.at(1).endsWith(u",finance1,finance2"),
                  qPrintable(rows.at(1)));
         QCOMPARE(rows.at(2), u",,40.00,75.00,,TRY,,,"_s);
+        m_page->window()->resize(1440, 900);
+        m_page->acts()->button(u"preview"_s)->click();
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_page->findChild<RecordTable*>() && m_page->findChild<RecordTable*>()->model()->rowCount() == 3, kWait);
+        const RecordView* preview = m_page->findChild<RecordTable*>()->mainView();
+        QTRY_VERIFY_WITH_TIMEOUT(preview->horizontalHeader()->length() <= preview->viewport()->width(),
+                                 kWait); // up to Approvers
+        shootScreens(*m_page->window(), u"report-corrections"_s);
     }
 
     void theDailySummaryComparesPaymentsWithSettlementFiles()

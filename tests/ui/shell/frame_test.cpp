@@ -3,6 +3,7 @@
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
 #include "tests/support/ui_console.h"
+#include "tests/support/ui_contrast.h"
 #include "tests/support/ui_screens.h"
 #include "ui/ledger/account_detail.h"
 #include "ui/ledger/accounts_page.h"
@@ -131,6 +132,17 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 2, kWait);
         QVERIFY(strip()->line(0)->text().startsWith(u"Oldest Unknown payment: 26 h"_s));
         QCOMPARE(strip()->line(0)->accessibleName().left(8), u"Alarm 1:"_s);
+        m_window->resize(1440, 900);
+        settle();
+        for (const int place : {0, 1}) { // each with its whole advice
+            AlarmLine* line = strip()->line(place);
+            QVERIFY(line->isVisible());
+            QVERIFY(std::ranges::any_of(textsPaintedBy(*line), [&](const PaintedText& painted) {
+                return painted.text.startsWith(alarmNextStep(strip()->shown().at(place)))
+                       && QRectF(line->rect()).contains(painted.letters);
+            }));
+        }
+        shootScreens(*m_window, u"two-alarms"_s);
         // Support sees them; answering is for those who act, and the button says so.
         QVERIFY(!strip()->acknowledgeButton(0)->isEnabled());
         QVERIFY(strip()->acknowledgeButton(0)->toolTip().contains(u"is read-only here"_s));

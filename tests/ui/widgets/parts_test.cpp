@@ -68,6 +68,18 @@ private Q_SLOTS:
         QCOMPARE(activated.first().at(0).value<S>(), S::Unknown);
         QVERIFY(diagram.accessibleDescription().startsWith(u"Unknown"));
     }
+    void aButtonThatAppearsOrGrowsGetsItsOwnPlace()
+    {
+        ActionBar bar;
+        Button *first = bar.add(u"first"_s, {}), *second = bar.add(u"second"_s, u"Export"_s);
+        bar.setOffered(u"first"_s, false);
+        bar.resize(600, 50);
+        bar.show();
+        bar.setOffered(u"first"_s, true);
+        QVERIFY(first->geometry().right() < second->x());
+        first->setText(u"Open payment"_s);
+        QTRY_VERIFY(first->width() >= first->sizeHint().width() && first->geometry().right() < second->x());
+    }
     void theIdIsCopiedWhole()
     {
         InspectorHeader header;

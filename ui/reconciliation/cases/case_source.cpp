@@ -57,6 +57,7 @@ QVector<Column> caseColumns()
     };
     for (const int second : {6, 7})
         columns[second].secondary = true;
+    columns[4].whole = true;
     columns[6].dropOrder = 3;
     columns[7].dropOrder = 2;
     columns[5].dropOrder = 1;

@@ -50,6 +50,8 @@ void ActionBar::setOffered(const QString& id, bool offered)
 {
     if (Button* act = button(id))
         act->setVisible(offered);
+    updateGeometry();
+    arrange(width(), true);
 }
 
 void ActionBar::setReason(const QString& reason)
@@ -118,6 +120,16 @@ QSize ActionBar::sizeHint() const
 QSize ActionBar::minimumSizeHint() const
 {
     return {px(200), arrange(std::max(width(), px(200)), false)};
+}
+
+// There is no QLayout, so a button that appears or changes its text asks this widget for a place.
+bool ActionBar::event(QEvent* event)
+{
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::Show) {
+        if (height() != arrange(width(), true))
+            updateGeometry();
+    }
+    return QWidget::event(event);
 }
 
 void ActionBar::paintEvent(QPaintEvent*)

@@ -40,14 +40,6 @@ QStringList AmountSums::texts() const
     return parts;
 }
 
-QStringList AmountSums::currencies() const
-{
-    QStringList codes;
-    for (const Amount& amount : m_amounts)
-        codes << amount.currency;
-    return codes + m_leftOut;
-}
-
 AmountSums sumOf(const RecordModel& model, const QVector<int>& rows, const QString& columnId)
 {
     const int column = model.columnOf(columnId);

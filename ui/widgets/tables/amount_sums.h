@@ -16,7 +16,6 @@ public:
     const QVector<Amount>& amounts() const { return m_amounts; } // without what is left out
     bool isWhole() const { return m_leftOut.isEmpty(); }
     QStringList texts() const; // "14,120.00 TRY", "1,180.00 EUR"
-    QStringList currencies() const; // in the order of texts()
     QString text() const { return texts().join(QStringLiteral(" + ")); }
     friend bool operator==(const AmountSums&, const AmountSums&) = default;
 
