@@ -323,13 +323,15 @@ db::Params outageParams(const Story& story)
     return params;
 }
 
-Result<void> writeMetrics(const std::string& ownerDsn, const db::Params& params)
+Result<void> writeMetrics(const std::string& ownerDsn, const db::Params& params, const db::Params& outage)
 {
     auto owner = db::Connection::open(ownerDsn, historySettings());
     if (!owner)
         return owner.error();
     if (const auto made = owner->run(history::rhythm); !made)
         return made.error();
+    if (const auto refused = owner->run(history::refusals, outage); !refused)
+        return refused.error();
     const auto written = owner->run(history::metrics, params);
     return written ? Result<void>() : written.error();
 }
@@ -357,7 +359,8 @@ Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::pat
 
     db::Params metrics = outageParams(story);
     metrics.add(writer.textOf(history::unknownSince)).add(story.time(kUnknownRefund));
-    auto metricsWritten = std::async(std::launch::async, writeMetrics, ownerDsn, metrics);
+    auto metricsWritten = std::async(std::launch::async, writeMetrics, ownerDsn, metrics,
+                                     db::Params().add(story.time(kOutageBegan)).add(story.time(kOutageEnded)));
 
     writer.processPlannedPayments();
     story.play();

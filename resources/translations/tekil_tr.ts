@@ -2649,6 +2649,14 @@
         <source>p99, last minute</source>
         <translation>p99, son dakika</translation>
     </message>
+    <message>
+        <source>total</source>
+        <translation>toplam</translation>
+    </message>
+    <message>
+        <source>not authenticated</source>
+        <translation>kimliği doğrulanmadı</translation>
+    </message>
 </context>
 <context>
     <name>ColumnTotals</name>
@@ -4513,6 +4521,22 @@
     <message>
         <source>Reconciliation lag</source>
         <translation>Mutabakat gecikmesi</translation>
+    </message>
+    <message>
+        <source>Refused requests</source>
+        <translation>Reddedilen istekler</translation>
+    </message>
+    <message>
+        <source>Requests refused without a payment, by cause. Ctrl+K finds one by its key for 7 days.</source>
+        <translation>Ödeme oluşmadan reddedilen istekler, nedene göre. Ctrl+K bunları 7 gün boyunca anahtarıyla bulur.</translation>
+    </message>
+    <message>
+        <source>Refusals by merchant</source>
+        <translation>İşyerine göre retler</translation>
+    </message>
+    <message>
+        <source>Requests refused without a payment, by the merchant that sent them.</source>
+        <translation>Ödeme oluşmadan reddedilen istekler, gönderen işyerine göre.</translation>
     </message>
 </context>
 <context>

@@ -55,9 +55,10 @@ HistoryReader::Extent HistoryReader::extentFor(TimeRange range, Breakdown breakd
 QVector<Query> HistoryReader::queries(TimeRange range, Breakdown breakdown)
 {
     m_asked = {range, breakdown, extentFor(range, breakdown)};
-    if (m_asked.extent == Extent::Newest)
-        range.from = range.until - kNewestSeconds;
-    const QVector<Query> all = kept(historyQueries(range, breakdown));
+    QVector<Query> all = kept(historyQueries(range, breakdown));
+    if (m_asked.extent == Extent::Newest) // refusals are sparse, and always read whole
+        all = kept(historyQueries({range.until - kNewestSeconds, range.until}, breakdown)).first(all.size() - 1)
+              << all.back();
     return m_asked.extent == Extent::CurrentValues ? all.first(1) : all;
 }
 
@@ -70,7 +71,9 @@ MetricHistory HistoryReader::take(const QVector<Rows>& rows)
         return historyOf(m_taken.range, m_taken.breakdown, m_rows);
     }
     m_rows[0] = rows.front();
-    for (qsizetype i = 1; i < rows.size(); ++i) {
+    if (rows.size() > 1)
+        m_rows.back() = rows.back();
+    for (qsizetype i = 1; i < rows.size() - 1; ++i) {
         // The busiest subjects of the last seconds need not be those of the whole range.
         if (subjectsOf(rows.at(i)) != subjectsOf(m_rows.at(i)))
             reset();

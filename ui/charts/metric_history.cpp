@@ -48,7 +48,8 @@ QVector<Query> historyQueries(TimeRange range, Breakdown breakdown)
     QVector<Query> queries{statement(sql::console::metrics::current), seriesQuery(range, Breakdown::None)};
     if (breakdown != Breakdown::None)
         queries << seriesQuery(range, breakdown);
-    return queries;
+    return queries << statement(sql::console::metrics::refusals,
+                                {{u":since"_s, qint64(range.from)}, {u":until"_s, qint64(range.until)}});
 }
 
 MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows>& rows)
@@ -68,6 +69,16 @@ MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows
             history.bySubject[row.text(2)] << sampleOf(row);
             history.subjectIds.insert(row.text(2), row.int64Or(4, 0));
         }
+    for (const Row& row : rows.back()) {
+        if (row.text(0) == u"minute"_s) {
+            history.states[u"refusals_by_cause"_s].value = history.states[u"refusals_by_merchant"_s].value = row.int64(
+                4);
+            continue;
+        }
+        RefusalSeries& series = history.refusals[row.text(0)][row.text(1)];
+        series.merchantId = row.int64Or(2, 0);
+        series.rates.insert(row.int64(3), row.int64(4));
+    }
     return history;
 }
 

@@ -55,6 +55,12 @@ struct MetricState {
     int alarmPriority = 0; // 0: no active alarm
 };
 
+// Refused requests per second, in thousandths, of the buckets that had any.
+struct RefusalSeries {
+    std::int64_t merchantId = 0;
+    QMap<std::int64_t, std::int64_t> rates; // by the start of the bucket
+};
+
 struct MetricHistory {
     TimeRange range;
     std::int64_t step = 1; // seconds per sample
@@ -62,11 +68,12 @@ struct MetricHistory {
     QVector<Sample> total;
     QMap<QString, QVector<Sample>> bySubject;
     QMap<QString, std::int64_t> subjectIds;
+    QMap<QString, QMap<QString, RefusalSeries>> refusals; // by "all", "cause" or "merchant", then by name
     QMap<QString, MetricState> states; // by metric
     bool endsNow = true; // false for a zoomed range, to which the current values do not belong
 };
 
-QVector<Query> historyQueries(TimeRange range, Breakdown breakdown);
+QVector<Query> historyQueries(TimeRange range, Breakdown breakdown); // the refusals come last
 MetricHistory historyOf(TimeRange range, Breakdown breakdown, const QVector<Rows>& rows);
 
 } // namespace tekil::ui::charts

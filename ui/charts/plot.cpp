@@ -1,6 +1,7 @@
 #include "ui/charts/plot.h"
 
 #include "core/base/check.h"
+#include "ui/charts/refusal_plot.h"
 #include "ui/widgets/text/metric_text.h"
 
 #include <QCoreApplication>
@@ -75,21 +76,12 @@ Line lineOf(const LineSpec& spec, const QString& subject, const QVector<Sample>&
     return line;
 }
 
-// The colour follows from the id alone. Of subjects that share a colour, the later ones are dashed.
-SeriesStyle styleOf(const QString& subject, const MetricHistory& history)
-{
-    const auto colorOf = [](std::int64_t id) { return static_cast<int>((id + kSeriesColors - 1) % kSeriesColors); };
-    const std::int64_t id = history.subjectIds.value(subject);
-    const auto precedes = [&](std::int64_t other) { return other < id && colorOf(other) == colorOf(id); };
-    return {colorOf(id), static_cast<int>(std::ranges::count_if(history.subjectIds, precedes))};
-}
-
 QVector<Line> subjectLines(const LineSpec& spec, const MetricHistory& history, const QString& isolated)
 {
     QVector<Line> lines;
     for (const auto& [subject, samples] : history.bySubject.asKeyValueRange()) {
         lines << lineOf(spec, subject, samples);
-        lines.last().style = styleOf(subject, history);
+        lines.last().style = styleAmong(history.subjectIds.value(subject), history.subjectIds.values());
     }
     std::ranges::stable_sort(lines, std::greater(),
                              [&](const Line& line) { return std::pair(line.subject == isolated, line.peak()); });
@@ -172,10 +164,12 @@ QStringList allMetrics()
     QStringList metrics;
     for (const ChartSpec& spec : chartSpecs())
         metrics << spec.metric;
-    return metrics;
+    return metrics + refusalCharts();
 }
 
-Plot plotOf(const QString& metric, const MetricHistory& history, const QString& isolated)
+namespace {
+
+Plot sampledPlot(const QString& metric, const MetricHistory& history, const QString& isolated)
 {
     const auto spec = std::ranges::find(chartSpecs(), metric, &ChartSpec::metric);
     TEKIL_CHECK(spec != chartSpecs().end());
@@ -191,6 +185,15 @@ Plot plotOf(const QString& metric, const MetricHistory& history, const QString& 
         const auto isShown = [&history](const LineSpec& line) { return line.fromStep <= history.step; };
         plot.lines = subjectLines(*std::ranges::find_if(spec->lines, isShown), history, isolated);
     }
+    return plot;
+}
+
+} // namespace
+
+Plot plotOf(const QString& metric, const MetricHistory& history, const QString& isolated)
+{
+    Plot plot = refusalCharts().contains(metric) ? refusalPlot(metric, history)
+                                                 : sampledPlot(metric, history, isolated);
     if (std::ranges::count(plot.lines, isolated, &Line::key) > 0)
         for (Line& line : plot.lines)
             line.isHidden = line.key() != isolated;

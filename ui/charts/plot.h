@@ -40,7 +40,7 @@ struct Plot {
     void coarsen(int points);
 };
 
-QStringList allMetrics(); // in the order of tekil.metric
+QStringList allMetrics(); // in the order of tekil.metric, then the charts of refusals
 
 // With a breakdown that applies to the metric: one line each for the four subjects with the highest peaks.
 // `isolated` is the key of the only line to show. It is ignored if the chart cannot have that line.

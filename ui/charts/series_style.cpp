@@ -4,6 +4,13 @@
 
 namespace tekil::ui::charts {
 
+SeriesStyle styleAmong(std::int64_t id, const QList<std::int64_t>& ids)
+{
+    const auto colorOf = [](std::int64_t one) { return static_cast<int>((one + kSeriesColors - 1) % kSeriesColors); };
+    const auto precedes = [&](std::int64_t other) { return other < id && colorOf(other) == colorOf(id); };
+    return {colorOf(id), static_cast<int>(std::ranges::count_if(ids, precedes))};
+}
+
 QColor seriesColor(int index, Theme theme)
 {
     // Indigo, orange, cyan, crimson, olive, purple. Their lightness differs too, which colour-blind readers rely on.

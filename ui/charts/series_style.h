@@ -16,6 +16,9 @@ struct SeriesStyle {
     friend bool operator==(const SeriesStyle&, const SeriesStyle&) = default;
 };
 
+// The colour follows from the id alone. Of the ids that share a colour, the later ones are dashed.
+SeriesStyle styleAmong(std::int64_t id, const QList<std::int64_t>& ids);
+
 QColor seriesColor(int index, Theme theme);
 QPen seriesPen(const SeriesStyle& style, const Tokens& tokens);
 

@@ -103,7 +103,10 @@ void OverviewPage::build()
     m_flowScope->setElided(true);
     flowHead->addWidget(m_flowScope, 1);
     flow->addLayout(flowHead);
-    flow->addWidget(m_flow, 1);
+    flow->addWidget(m_flow, 4);
+    m_engines->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_engines->setMinimumHeight(m_engines->minimumSizeHint().height());
+    flow->addWidget(m_engines, 1);
     lower->addLayout(flow, 4);
     lower->addWidget(new Rule(Qt::Vertical));
     lower->addLayout(buildCharts(), 3);
@@ -122,8 +125,8 @@ QLayout* OverviewPage::buildCharts()
         grid->setRowStretch(row, 1);
         grid->setColumnStretch(column, 1);
     };
-    for (const QString& metric :
-         {u"peak_tps"_s, u"duplicate_ratio"_s, u"unknown_count"_s, u"reconcile_age"_s, u"outbox_backlog"_s}) {
+    for (const QString& metric : {u"peak_tps"_s, u"refusals_by_cause"_s, u"duplicate_ratio"_s, u"unknown_count"_s,
+                                  u"reconcile_age"_s, u"outbox_backlog"_s}) {
         auto* chart = new charts::MetricChart(metric, true);
         m_charts << chart;
         add(chart);
@@ -139,8 +142,6 @@ QLayout* OverviewPage::buildCharts()
         });
     }
     charts::MetricChart::link(m_charts);
-    m_engines->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    add(m_engines);
     return grid;
 }
 

@@ -101,10 +101,26 @@ private Q_SLOTS:
         record(10, 10, 2, 97, 0); // a second engine
         m_console->sql("select tekil.roll_up_metrics(now())");
     }
+    void refusalsAreChartedByCauseAndByMerchant()
+    {
+        m_console->sql(
+            "insert into tekil.refusal_sample select 1, s.at, c.cause, c.merchant, c.n from tekil.metric_sample s, "
+            "(values ('provider-unavailable', 1, 12), ('forbidden', 0, 2)) c (cause, merchant, n) "
+            "where s.step_seconds = 1 and s.scope = 'all'");
+        m_window = m_console->signInAt(u"metrics"_s, u"operations1"_s);
+        const auto peaks = [this](const QString& metric) {
+            QStringList all;
+            for (const charts::Line& line : m_window->findChild<metrics::ChartsPanel*>()->chart(metric)->plot().lines)
+                all << line.label + u' ' + QString::number(line.peak() / 1'000);
+            return all.join(u", "_s);
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(peaks(u"refusals_by_cause"_s), u"Not permitted 2, Provider unavailable 12"_s, kWait);
+        QCOMPARE(peaks(u"refusals_by_merchant"_s), u"not authenticated 2, shop 12"_s);
+    }
     void theConsoleKnowsEveryMetricAndUnit()
     {
         QStringList known;
-        for (const QString& metric : charts::allMetrics())
+        for (const QString& metric : charts::allMetrics().first(10)) // the charts of refusals have no alarm
             known << metric + u' ' + unitCode(unitOf(metric));
         QCOMPARE(known.join(u',').toStdString(),
                  m_console->sql("select string_agg(metric || ' ' || unit, ',' order by position) from tekil.metric"));

@@ -55,6 +55,12 @@ constexpr std::array kEntries{
           QT_TRANSLATE_NOOP("MetricText", "Open the Messages page, and check the relay and the broker.")},
     Entry{u"index_size", Unit::Bytes, QT_TRANSLATE_NOOP("MetricText", "Index size"),
           QT_TRANSLATE_NOOP("MetricText", "Size of all indexes. The Engines page lists each table."), ""},
+    Entry{u"refusals_by_cause", Unit::PerSecond, QT_TRANSLATE_NOOP("MetricText", "Refused requests"),
+          QT_TRANSLATE_NOOP("MetricText",
+                            "Requests refused without a payment, by cause. Ctrl+K finds one by its key for 7 days."),
+          ""},
+    Entry{u"refusals_by_merchant", Unit::PerSecond, QT_TRANSLATE_NOOP("MetricText", "Refusals by merchant"),
+          QT_TRANSLATE_NOOP("MetricText", "Requests refused without a payment, by the merchant that sent them."), ""},
     Entry{u"unknown_age", Unit::Hours, QT_TRANSLATE_NOOP("MetricText", "Oldest Unknown payment"),
           QT_TRANSLATE_NOOP("MetricText", "Age of the oldest payment whose outcome is not known."),
           QT_TRANSLATE_NOOP("MetricText", "Get the outcome from the provider and request a resolution.")}};

@@ -1,36 +1,51 @@
 #include "ui/widgets/text/refusal_text.h"
 
 #include <QCoreApplication>
-#include <QHash>
+
+#include <algorithm>
+#include <array>
 
 namespace tekil::ui {
 
-using namespace Qt::Literals::StringLiterals;
+namespace {
+
+struct Cause {
+    QStringView type;
+    const char* text;
+};
+
+// The likeliest first, so that they get different colours in a chart.
+constexpr std::array kCauses{Cause{u"provider-unavailable", QT_TRANSLATE_NOOP("RefusalCause", "Provider unavailable")},
+                             Cause{u"request-invalid", QT_TRANSLATE_NOOP("RefusalCause", "Invalid request")},
+                             Cause{u"rate-limited", QT_TRANSLATE_NOOP("RefusalCause", "Rate limit exceeded")},
+                             Cause{u"forbidden", QT_TRANSLATE_NOOP("RefusalCause", "Not permitted")},
+                             Cause{u"overloaded", QT_TRANSLATE_NOOP("RefusalCause", "Engine overloaded")},
+                             Cause{u"database-unavailable", QT_TRANSLATE_NOOP("RefusalCause", "Database unavailable")},
+                             Cause{u"key-missing", QT_TRANSLATE_NOOP("RefusalCause", "No idempotency key")},
+                             Cause{u"key-invalid", QT_TRANSLATE_NOOP("RefusalCause", "Invalid idempotency key")},
+                             Cause{u"key-expired", QT_TRANSLATE_NOOP("RefusalCause", "Expired idempotency key")},
+                             Cause{u"amount-invalid", QT_TRANSLATE_NOOP("RefusalCause", "Invalid amount")},
+                             Cause{u"currency-invalid", QT_TRANSLATE_NOOP("RefusalCause", "Invalid currency")},
+                             Cause{u"unauthorized", QT_TRANSLATE_NOOP("RefusalCause", "No API key")},
+                             Cause{u"not-found", QT_TRANSLATE_NOOP("RefusalCause", "Account or payment not found")},
+                             Cause{u"payload-too-large", QT_TRANSLATE_NOOP("RefusalCause", "Request too large")},
+                             Cause{u"unsupported-media-type", QT_TRANSLATE_NOOP("RefusalCause", "Not JSON")},
+                             Cause{u"not-refundable", QT_TRANSLATE_NOOP("RefusalCause", "Not refundable")},
+                             Cause{u"refund-exceeds", QT_TRANSLATE_NOOP("RefusalCause", "Refund too large")},
+                             Cause{u"internal", QT_TRANSLATE_NOOP("RefusalCause", "Internal error")},
+                             Cause{u"draining", QT_TRANSLATE_NOOP("RefusalCause", "Engine shutting down")}};
+
+} // namespace
+
+std::int64_t refusalRank(const QString& problemType)
+{
+    return std::ranges::find(kCauses, QStringView(problemType), &Cause::type) - kCauses.begin() + 1;
+}
 
 QString refusalCause(const QString& problemType)
 {
-    static const QHash<QString, const char*> causes{
-        {u"key-missing"_s, QT_TRANSLATE_NOOP("RefusalCause", "No idempotency key")},
-        {u"key-invalid"_s, QT_TRANSLATE_NOOP("RefusalCause", "Invalid idempotency key")},
-        {u"key-expired"_s, QT_TRANSLATE_NOOP("RefusalCause", "Expired idempotency key")},
-        {u"request-invalid"_s, QT_TRANSLATE_NOOP("RefusalCause", "Invalid request")},
-        {u"amount-invalid"_s, QT_TRANSLATE_NOOP("RefusalCause", "Invalid amount")},
-        {u"currency-invalid"_s, QT_TRANSLATE_NOOP("RefusalCause", "Invalid currency")},
-        {u"unauthorized"_s, QT_TRANSLATE_NOOP("RefusalCause", "No API key")},
-        {u"forbidden"_s, QT_TRANSLATE_NOOP("RefusalCause", "Not permitted")},
-        {u"not-found"_s, QT_TRANSLATE_NOOP("RefusalCause", "Account or payment not found")},
-        {u"payload-too-large"_s, QT_TRANSLATE_NOOP("RefusalCause", "Request too large")},
-        {u"unsupported-media-type"_s, QT_TRANSLATE_NOOP("RefusalCause", "Not JSON")},
-        {u"not-refundable"_s, QT_TRANSLATE_NOOP("RefusalCause", "Not refundable")},
-        {u"refund-exceeds"_s, QT_TRANSLATE_NOOP("RefusalCause", "Refund too large")},
-        {u"rate-limited"_s, QT_TRANSLATE_NOOP("RefusalCause", "Rate limit exceeded")},
-        {u"internal"_s, QT_TRANSLATE_NOOP("RefusalCause", "Internal error")},
-        {u"overloaded"_s, QT_TRANSLATE_NOOP("RefusalCause", "Engine overloaded")},
-        {u"database-unavailable"_s, QT_TRANSLATE_NOOP("RefusalCause", "Database unavailable")},
-        {u"provider-unavailable"_s, QT_TRANSLATE_NOOP("RefusalCause", "Provider unavailable")},
-        {u"draining"_s, QT_TRANSLATE_NOOP("RefusalCause", "Engine shutting down")}};
-    return causes.contains(problemType) ? QCoreApplication::translate("RefusalCause", causes.value(problemType))
-                                        : problemType;
+    const auto* known = std::ranges::find(kCauses, QStringView(problemType), &Cause::type);
+    return known == kCauses.end() ? problemType : QCoreApplication::translate("RefusalCause", known->text);
 }
 
 } // namespace tekil::ui

@@ -1,5 +1,5 @@
 -- needs: console/metrics/metric_step
--- Refused requests per second, for each sampled bucket and subject. The breakdown is 'all', 'cause' or 'merchant'; it returns
+-- Refused requests per second, for each bucket and subject that had any. The breakdown is 'all', 'cause' or 'merchant'; it returns
 -- the six subjects with the most refusals. The merchant of a request that was not authenticated is ''.
 create function console.refusal_series(since timestamptz, until timestamptz, breakdown text)
     returns table (at timestamptz, step_seconds int, subject text, requests bigint, rate numeric)
@@ -18,13 +18,11 @@ begin
                sum(s.requests)::bigint as requests
           from tekil.refusal_sample s left join tekil.merchant m on m.merchant_id = s.merchant_id
          where s.step_seconds = step and s.at >= first_bucket and s.at < until group by 1, 2),
-    subjects as (
-        (select c.name from counted c group by c.name order by sum(c.requests) desc, c.name limit 6)
-        union select '' where breakdown = 'all')
-    select t.at, step, n.name, coalesce(c.requests, 0), coalesce(c.requests, 0)::numeric / t.seconds
-      from tekil.metric_sample t cross join subjects n left join counted c on c.at = t.at and c.name = n.name
-     where t.step_seconds = step and t.scope = 'all' and t.at >= first_bucket and t.at < until
-     order by n.name, t.at;
+    subjects as (select c.name from counted c group by c.name order by sum(c.requests) desc, c.name limit 6)
+    -- The newest bucket is not full yet.
+    select c.at, step, c.name, c.requests,
+           c.requests / greatest(least(extract(epoch from statement_timestamp() - c.at), step), 1)
+      from counted c join subjects n using (name) order by c.name, c.at;
 end
 $$;
 revoke all on function console.refusal_series(timestamptz, timestamptz, text) from public;
