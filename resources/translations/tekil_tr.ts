@@ -2333,10 +2333,6 @@
         <translation>Başarısız ödemede tahsilat</translation>
     </message>
     <message>
-        <source>The provider charged a payment that failed in Tekil. The customer is owed a refund.</source>
-        <translation>Sağlayıcı, Tekil&apos;de başarısız görünen bir ödemeyi tahsil etti. Tutar müşteriye iade edilmelidir.</translation>
-    </message>
-    <message>
         <source>Declined after completion</source>
         <translation>Tamamlanan ödemede ret</translation>
     </message>
@@ -2557,16 +2553,20 @@
         <translation>%1: talep eden %2, onaylayan %3, %4.</translation>
     </message>
     <message>
-        <source>Refund the charge. If the provider already has, mark it as refunded. The merchant can submit a new payment.</source>
-        <translation>Tahsilatı iade edin. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. İşyeri yeni bir ödeme gönderebilir.</translation>
+        <source>The provider charged a payment that failed in Tekil.</source>
+        <translation>Sağlayıcı, Tekil&apos;de başarısız olan bir ödemeyi tahsil etti.</translation>
     </message>
     <message>
-        <source>The provider reports a second charge for this payment. The customer is owed a refund.</source>
-        <translation>Sağlayıcı bu ödeme için ikinci bir tahsilat bildiriyor. Müşteriye iade yapılmalı.</translation>
+        <source>The customer is owed a refund. If the provider has already made it, mark the charge as refunded. The merchant can submit a new payment.</source>
+        <translation>Müşteriye iade yapılmalı. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. İşyeri yeni bir ödeme gönderebilir.</translation>
     </message>
     <message>
-        <source>Refund the second charge. If the provider already has, mark it as refunded. The payment does not change.</source>
-        <translation>İkinci tahsilatı iade edin. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
+        <source>The provider reports a second charge for this payment.</source>
+        <translation>Sağlayıcı bu ödeme için ikinci bir tahsilat bildiriyor.</translation>
+    </message>
+    <message>
+        <source>The customer is owed the second charge. If the provider has already refunded it, mark it as refunded. The payment does not change.</source>
+        <translation>İkinci tahsilat müşteriye iade edilmeli. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
     </message>
 </context>
 <context>

@@ -34,7 +34,11 @@ public:
     void paint(QPainter& painter, const Tokens& tokens, qsizetype hoveredEntry) const;
 
 private:
-    bool hasLegend() const { return m_plot.lines.size() > 1 || m_plot.isBySubject(); }
+    bool hasLegend() const
+    {
+        return m_plot.lines.size() > 1 || (!m_plot.lines.isEmpty() && !m_plot.lines.front().style.isNeutral)
+               || m_plot.isBySubject();
+    }
     bool hasSamples() const;
     qreal yOf(std::int64_t value) const;
     QString textOf(std::optional<std::int64_t> value) const;

@@ -119,7 +119,7 @@ void MetricChart::updatePlot()
     if (m_plot.isBySubject() || m_headline)
         m_plot.coarsen(kCoarsePoints);
     if (m_headline) {
-        m_plot.lines.resize(1);
+        m_plot.lines = {m_plot.total};
         m_plot.lines.front().style = {.isNeutral = true};
     }
     setAccessibleName(metricTitle(m_plot.metric));

@@ -103,11 +103,14 @@ void OverviewPage::build()
     m_flowScope->setElided(true);
     flowHead->addWidget(m_flowScope, 1);
     flow->addLayout(flowHead);
-    flow->addWidget(m_flow, 4);
+    flow->addWidget(m_flow, 1);
+    auto* left = new QVBoxLayout;
+    left->addLayout(flow, 4);
+    left->addWidget(new Rule(Qt::Horizontal));
     m_engines->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_engines->setMinimumHeight(m_engines->minimumSizeHint().height());
-    flow->addWidget(m_engines, 1);
-    lower->addLayout(flow, 4);
+    left->addWidget(m_engines, 1);
+    lower->addLayout(left, 4);
     lower->addWidget(new Rule(Qt::Vertical));
     lower->addLayout(buildCharts(), 3);
     column->addLayout(lower, 1);

@@ -51,6 +51,7 @@ void addEntryHead(TableExport& table)
         u"type"_s, ColumnKind::Text, [](const Row& row) { return actions::entryKindWord(row.text(1)); },
         Text::tr("Type"));
     table.useField(u"transaction"_s, ColumnKind::Id, 2, Text::tr("Transaction"));
+    table.columns.back().dropOrder = 1; // in a narrow preview
     table.useField(u"invoice"_s, ColumnKind::Text, 3, Text::tr("Invoice"));
 }
 

@@ -27,9 +27,9 @@ constexpr std::array<Kind, 24> kKinds{{
          "CaseWords",
          "If the payment is Unknown, resolve it with the charged amount. If it is Completed, post the difference.")},
     {"late_capture", QT_TRANSLATE_NOOP("CaseWords", "Charged after failure"),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "The provider charged a payment that failed in Tekil. The customer is owed a refund."),
-     QT_TRANSLATE_NOOP("CaseWords", "Refund the charge. If the provider already has, mark it as refunded. The merchant "
+     QT_TRANSLATE_NOOP("CaseWords", "The provider charged a payment that failed in Tekil."),
+     QT_TRANSLATE_NOOP("CaseWords", "The customer is owed a refund. If the provider has already made it, mark the "
+                                    "charge as refunded. The merchant "
                                     "can submit a new payment.")},
     {"late_decline", QT_TRANSLATE_NOOP("CaseWords", "Declined after completion"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider declined a payment that completed in Tekil."),
@@ -38,11 +38,9 @@ constexpr std::array<Kind, 24> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "The provider responded, but the ledger rejected the entries."),
      QT_TRANSLATE_NOOP("CaseWords", "Check the payment's accounts, then resolve it.")},
     {"duplicate_charge", QT_TRANSLATE_NOOP("CaseWords", "Duplicate charge"),
-     QT_TRANSLATE_NOOP("CaseWords",
-                       "The provider reports a second charge for this payment. The customer is owed a refund."),
-     QT_TRANSLATE_NOOP(
-         "CaseWords",
-         "Refund the second charge. If the provider already has, mark it as refunded. The payment does not change.")},
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a second charge for this payment."),
+     QT_TRANSLATE_NOOP("CaseWords", "The customer is owed the second charge. If the provider has already refunded it, "
+                                    "mark it as refunded. The payment does not change.")},
     {"commits_lost", QT_TRANSLATE_NOOP("CaseWords", "Commits lost"),
      QT_TRANSLATE_NOOP("CaseWords", "The database lost committed transactions."),
      QT_TRANSLATE_NOOP("CaseWords",

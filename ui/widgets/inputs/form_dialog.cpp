@@ -211,8 +211,8 @@ void FormDialog::keyPressEvent(QKeyEvent* event)
 
 void FormDialog::showEvent(QShowEvent* event)
 {
+    resize(px(m_width), wantedHeight()); // first, because it is centred at this size
     QDialog::showEvent(event);
-    resize(px(m_width), wantedHeight());
     grow();
 }
 
