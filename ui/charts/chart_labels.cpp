@@ -134,7 +134,7 @@ ChartLabels::Headline ChartLabels::headline() const
     if (m_crosshair)
         return {textOf(m_plot.valueAt(line, *m_crosshair)), about(name + timeText(*m_crosshair))};
     return {textOf(line.points.isEmpty() ? std::nullopt : std::optional(line.peak())),
-            about(name + tr("highest in this range"))};
+            about((line.code == u"peak" ? QString() : name) + tr("highest in this range"))};
 }
 
 QStringList ChartLabels::values() const

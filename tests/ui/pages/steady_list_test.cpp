@@ -58,6 +58,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(model->heldBack(), 1, kWait);
         QCOMPARE(model->recordId(0), second);
         shootScreens(*m_window, u"payments-show-new"_s);
+        settle();
         for (Button* button : m_page->table()->findChildren<Button*>())
             if (button->text() == u"Show 1 new"_s && button->isVisible())
                 button->click();

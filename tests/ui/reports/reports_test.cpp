@@ -1,6 +1,5 @@
 // The reports against figures worked out by hand. Istanbul's 5 March begins on 4 March at 21:00 UTC.
 #include "tests/support/process.h"
-#include "tests/support/ui_screens.h"
 #include "tests/ui/reports/export_fixture.h"
 #include "ui/reports/reports_page.h"
 #include "ui/widgets/tables/record_table.h"
@@ -152,7 +151,6 @@ private Q_SLOTS:
         const RecordView* preview = m_page->findChild<RecordTable*>()->mainView();
         QTRY_VERIFY_WITH_TIMEOUT(preview->horizontalHeader()->length() <= preview->viewport()->width(),
                                  kWait); // up to Approvers
-        shootScreens(*m_page->window(), u"report-corrections"_s);
     }
 
     void theDailySummaryComparesPaymentsWithSettlementFiles()

@@ -39,7 +39,7 @@ QVector<Column> fileColumns()
     };
     for (const int second : {2, 3, 8, 10})
         columns[second].secondary = true;
-    columns[4].whole = true;
+    columns[0].whole = columns[4].whole = true;
     columns[10].dropOrder = 5;
     columns[2].dropOrder = 4;
     columns[8].dropOrder = 3;

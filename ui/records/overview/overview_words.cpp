@@ -2,7 +2,6 @@
 #include "ui/records/overview/overview_words.h"
 
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/text/moment.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -72,7 +71,10 @@ TileFace oldestTile(const QString& name, const std::optional<OpenPayment>& oldes
     face.name = name;
     face.value = oldest ? formatter().age(since(oldest->createdUs, nowUs)) : u"–"_s;
     if (oldest)
-        face.words = OverviewWords::tr("since %1").arg(momentText(oldest->createdUs, nowUs));
+        face.words = OverviewWords::tr("since %1")
+                         .arg(formatter().date(oldest->createdUs) == formatter().date(nowUs)
+                                  ? formatter().shortTime(oldest->createdUs)
+                                  : formatter().date(oldest->createdUs));
     return face;
 }
 

@@ -502,7 +502,7 @@ void RecordTable::layoutFrozen()
     m_notice->raise();
     const QSize chip = m_newRows->sizeHint();
     // On the header, where it neither hides a row nor takes a click that was meant for one.
-    m_newRows->setGeometry(body.right() - px(12) - chip.width(), m_main->y() + px(2), chip.width(), px(24));
+    m_newRows->setGeometry(body.right() - px(4) - chip.width(), m_main->y() + px(2), chip.width(), px(24));
     m_newRows->raise();
 }
 
