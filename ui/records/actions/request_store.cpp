@@ -117,7 +117,7 @@ QVector<Query> recordQueries(const QString& requestId, bool withFiles)
                            of(sqlActions::others)};
     if (withFiles)
         queries << of(sqlActions::files);
-    return queries;
+    return kept(queries);
 }
 
 std::optional<RequestRecord> recordOf(const Answer& answer)
