@@ -330,9 +330,9 @@ Result<void> writeMetrics(const std::string& ownerDsn, const db::Params& params,
         return owner.error();
     if (const auto made = owner->run(history::rhythm); !made)
         return made.error();
-    if (const auto refused = owner->run(history::refusals, outage); !refused)
-        return refused.error();
-    const auto written = owner->run(history::metrics, params);
+    if (const auto sampled = owner->run(history::metrics, params); !sampled)
+        return sampled.error();
+    const auto written = owner->run(history::refusals, outage);
     return written ? Result<void>() : written.error();
 }
 

@@ -12,7 +12,8 @@ begin
     for target, earliest in
         select c.oid, 'least(' || string_agg(format('case when t.%1$I >= %2$L then t.%1$I end', a.attname, began[1]), ', ') || ')'
           from pg_class c join pg_attribute a on a.attrelid = c.oid and a.atttypid = 'timestamptz'::regtype
-         where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r' and c.relname not like 'metric%' group by c.oid
+         where c.relnamespace = 'tekil'::regnamespace and c.relkind = 'r' and c.relname !~ '^metric_|_sample$'
+         group by c.oid
     loop
         perform pg_temp.rewrite_times(target,
             format($t$t.%%1$I + coalesce((%1$L::interval[])[width_bucket(case when t.%%1$I < %3$L then t.%%1$I else %4$s end,

@@ -1,8 +1,13 @@
--- The requests that were refused while the provider's breaker was open, from $1 to $2. They are modelled, like the other metrics.
+-- Refused requests that match the merchants' metric samples: the conflicts of the live traffic, and kargo's retries during
+-- the outage from $1 to $2.
 insert into tekil.refusal_sample (step_seconds, at, cause, merchant_id, requests)
-select r.step_seconds, date_bin(make_interval(secs => r.step_seconds), t.at, 'epoch'), 'provider-unavailable', m.merchant_id,
-       sum(8 + (hashint8(date_part('epoch', t.at)::bigint) & 7))
-  from generate_series($1::timestamptz, $2::timestamptz, interval '1 minute') t (at), tekil.metric_resolution r, tekil.merchant m
- where m.name = 'kargo' and $2::timestamptz > now() - r.retention
- group by 1, 2, 4
+select s.step_seconds, s.at, r.cause, s.subject_id, r.requests
+  from tekil.metric_sample s
+  join tekil.merchant m on m.merchant_id = s.subject_id
+ cross join lateral (select hashint8(date_part('epoch', s.at)::bigint + s.subject_id) & 1023 as noise,
+                            date_part('epoch', least(s.at + make_interval(secs => s.seconds), $2::timestamptz)
+                                               - greatest(s.at, $1::timestamptz))::bigint as outage_seconds) x
+ cross join lateral (values ('duplicate-operation', (s.accepted * 20 + x.noise) / 1024),
+                            ('provider-unavailable', case m.name when 'kargo' then 4 * x.outage_seconds end)) r (cause, requests)
+ where s.scope = 'merchant' and r.requests > 0
 on conflict do nothing

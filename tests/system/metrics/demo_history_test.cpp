@@ -124,6 +124,8 @@ private Q_SLOTS:
         row("suggestions",
             "count(payment_id) > 0 and count(payouts) > 0 from tekil.settlement_proposal where outcome is null");
         row("parked messages", "count(*) > 0 from console.message where state = 'parked'");
+        row("an outage's refusals", "bool_or(requests > 0) from console.refusal_series(now() - interval '30 days', "
+                                    "now(), 'cause') where subject = 'provider-unavailable'");
         row("an outage's alarms", "count(*) > 0 from tekil.alarm where cleared_at is not null");
         row("an audit log in order", "count(*) = 0 from (select at < lag(at) over (order by entry_id) as early from "
                                      "tekil.audit_log) l where early");
