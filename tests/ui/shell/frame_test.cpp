@@ -143,6 +143,7 @@ private Q_SLOTS:
             }));
         }
         shootScreens(*m_window, u"two-alarms"_s);
+        settle();
         // Support sees them; answering is for those who act, and the button says so.
         QVERIFY(!strip()->acknowledgeButton(0)->isEnabled());
         QVERIFY(strip()->acknowledgeButton(0)->toolTip().contains(u"is read-only here"_s));
