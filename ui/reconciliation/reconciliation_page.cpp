@@ -207,6 +207,7 @@ void ReconciliationPage::showScope()
         parts << tr("%1 at risk", "an amount").arg(formatter().money(first.minor, first.exponent, first.currency))
                      + (counts.atRisk.size() > 1 ? u" +%1"_s.arg(counts.atRisk.size() - 1) : QString());
     }
+    header().subtitle->setWordWrap(true); // its amount must not be cut
     header().subtitle->setText(parts.join(u" · "_s));
     tabs()->setCount(static_cast<int>(Tab::Cases), counts.open);
     tabs()->setCount(static_cast<int>(Tab::Proposals), m_proposals->count());
