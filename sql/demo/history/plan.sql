@@ -39,7 +39,8 @@ wanted (at, tag, merchant, outcome) as (
                    ('01:05', 'unknown for an hour', 'kargo', 'unsent'),
                    ('00:26', 'open duplicate', 'shop', 'captured'),
                    ('00:11', 'unknown for minutes', 'kargo', 'unsent'),
-                   ('00:01:40', 'newest unknown', 'kargo', 'unsent')) t (age, tag, merchant, outcome)),
+                   -- Its charge window ends before the live files begin, or they would make the held file's request stale.
+                   ('00:02:20', 'newest unknown', 'kargo', 'unsent')) t (age, tag, merchant, outcome)),
 numbered as (select w.*, row_number() over (order by w.at, w.tag)::int as number from wanted w)
 insert into plan (number, operation_id, at, merchant_id, provider_id, account_id, customer_id, currency, amount_minor, invoice_id,
     outcome, tag, latency)

@@ -66,6 +66,11 @@ class DemoHistoryTest : public QObject {
                                               + ", 'other', 'A test.', '" + evidence
                                               + "') #>> '{request,requestId}' from console.preview_action(" + subject
                                               + amount + ", '" + evidence + "') v");
+        approve(request);
+    }
+
+    void approve(const std::string& request)
+    {
         sqlAs("finance1",
               "select console.decide_action(gen_random_uuid(), request_id, version, effect_hash, 'approve', null)"
               " from console.action_request where request_id = '"
@@ -177,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(sql(canPay), "t");
     }
 
-    void oldPaymentsCanBeReleasedAndRefundedAndTheLedgerHolds()
+    void oldPaymentsCanBeReleasedAndRefunded()
     {
         const std::string start = sql("select now()");
         const std::string stillUnknown
@@ -205,8 +210,19 @@ private Q_SLOTS:
         QVERIFY(books.good());
         for (std::string line; std::getline(books, line);)
             QVERIFY(line.find(oldest) == std::string::npos);
-        QCOMPARE(problems(), "");
     }
+
+    void thePendingRequestsCanStillBeApproved()
+    {
+        for (const std::string kind : {"apply_settlement", "book_difference", "reverse_payment"})
+            approve(
+                sql("select request_id from tekil.action_request where state = 'pending' and kind = '" + kind + "'"));
+        QTRY_COMPARE(sql("select count(*) from tekil.payment where status = 'Unknown' and created_at < now() - "
+                         "interval '10 minutes'"),
+                     "1");
+    }
+
+    void theLedgerHolds() { QCOMPARE(problems(), ""); }
 };
 
 TEKIL_TEST(DemoHistoryTest)
