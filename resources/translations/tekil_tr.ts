@@ -795,20 +795,8 @@
         <translation>Hiçbir şey değişmedi. Bunu kapatıp kaydın güncel durumuna bakın.</translation>
     </message>
     <message>
-        <source>Tekil cannot identify this charge safely, or it is in another currency.</source>
-        <translation>Tekil bu tahsilatı güvenle ayırt edemiyor ya da tahsilat başka bir para biriminde.</translation>
-    </message>
-    <message>
         <source>Check it and refund it at the provider, then mark it as refunded.</source>
         <translation>Sağlayıcıda kontrol edip iade edin, sonra iade edildi olarak işaretleyin.</translation>
-    </message>
-    <message>
-        <source>The provider reports a refund that may be for this charge.</source>
-        <translation>Sağlayıcı, bu tahsilata ait olabilecek bir iade bildiriyor.</translation>
-    </message>
-    <message>
-        <source>Mark the charge as refunded, or resolve the refund&apos;s case first.</source>
-        <translation>Tahsilatı iade edildi olarak işaretleyin ya da önce iadenin vakasını çözün.</translation>
     </message>
     <message>
         <source>A settlement file</source>
@@ -841,6 +829,18 @@
     <message>
         <source>This request no longer applies, and it changed nothing.</source>
         <translation>Bu talep artık geçerli değil ve hiçbir şeyi değiştirmedi.</translation>
+    </message>
+    <message>
+        <source>This charge has no reference of its own, is partly returned, or is in another currency.</source>
+        <translation>Bu tahsilatın kendi referansı yok, bir kısmı geri dönmüş ya da para birimi farklı.</translation>
+    </message>
+    <message>
+        <source>The provider reports a refund or chargeback that may be for this charge.</source>
+        <translation>Sağlayıcı, bu tahsilata ait olabilecek bir iade veya ters ibraz bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Mark the charge as refunded, or resolve the other case first.</source>
+        <translation>Tahsilatı iade edildi olarak işaretleyin ya da önce diğer vakayı çözün.</translation>
     </message>
 </context>
 <context>
@@ -1601,10 +1601,6 @@
         <translation>Bu tahsilat müşteriye borçtur; muhasebeleştirmek onu iade etmez. Vaka, iade edilene kadar listede kalır.</translation>
     </message>
     <message>
-        <source>The customer is owed this charge and has not been refunded. A closed case can no longer be refunded here.</source>
-        <translation>Bu tahsilat müşteriye borçtur ve iade edilmedi. Kapatılan vaka artık buradan iade edilemez.</translation>
-    </message>
-    <message>
         <source>This payment was charged twice. To return only the second charge, refund it from its case instead.</source>
         <translation>Bu ödeme iki kez tahsil edildi. Yalnızca ikinci tahsilatı iade etmek için vakasını kullanın.</translation>
     </message>
@@ -1616,6 +1612,22 @@
         <source>%1, net paid %2</source>
         <comment>a status, an amount</comment>
         <translation>%1, net ödenen %2</translation>
+    </message>
+    <message>
+        <source>Provider&apos;s report is wrong</source>
+        <translation>Sağlayıcının bildirimi hatalı</translation>
+    </message>
+    <message>
+        <source>This charge has not been refunded, and a closed case cannot be refunded here. If there was no such charge, use the reason “Provider&apos;s report is wrong”.</source>
+        <translation>Bu tahsilat iade edilmedi; kapatılan vaka buradan iade edilemez. Böyle bir tahsilat yoksa “Sağlayıcının bildirimi hatalı” gerekçesini kullanın.</translation>
+    </message>
+    <message>
+        <source>The payment itself has a refund or chargeback. Confirm that it was not meant for this charge.</source>
+        <translation>Ödemenin kendisinde iade veya ters ibraz var. Bunun bu tahsilat için yapılmadığını doğrulayın.</translation>
+    </message>
+    <message>
+        <source>This provider&apos;s refund call names the payment, not the charge. Confirm that it holds both charges.</source>
+        <translation>Bu sağlayıcının iade çağrısı tahsilatı değil, ödemeyi belirtir. Sağlayıcıda iki tahsilatın da bulunduğunu doğrulayın.</translation>
     </message>
 </context>
 <context>
@@ -4808,6 +4820,10 @@
     <message>
         <source>Duplicate refunded</source>
         <translation>Mükerrer iade edildi</translation>
+    </message>
+    <message>
+        <source>returned by a chargeback</source>
+        <translation>ters ibrazla geri döndü</translation>
     </message>
 </context>
 <context>

@@ -142,10 +142,12 @@ constexpr std::array<Refusal, 59> kRefusals{{
     {"contrary_evidence", QT_TRANSLATE_NOOP("ActWords", "A settlement file contradicts this."),
      QT_TRANSLATE_NOOP("ActWords", "Apply or reject that file first.")},
     {"refund_at_provider",
-     QT_TRANSLATE_NOOP("ActWords", "Tekil cannot identify this charge safely, or it is in another currency."),
+     QT_TRANSLATE_NOOP("ActWords",
+                       "This charge has no reference of its own, is partly returned, or is in another currency."),
      QT_TRANSLATE_NOOP("ActWords", "Check it and refund it at the provider, then mark it as refunded.")},
-    {"refund_reported", QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund that may be for this charge."),
-     QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the refund's case first.")},
+    {"refund_reported",
+     QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund or chargeback that may be for this charge."),
+     QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the other case first.")},
 }};
 
 const Refusal* refusalOf(const QString& code)

@@ -3,7 +3,7 @@ select c.posted_us, c.kind, c.transaction_id::text, c.invoice_id, c.case_id, c.c
        case when c.kind in ('reversal', 'refund_failure') then c.amount_minor end, case when c.kind = 'write_off' then c.amount_minor end,
        c.reason_code, c.requested_by, c.approved_by,
        case when c.kind in ('adjustment', 'chargeback') then -c.amount_minor end, c.case_kind
-  from console.ledger_correction c
+  from console.posted_correction c
  where c.posted_at >= timestamptz 'epoch' + interval '1 microsecond' * :from_us::bigint
    and c.posted_at < timestamptz 'epoch' + interval '1 microsecond' * :until_us::bigint
  order by c.posted_at, c.transaction_id

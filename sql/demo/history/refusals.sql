@@ -7,7 +7,7 @@ select s.step_seconds, s.at, r.cause, s.subject_id, r.requests
  cross join lateral (select hashint8(date_part('epoch', s.at)::bigint + s.subject_id) & 1023 as noise,
                             date_part('epoch', least(s.at + make_interval(secs => s.seconds), $2::timestamptz)
                                                - greatest(s.at, $1::timestamptz))::bigint as outage_seconds) x
- cross join lateral (values ('duplicate-operation', (s.accepted * 20 + x.noise) / 1024),
+ cross join lateral (values ('request-invalid', (s.accepted * 20 + x.noise) / 1024),
                             ('provider-unavailable', case m.name when 'kargo' then 4 * x.outage_seconds end)) r (cause, requests)
  where s.scope = 'merchant' and r.requests > 0
 on conflict do nothing

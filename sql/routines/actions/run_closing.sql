@@ -1,10 +1,11 @@
--- needs: actions/action_run payments/drop_claims
+-- needs: cost/review_refunds_due actions/action_run payments/drop_claims
 -- Ends a case by the word of the people who asked and decided.
 create or replace function tekil.run_closing(held tekil.action_request) returns tekil.action_run
     language plpgsql
     set search_path = pg_catalog
 as $$
 begin
+    perform tekil.review_refunds_due(held.operation_id);
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp(), is_refund_due = false
      where c.case_id = held.object_id::bigint;
     perform tekil.drop_claims(array[c.subject], array['{"code":"cannot_be_booked"}'::jsonb], null, clock_timestamp())

@@ -38,7 +38,12 @@ begin
             select min(e.account_id) filter (where e.amount_minor > 0), min(e.account_id) filter (where e.amount_minor < 0)
               into debit, credit from tekil.ledger_entry e where e.transaction_id = m.refund_id;
         elsif m.kind = 'chargeback' and m.amount_minor < 0 and m.currency = paid.currency then
-            debit := paid.collection_account_id;
+            -- The merchant never had an extra charge, so its chargeback is suspense's.
+            debit := case when paid.charged_back_minor > 0 or not exists (
+                              select from tekil.extra_charges(paid) x
+                                join tekil.settlement_line l on l.payment_id = paid.operation_id and l.kind = 'chargeback'
+                               where x.reference in (l.provider_ref, l.original_ref))
+                          then paid.collection_account_id end;
         elsif m.kind = 'chargeback' and m.amount_minor > 0 then
             select e.account_id into credit from tekil.case_booking b join tekil.ledger_entry e using (transaction_id, currency)
              where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency

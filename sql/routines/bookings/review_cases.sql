@@ -25,10 +25,10 @@ begin
         end if;
         if is_booked then
             update tekil.reconciliation_case x set state = 'resolved', resolved_at = clock_timestamp() where x.case_id = c.case_id;
-            perform tekil.review_refunds_due(c.operation_id);
         elsif at_risk <> c.at_risk_minor then
             update tekil.reconciliation_case x set at_risk_minor = at_risk where x.case_id = c.case_id;
         end if;
+        perform tekil.review_refunds_due(c.operation_id) where c.operation_id is not null;
     end loop;
 exception when numeric_value_out_of_range then
     null; -- absurd amounts in a file must not keep its cases from opening

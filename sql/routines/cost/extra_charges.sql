@@ -1,6 +1,6 @@
--- needs: bookings/case_report
+-- needs: bookings/case_report settlement/files/told_elsewhere
 -- What the provider charged beside a payment: a second charge of a Completed one, or any charge of a Failed one.
--- Statuses: due | refunding | refund_unknown | refunded | closed (its case was closed without a refund).
+-- Statuses: due | refunding | refund_unknown | refunded | charged_back | closed (its case was closed without a refund).
 -- is_return_posted: the provider refunded it by itself, and that was posted. obstacle: the code why Tekil cannot refund it.
 create or replace function tekil.extra_charges(paid tekil.payment)
     returns table (case_id bigint, reference text, amount_minor bigint, currency text, reported_at timestamptz, status text,
@@ -20,6 +20,9 @@ begin
     with report as (
         select r.*, coalesce(r.amount_minor, paid.amount_minor) as charged from tekil.case_report r
          where r.kind = extra_kind and r.subject = paid.operation_id
+           and not exists (select from tekil.action_request q
+                            where q.operation_id = paid.operation_id and q.object_id = r.case_id::text and q.kind = 'close_case'
+                              and q.state = 'executed' and q.reason_code = 'report_wrong')
            -- The line has since become the payment's own charge, or is no longer this payment's.
            and not exists (select from tekil.settlement_line l left join tekil.settlement_match m using (line_id)
                             where l.line_id = r.line_id and extra_kind = 'duplicate_charge'
@@ -27,14 +30,21 @@ begin
     charge as (
         select r.*, c.state, f.status as refund_status,
                exists (select from tekil.case_booking b where b.case_id = r.case_id) as is_posted,
-               exists (select from tekil.settlement_line l
-                        where l.payment_id = paid.operation_id and l.kind in ('refund', 'void') and l.refund_id is null
-                          and l.amount_minor = -r.charged and r.reference in (l.provider_ref, l.original_ref)
-                          and (select x.consequences from tekil.settlement_file x where x.file_id = l.file_id) <> 'held') as is_listed_back,
+               n.refunded >= r.charged as is_listed_back, n.charged_back >= r.charged as is_charged_back,
+               n.refunded > 0 or n.charged_back > 0 as is_partly_back,
                array(select q.kind from tekil.action_request q
                       where q.operation_id = paid.operation_id and q.object_id = r.case_id::text and q.state = 'executed') as actions
           from report r
           join tekil.reconciliation_case c on c.case_id = r.case_id
+          -- What the provider's files return of it, apart from Tekil's own refunds.
+          cross join lateral (
+              select coalesce(-sum(l.amount_minor) filter (where l.kind in ('refund', 'void', 'refund_reversal')), 0) as refunded,
+                     coalesce(-sum(l.amount_minor) filter (where l.kind in ('chargeback', 'chargeback_reversal')), 0) as charged_back
+                from tekil.settlement_line l
+               where l.payment_id = paid.operation_id and l.refund_id is null and r.reference in (l.provider_ref, l.original_ref)
+                 and (r.reference is distinct from paid.provider_reference or extra_kind = 'late_capture' or l.kind in ('refund', 'void'))
+                 and (select x.consequences from tekil.settlement_file x where x.file_id = l.file_id) <> 'held'
+                 and not exists (select from tekil.told_elsewhere(l))) n
           left join tekil.refund f on f.operation_id = paid.operation_id and f.charge_reference = r.reference
                                   and f.status <> 'Failed' and f.reversed_at is null
          -- A response and a line are the same charge if either lacks a reference.
@@ -52,16 +62,18 @@ begin
                 when j.refund_status = 'Unknown' then 'refund_unknown'
                 when j.refund_status = 'Completed' or j.is_returned or 'return_charge' = any (j.actions)
                      or j.is_listed_back and not j.is_posted then 'refunded'
+                when j.is_charged_back then 'charged_back'
                 when 'close_case' = any (j.actions) then 'closed'
                 when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
                                                     and b.movement like extra_kind || ' %') then 'due'
                 else 'refunded' end, -- tekil.close_given_back found its refund
            j.is_returned,
            case when j.is_listed_back or exists (select from tekil.reconciliation_case c
-                         where c.operation_id = paid.operation_id and c.state = 'open' and c.kind in ('unexpected_refund', 'refund_contradicted'))
+                         where c.operation_id = paid.operation_id and c.state = 'open'
+                           and c.kind in ('unexpected_refund', 'refund_contradicted', 'chargeback'))
                      then 'refund_reported'
                 -- Under the payment's own reference it may be one charge that a file lists twice.
-                when j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
+                when j.is_partly_back or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
                          j.reference = paid.provider_reference
                          -- Stripe's reports name the payment's own charge by another kind of id.
                          or paid.provider_reference like 'pi\_%' and j.reference not like 'pi\_%'

@@ -2,7 +2,7 @@
 -- What a payment cost its customer, in the payment's currency. Every display and refund limit takes its figures from here.
 --   charged     the payment's own charge, with the posted adjustments; for a payment that is not Completed, the amount asked for
 --   refunded    what the provider returned of that charge
---   extra       charges beside it (tekil.extra_charges), and what of them was refunded
+--   extra       charges beside it (tekil.extra_charges), and what of them was refunded or charged back
 --   net         what the customer has paid in the end
 --   refundable  what a new refund may have: at most what the merchant was credited, and what the customer still pays
 create or replace function tekil.payment_cost(paid tekil.payment, out charged_minor bigint, out adjusted_minor bigint,
@@ -26,7 +26,7 @@ begin
       into adjusted_minor, of_refunds
       from tekil.case_booking b where b.operation_id = paid.operation_id and b.kind = 'adjustment' and b.refund_id is null;
     select count(*), coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency), 0),
-           coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.status = 'refunded'), 0),
+           coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.status in ('refunded', 'charged_back')), 0),
            coalesce(sum(x.amount_minor) filter (where x.currency = paid.currency and x.is_return_posted), 0)
       into extra_charges, extra_minor, extra_refunded_minor, of_extra_charges from tekil.extra_charges(paid) x;
     adjusted_minor := adjusted_minor + tekil.resolved_excess(paid.operation_id);

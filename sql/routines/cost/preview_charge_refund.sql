@@ -30,7 +30,11 @@ begin
         'providerCall', jsonb_build_object('call', 'refund', 'amountMinor', charge.amount_minor, 'currency', charge.currency,
             'provider', (select v.name from tekil.provider v where v.provider_id = paid.provider_id),
             'chargeReference', charge.reference, 'paymentReference', case paid.status when 'Completed' then paid.provider_reference end));
-    look.warnings := case when tekil.may_be_refunded(paid.operation_id) then '["possibly_refunded"]' else '[]' end::jsonb;
+    look.warnings := to_jsonb(array_remove(array[
+        case when tekil.may_be_refunded(paid.operation_id) then 'possibly_refunded' end,
+        case when paid.refunded_minor + paid.refund_held_minor + paid.charged_back_minor > 0 then 'payment_returned_too' end,
+        case when paid.status = 'Completed' and exists (select from tekil.provider v where v.provider_id = paid.provider_id and v.kind = 'generic')
+             then 'charge_not_named' end], null));
     return look;
 end
 $$;

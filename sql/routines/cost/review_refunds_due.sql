@@ -8,7 +8,7 @@ begin
     update tekil.reconciliation_case c set is_refund_due = not c.is_refund_due
      where c.operation_id = payment and c.state = 'resolved' and c.kind in ('duplicate_charge', 'late_capture')
        and c.is_refund_due <> exists (select from tekil.payment p, tekil.extra_charges(p) x
-                                       where p.operation_id = payment and x.case_id = c.case_id and x.status not in ('refunded', 'closed'));
+                                       where p.operation_id = payment and x.case_id = c.case_id and x.status in ('due', 'refunding', 'refund_unknown'));
 end
 $$;
 revoke all on function tekil.review_refunds_due(uuid) from public;

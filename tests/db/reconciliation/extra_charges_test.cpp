@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(m_desk->request("ops1", {.amountMinor = 30'001}).code, "exceeds"s);
         QCOMPARE(m_desk->refundWhole(Uuid::next(), 30'000), "done Completed"s);
         QCOMPARE(cost(), "charged 30000, net 0, refundable 0"s);
-        QCOMPARE(m_desk->sql("select amount_minor || ' ' || approved_by from console.ledger_correction "
+        QCOMPARE(m_desk->sql("select amount_minor || ' ' || approved_by from console.posted_correction "
                              "where kind = 'adjustment'"),
                  "5100 " + m_desk->loginOf("fin1"));
     }
@@ -177,6 +177,48 @@ private Q_SLOTS:
         book();
         QCOMPARE(extras() + " " + suspense() + listed(), "CAP-2 refunded 0"s);
         QCOMPARE(cost(), "charged 35100, net 35100, refundable 35100"s);
+    }
+
+    void aChargebackOfTheDuplicateReturnsItAndSparesTheMerchant()
+    {
+        chargeTwice();
+        book();
+        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
+        must(SettlementBooks::importWith(importer, bankFile({line("CAP-2", -35'100)})));
+        m_desk->sql("set session_replication_role = replica; update tekil.settlement_line set kind = 'chargeback' "
+                    "where kind = 'refund'");
+        apply();
+        QCOMPARE(extras() + " " + obstacle() + " " + listed(), "CAP-2 charged_back object_state chargeback"s);
+        QCOMPARE(book(), "suspense -35100, clearing 35100"s);
+        QCOMPARE(cost() + listed(), "charged 35100, net 35100, refundable 35100"s);
+    }
+
+    void earlierRefundsBlockOrWarn()
+    {
+        chargeTwice();
+        m_desk->refundWhole(Uuid::next(), 100);
+        QVERIFY(m_desk->preview(m_desk->as("ops1"), refundOfCase())["warnings"_L1].toArray().contains(
+            u"payment_returned_too"_s));
+        book();
+        settle({line("CAP-2", -6'000)});
+        book();
+        QCOMPARE(obstacle(), "refund_at_provider"s);
+    }
+
+    void aRefundOfTheOwnChargeDoesNotCompleteOurs()
+    {
+        chargeTwice();
+        answer(startRefund(), {.proof = "unknown", .reference = {}, .code = "no_answer", .httpStatus = {}});
+        settle({line("CAP-1", -35'100)});
+        QCOMPARE(extras(), "CAP-2 refund_unknown"s);
+    }
+
+    void aWrongReportLeavesNoExtraCharge()
+    {
+        chargeTwice();
+        m_desk->approved({.kind = "close_case", .object = "1", .reasonCode = "report_wrong"});
+        m_desk->execute();
+        QCOMPARE(extras() + listed() + cost(), "charged 35100, net 35100, refundable 35100"s);
     }
 
     void theOwnReferenceListedTwiceIsNotRefunded()

@@ -311,7 +311,7 @@ private Q_SLOTS:
         open();
         m_window->resize(1280, 720);
         auto* overview = static_cast<overview::OverviewPage*>(m_window->page(u"overview"_s));
-        QCOMPARE(overview->headlineCharts().size(), 5);
+        QCOMPARE(overview->headlineCharts().size(), 6);
         for (const Language language : {Language::Turkish, Language::English}) {
             setLanguage(language);
             view(u"peak_tps merchant"_s);

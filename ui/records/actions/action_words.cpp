@@ -256,6 +256,8 @@ QString reasonWord(const QString& code)
         return Words::tr("Outcome confirmed by provider");
     if (code == u"charged_in_error"_s)
         return Words::tr("Charged in error by the provider");
+    if (code == u"report_wrong"_s)
+        return Words::tr("Provider's report is wrong");
     if (code == u"in_statement"_s)
         return Words::tr("Listed in the provider's statement");
     if (code == u"customer_proof"_s)
@@ -351,8 +353,14 @@ QString warningWords(const QString& code)
         return Words::tr("The customer is owed this charge, and posting does not refund it. The case stays listed "
                          "until it is refunded.");
     if (code == u"closes_unrefunded"_s)
-        return Words::tr("The customer is owed this charge and has not been refunded. A closed case can no longer be "
-                         "refunded here.");
+        return Words::tr("This charge has not been refunded, and a closed case cannot be refunded here. If there was "
+                         "no such charge, use the reason “Provider's report is wrong”.");
+    if (code == u"payment_returned_too"_s)
+        return Words::tr(
+            "The payment itself has a refund or chargeback. Confirm that it was not meant for this charge.");
+    if (code == u"charge_not_named"_s)
+        return Words::tr(
+            "This provider's refund call names the payment, not the charge. Confirm that it holds both charges.");
     if (code == u"extra_charge_due"_s)
         return Words::tr(
             "This payment was charged twice. To return only the second charge, refund it from its case instead.");

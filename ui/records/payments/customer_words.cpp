@@ -70,6 +70,7 @@ const char* extraChargeSentence(ExtraCharge::Status status)
     case ExtraCharge::Status::Due: return kTwiceDue;
     case ExtraCharge::Status::Refunding:
     case ExtraCharge::Status::RefundUnknown: return kTwiceRefunding;
+    case ExtraCharge::Status::ChargedBack:
     case ExtraCharge::Status::Refunded: return kTwiceRefunded;
     case ExtraCharge::Status::Closed: break;
     }

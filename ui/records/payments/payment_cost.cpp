@@ -23,6 +23,7 @@ QString statusText(ExtraCharge::Status status)
     case ExtraCharge::Status::Refunding: return CostText::tr("refund in progress");
     case ExtraCharge::Status::RefundUnknown: return CostText::tr("refund sent, outcome unknown");
     case ExtraCharge::Status::Refunded: return CostText::tr("refunded");
+    case ExtraCharge::Status::ChargedBack: return CostText::tr("returned by a chargeback");
     case ExtraCharge::Status::Closed: return CostText::tr("case closed without a refund");
     }
     return {};
@@ -52,6 +53,7 @@ QVector<ExtraCharge> extraChargesOf(const Rows& rows)
     static const QHash<QString, ExtraCharge::Status> statuses{{u"refunding"_s, Refunding},
                                                               {u"refund_unknown"_s, RefundUnknown},
                                                               {u"refunded"_s, Refunded},
+                                                              {u"charged_back"_s, ChargedBack},
                                                               {u"closed"_s, Closed}};
     QVector<ExtraCharge> charges;
     for (const Row& row : rows)

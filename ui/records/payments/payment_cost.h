@@ -20,7 +20,7 @@ PaymentCost costOf(const QString& json); // of a row of console.payment_cost
 
 // A second charge of a Completed payment, or a charge of a Failed one.
 struct ExtraCharge {
-    enum class Status : std::uint8_t { Due, Refunding, RefundUnknown, Refunded, Closed };
+    enum class Status : std::uint8_t { Due, Refunding, RefundUnknown, Refunded, ChargedBack, Closed };
     std::int64_t caseId = 0;
     QString reference;
     Amount amount;

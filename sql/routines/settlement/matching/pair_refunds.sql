@@ -47,8 +47,9 @@ as $$
            and n.charge is not false),
     given as (
         select t.payment_id, t.currency, t.amount_minor, r.refund_id, r.status = 'Completed' as is_known, o.others,
+               r.charge_reference is not null as is_extra,
                row_number() over (partition by t.payment_id, t.currency, t.amount_minor
-                                  order by r.status <> 'Completed', r.created_at, r.refund_id) as place,
+                                  order by r.charge_reference is not null, r.status <> 'Completed', r.created_at, r.refund_id) as place,
                count(*) over (partition by t.payment_id, t.currency, t.amount_minor) as refunds
           from (select max(d.file_id) as file_id, d.payment_id, d.currency, d.amount_minor from told d
                  group by d.payment_id, d.currency, d.amount_minor) t
@@ -76,7 +77,8 @@ as $$
                         or (select h.consequences from tekil.settlement_file h where h.file_id = n.file_id) <> 'held')) = 0)
     update tekil.settlement_line l set refund_id = g.refund_id
       from told t join given g using (payment_id, currency, amount_minor, place)
-     where l.line_id = t.line_id and (g.is_known or t.lines >= g.refunds + case when t.is_own then 0 else g.others end)
+     where l.line_id = t.line_id and not (t.is_own and g.is_extra)
+       and (g.is_known or t.lines >= g.refunds + case when t.is_own then 0 else g.others end)
 $$;
 revoke all on function tekil.pair_refunds(bigint[]) from public;
 grant execute on function tekil.pair_refunds(bigint[]) to tekil_engine;
