@@ -253,8 +253,9 @@ void ListPage::refreshNow()
 bool ListPage::takeFullRefresh()
 {
     constexpr int kShortWindow = 600;
-    constexpr std::int64_t kIntervalUs = 10'000'000;
-    if (m_model->rowCount() > kShortWindow && m_session->serverNowUs() - m_fullRefreshUs <= kIntervalUs)
+    const std::int64_t intervalUs = m_model->rowCount() > kShortWindow ? 10'000'000 : 1'500'000;
+    m_isFullRefreshDue = m_session->serverNowUs() - m_fullRefreshUs <= intervalUs;
+    if (m_isFullRefreshDue)
         return false;
     m_fullRefreshUs = m_session->serverNowUs();
     return true;
@@ -264,6 +265,8 @@ void ListPage::tick()
 {
     if (m_session->state().reads())
         m_model->setNow(m_session->serverNowUs());
+    if (m_isFullRefreshDue && isVisible() && !m_session->isPaused() && !m_session->isMinimized())
+        refreshIfShown();
     m_spec.detail->tick();
 }
 

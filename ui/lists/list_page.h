@@ -97,7 +97,7 @@ protected:
     void submit(const Act& act, std::function<void(const ActState&)> then);
     void showResult(MessageBand::Kind kind, const QString& sentence, const QString& nextStep = {});
     void updateSoon() { m_update.start(0); }
-    // For lists of any size: a long window is read whole only every few seconds.
+    // For lists that follow payments: a window is read whole every 1.5 s at most, and a long one every 10 s.
     bool takeFullRefresh();
 
     Session* session() const { return m_session; }
@@ -133,6 +133,7 @@ private:
     QTimer m_update; // a refresh reports each changed cell; the state follows once
     QString m_sentId;
     std::int64_t m_fullRefreshUs = 0;
+    bool m_isFullRefreshDue = false; // it was put off; a tick catches up, even if nothing else changes
     bool m_started = false;
     bool m_missed = true; // a refresh was skipped while hidden
 };
