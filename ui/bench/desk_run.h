@@ -28,7 +28,7 @@ struct DeskTimes {
     QVector<TimedStep> filters;
     // From the click in the rail until the page is painted; what it reads comes later.
     QVector<TimedStep> pages;
-    // From choosing the range until all ten charts are painted: the median of alternating rounds.
+    // From choosing the range until all charts are painted: the median of alternating rounds.
     qint64 hourChartsUs = 0, yearChartsUs = 0;
     // The longest that the GUI thread did not come back to its event loop while the window was made and the person
     // signed in, and after it, with what the person did then.

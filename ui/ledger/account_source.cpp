@@ -16,7 +16,7 @@ QVector<Column> accountColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("AccountColumns", text); };
     QVector<Column> columns{
-        {u"account"_s, word(QT_TRANSLATE_NOOP("AccountColumns", "No.")), ColumnKind::Text, 60, false, true, false},
+        {u"account"_s, word(QT_TRANSLATE_NOOP("AccountColumns", "No.")), ColumnKind::Text, 68, false, true, false},
         {u"owner"_s, word(QT_TRANSLATE_NOOP("AccountColumns", "Owner")), ColumnKind::Text, 152},
         {u"reserved"_s, word(QT_TRANSLATE_NOOP("AccountColumns", "Reserved")), ColumnKind::Money, 84},
         {u"available"_s, word(QT_TRANSLATE_NOOP("AccountColumns", "Available")), ColumnKind::Money, 96, false, false,

@@ -52,8 +52,8 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
                       milliseconds(step.us), "ms");
     for (const ui::bench::TimedStep& step : times.pages)
         report.figure("page" + std::to_string(++page), "page " + step.what.toStdString(), milliseconds(step.us), "ms");
-    report.figure("hourCharts", "ten charts of an hour, read and painted", milliseconds(times.hourChartsUs), "ms");
-    report.figure("yearCharts", "ten charts of a year", milliseconds(times.yearChartsUs), "ms");
+    report.figure("hourCharts", "all charts of an hour, read and painted", milliseconds(times.hourChartsUs), "ms");
+    report.figure("yearCharts", "all charts of a year", milliseconds(times.yearChartsUs), "ms");
     report.figure("yearToHour", "a year's time divided by an hour's", ratio(times.yearChartsUs, times.hourChartsUs));
     report.figure("signInStall", "GUI thread away from its event loop while signing in, at most",
                   milliseconds(times.signInStall.us), "ms");
