@@ -8,7 +8,8 @@
 
 namespace tekil::test {
 
-struct BookingFixture {
+class BookingFixture {
+protected:
     std::unique_ptr<ActionDesk> m_desk;
 
     std::string openCases() const

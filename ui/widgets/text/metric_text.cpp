@@ -165,7 +165,7 @@ QString valueText(std::int64_t thousandths, Unit unit)
 
 QString valueText(std::int64_t thousandths, Unit unit, std::int64_t scale)
 {
-    const QString number = numberText(thousandths / scale);
+    QString number = numberText(thousandths / scale);
     switch (unit) {
     case Unit::PerSecond: return Text::tr("%1/s").arg(number);
     case Unit::Milliseconds: return scale == 1 ? number + u" ms"_s : secondsText(number, scale / 1'000);
