@@ -27,10 +27,11 @@ constexpr std::string_view kCollection = "/payments";
 constexpr std::string_view kDescription = "/openapi.json";
 
 // The checks that come before a POST's body is read.
-Result<std::string> keyOfPost(const http::Request& request)
+Result<std::string> keyOfPost(const http::Request& request, const std::optional<Result<std::string>>& key)
 {
     const auto json = http::checkJsonBody(request.headers);
-    return json ? readIdempotencyKey(request.headers.values("Idempotency-Key")) : json.error();
+    TEKIL_CHECK(key.has_value());
+    return json ? *key : json.error();
 }
 
 Result<std::string_view> readApiKey(const http::Headers& headers)
@@ -164,7 +165,7 @@ void MerchantApi::countRefusal(const Exchange& exchange, ProblemType type, std::
                                    .merchant = exchange.merchant.name,
                                    .cause = row.name,
                                    .httpStatus = row.status,
-                                   .key = *exchange.postKey,
+                                   .key = *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view(),
                                    .detail = row.status < 500 ? detail : std::string_view()});
 }
 
@@ -203,10 +204,8 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
         reply(exchange, methodNotAllowed(allowed));
         return;
     }
-    if (!isGet) {
-        auto key = readIdempotencyKey(request.headers.values("Idempotency-Key"));
-        exchange.postKey = key ? *std::move(key) : std::string();
-    }
+    if (!isGet)
+        exchange.postKey = readIdempotencyKey(request.headers.values("Idempotency-Key"));
     if (m_draining) {
         refuse(exchange, Error{ErrorCode::Draining, "this engine is shutting down; retry"});
         return;
@@ -278,7 +277,7 @@ void MerchantApi::respondWith(const Exchange& exchange, std::function<Result<std
 
 void MerchantApi::postAccount(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
-    const auto key = keyOfPost(request);
+    const auto key = keyOfPost(request, exchange.postKey);
     const auto account = key ? readAccountRequest(request.body) : key.error();
     if (!account) {
         refuse(exchange, account.error());
@@ -301,7 +300,7 @@ void MerchantApi::postAccount(const http::Request& request, const Exchange& exch
 
 void MerchantApi::post(const http::Request& request, const Exchange& exchange, const Merchant& merchant)
 {
-    auto key = keyOfPost(request);
+    auto key = keyOfPost(request, exchange.postKey);
     if (!key) {
         refuse(exchange, key.error());
         return;
@@ -328,7 +327,7 @@ void MerchantApi::post(const http::Request& request, const Exchange& exchange, c
 void MerchantApi::postRefund(const http::Request& request, const Exchange& exchange, const Merchant& merchant,
                              std::string_view payment)
 {
-    auto key = keyOfPost(request);
+    auto key = keyOfPost(request, exchange.postKey);
     if (!key) {
         refuse(exchange, key.error());
         return;

@@ -41,7 +41,7 @@ private:
         http::Responder responder;
         std::optional<std::chrono::nanoseconds> paymentReceivedAt = {}; // only POST /payments is timed
         Merchant merchant = {};
-        std::optional<std::string> postKey = {}; // of a POST to a known route; empty if it has no valid one
+        std::optional<Result<std::string>> postKey = {}; // the idempotency key of a POST to a known route
     };
 
     void reply(const Exchange& exchange, http::Response response);
