@@ -38,7 +38,7 @@ begin
             select min(e.account_id) filter (where e.amount_minor > 0), min(e.account_id) filter (where e.amount_minor < 0)
               into debit, credit from tekil.ledger_entry e where e.transaction_id = m.refund_id;
         elsif m.kind = 'chargeback' and m.amount_minor < 0 and m.currency = paid.currency then
-            -- The merchant never had an extra charge, so its chargeback is suspense's.
+            -- The merchant never received an extra charge, so its chargeback is debited to suspense.
             debit := case when paid.charged_back_minor > 0 or not exists (
                               select from tekil.extra_charges(paid) x
                                 join tekil.settlement_line l on l.payment_id = paid.operation_id and l.kind = 'chargeback'

@@ -30,8 +30,8 @@ begin
     charge as (
         select r.*, c.state, f.status as refund_status,
                exists (select from tekil.case_booking b where b.case_id = r.case_id) as is_posted,
-               n.refunded >= r.charged as is_listed_back, n.charged_back >= r.charged as is_charged_back,
-               n.refunded > 0 or n.charged_back > 0 as is_partly_back,
+               n.refunded >= r.charged as has_refund_line, n.charged_back >= r.charged as is_charged_back,
+               n.refunded > 0 or n.charged_back > 0 as is_partly_returned,
                array(select q.kind from tekil.action_request q
                       where q.operation_id = paid.operation_id and q.object_id = r.case_id::text and q.state = 'executed') as actions
           from report r
@@ -52,7 +52,7 @@ begin
                select from report o where o.truth <> r.truth and (r.reference is null or o.line_id is not null and o.reference is null))),
     judged as (
         select x.*, x.refund_status is null
-                    and row_number() over (partition by x.charged, x.currency, x.refund_status is null order by x.is_listed_back desc, x.at, x.truth)
+                    and row_number() over (partition by x.charged, x.currency, x.refund_status is null order by x.has_refund_line desc, x.at, x.truth)
                         <= (select count(*) from tekil.case_booking b
                              where b.operation_id = paid.operation_id and b.kind = 'adjustment' and b.refund_id is null
                                and b.movement ~ 'refund ' and (b.amount_minor, b.currency) = (-x.charged, x.currency)) as is_returned
@@ -61,19 +61,23 @@ begin
            case when j.refund_status = 'Processing' then 'refunding'
                 when j.refund_status = 'Unknown' then 'refund_unknown'
                 when j.refund_status = 'Completed' or j.is_returned or 'return_charge' = any (j.actions)
-                     or j.is_listed_back and not j.is_posted then 'refunded'
+                     or j.has_refund_line and not j.is_posted then 'refunded'
                 when j.is_charged_back then 'charged_back'
                 when 'close_case' = any (j.actions) then 'closed'
                 when j.state = 'open' or exists (select from tekil.case_booking b where b.operation_id = paid.operation_id
                                                     and b.movement like extra_kind || ' %') then 'due'
-                else 'refunded' end, -- tekil.close_given_back found its refund
+                -- tekil.close_given_back resolved it by a refund line that names no payment.
+                when exists (select from tekil.reconciliation_case k join tekil.settlement_line l using (line_id)
+                              where k.kind = 'unexpected_refund' and l.provider_id = paid.provider_id and l.amount_minor = -j.charged
+                                and j.reference in (l.provider_ref, l.original_ref)) then 'refunded'
+                else 'closed' end,
            j.is_returned,
-           case when j.is_listed_back or exists (select from tekil.reconciliation_case c
+           case when j.has_refund_line or exists (select from tekil.reconciliation_case c
                          where c.operation_id = paid.operation_id and c.state = 'open'
                            and c.kind in ('unexpected_refund', 'refund_contradicted', 'chargeback'))
                      then 'refund_reported'
                 -- Under the payment's own reference it may be one charge that a file lists twice.
-                when j.is_partly_back or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
+                when j.is_partly_returned or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
                          j.reference = paid.provider_reference
                          -- Stripe's reports name the payment's own charge by another kind of id.
                          or paid.provider_reference like 'pi\_%' and j.reference not like 'pi\_%'

@@ -221,6 +221,15 @@ private Q_SLOTS:
         QCOMPARE(extras() + listed() + cost(), "charged 35100, net 35100, refundable 35100"s);
     }
 
+    void aResolvedCaseIsNoEvidenceOfARefund()
+    {
+        chargeTwice();
+        m_desk->sql("update tekil.reconciliation_case set state = 'resolved', resolved_at = now()");
+        QCOMPARE(extras(), "CAP-2 closed"s);
+        settle({line("CAP-2", -35'100)});
+        QCOMPARE(extras(), "CAP-2 refunded"s);
+    }
+
     void theOwnReferenceListedTwiceIsNotRefunded()
     {
         settle({line("CAP-1", 35'100), line("CAP-1", 35'100)});
