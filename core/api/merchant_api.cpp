@@ -143,30 +143,32 @@ void MerchantApi::reply(const Exchange& exchange, http::Response response)
 void MerchantApi::refuse(const Exchange& exchange, const Error& error)
 {
     spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
-    countRefusal(exchange, http::problemTypeOf(error.code), error.detail);
-    reply(exchange, http::problemOf(error));
+    respond(exchange, {.kind = Answer::Kind::Refused, .error = error});
 }
 
 void MerchantApi::respond(const Exchange& exchange, const Answer& answer)
 {
     if (answer.kind == Answer::Kind::Refused)
-        countRefusal(exchange, http::problemTypeOf(answer.error.code), answer.error.detail);
+        countRefusal(exchange, http::problemTypeOf(answer.error.code), answer);
     else if (answer.kind == Answer::Kind::Expired)
-        countRefusal(exchange, ProblemType::KeyExpired, {});
+        countRefusal(exchange, ProblemType::KeyExpired, answer);
     reply(exchange, responseOf(answer));
 }
 
-void MerchantApi::countRefusal(const Exchange& exchange, ProblemType type, std::string_view detail)
+void MerchantApi::countRefusal(const Exchange& exchange, ProblemType type, const Answer& answer)
 {
     if (!exchange.postKey)
         return;
     const http::ProblemRow& row = http::rowOf(type);
-    m_pipeline.recorder().refused({.merchantId = exchange.merchant.id,
-                                   .merchant = exchange.merchant.name,
-                                   .cause = row.name,
-                                   .httpStatus = row.status,
-                                   .key = *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view(),
-                                   .detail = row.status < 500 ? detail : std::string_view()});
+    m_pipeline.recorder().refused(
+        {.merchantId = exchange.merchant.id,
+         .merchant = exchange.merchant.name,
+         .cause = row.name,
+         .httpStatus = row.status,
+         .key = *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view(),
+         .detail = row.status < 500 ? std::string_view(answer.error.detail) : std::string_view(),
+         .providerId = answer.refusingProvider,
+         .providerCause = answer.providerCause});
 }
 
 std::map<int, std::uint64_t> MerchantApi::answers() const

@@ -47,7 +47,7 @@ private:
     void reply(const Exchange& exchange, http::Response response);
     void respond(const Exchange& exchange, const payments::Answer& answer);
     void refuse(const Exchange& exchange, const Error& error);
-    void countRefusal(const Exchange& exchange, http::ProblemType type, std::string_view detail);
+    void countRefusal(const Exchange& exchange, http::ProblemType type, const payments::Answer& answer);
     void route(const Target& target, const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     void postAccount(const http::Request& request, const Exchange& exchange, const Merchant& merchant);
     // Responds with the JSON that `read` returns.

@@ -85,6 +85,7 @@ struct Engine::Impl {
               instance),
           // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
           sampler(pipeline.recorder(), {.dsn = options.dsn,
+                                        .instance = instance,
                                         .niceness = options.niceness,
                                         .monitorsDatabase = has("metrics") || has("reconcile")}),
           roleTasks(makeRoleTasks({options, instance, pipeline, refundWorker.task(), events.task(), *broker,

@@ -47,6 +47,7 @@ public:
 
     std::int64_t nowUs() const { return m_clockUs() + m_offsetUs; }
     void adjustClock(std::int64_t byUs) { m_offsetUs += byUs; }
+    std::int64_t clockAheadUs() const { return -m_offsetUs; } // of the database's
     Registry& registry() { return m_registry; }
 
 private:

@@ -24,6 +24,10 @@ void Refusals::add(const Refusal& refusal, std::int64_t nowUs)
     m_batch.counts[{second, std::string(refusal.cause), refusal.merchantId}] += 1;
     if (m_batch.counts.size() > kMaxRows)
         m_batch.counts.erase(m_batch.counts.begin());
+    if (refusal.providerId != 0) {
+        RefusalBatch::OfProvider& provider = m_batch.providers[refusal.providerId];
+        provider = {std::string(refusal.providerCause), nowUs, provider.requests + 1};
+    }
     if (refusal.key.empty())
         return;
     if (std::exchange(m_second, second) != second)

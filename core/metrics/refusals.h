@@ -17,6 +17,8 @@ struct Refusal {
     int httpStatus = 0;
     std::string_view key; // empty if the request had no valid one
     std::string_view detail;
+    std::int64_t providerId = 0; // set if the provider's condition caused it
+    std::string_view providerCause = {}; // as in tekil.provider_refusal
 };
 
 struct RefusalBatch {
@@ -25,11 +27,16 @@ struct RefusalBatch {
         std::string detail;
         std::int64_t firstUs = 0, times = 0;
     };
+    struct OfProvider {
+        std::string cause; // of the latest
+        std::int64_t lastUs = 0, requests = 0;
+    };
     using Counted = std::tuple<std::int64_t, std::string, std::int64_t>; // Unix second, cause, merchant
     using Keyed = std::tuple<std::int64_t, std::string, std::string>;    // merchant, key, cause
 
     std::map<Counted, std::int64_t> counts;
     std::map<Keyed, Request> requests;
+    std::map<std::int64_t, OfProvider> providers; // by id
 };
 
 class Refusals {

@@ -114,6 +114,15 @@ db::Params refusalParams(const RefusalBatch& batch)
     db::Params params;
     params.add(seconds).add(causes).add(merchants).add(counts);
     params.add(keyMerchants).add(keys).add(keyCauses).add(statuses).add(details).add(times).add(moments);
+    std::vector<std::int64_t> providers, providerCounts, providerMoments;
+    std::vector<std::string_view> providerCauses;
+    for (const auto& [id, provider] : batch.providers) {
+        providers.push_back(id);
+        providerCauses.push_back(provider.cause);
+        providerCounts.push_back(provider.requests);
+        providerMoments.push_back(provider.lastUs);
+    }
+    params.add(providers).add(providerCauses).add(providerCounts).add(providerMoments);
     return params;
 }
 
@@ -157,6 +166,7 @@ Result<void> Sampler::sample()
             outcome = part;
     };
     keepFirstError(storeRefusals());
+    keepFirstError(storeClockOffset());
     if (m_options.monitorsDatabase) {
         keepFirstError(runTask(sql::metrics::sampleTransactions));
         keepFirstError(runTask(sql::metrics::sampleSizes));
@@ -178,6 +188,23 @@ Result<void> Sampler::synchronizeClock()
         return rows.error();
     const std::int64_t databaseUs = rows->int64(0, 0);
     m_recorder.adjustClock(databaseUs - std::clamp(databaseUs, beforeUs, std::max(beforeUs, m_recorder.nowUs())));
+    return {};
+}
+
+// An offset is stored at every sample, because the engine's row may be written later, or again after a failover.
+Result<void> Sampler::storeClockOffset()
+{
+    const std::int64_t aheadUs = m_recorder.clockAheadUs();
+    m_recorder.registry().set({"tekil_clock_offset_seconds", "The engine's clock minus the database's."}, aheadUs,
+                              kSecondUs);
+    const std::int64_t seconds = std::chrono::round<std::chrono::seconds>(std::chrono::microseconds(aheadUs)).count();
+    if (seconds == 0 && m_storedOffsetSeconds == 0)
+        return {};
+    const auto stored = m_connection.run(sql::metrics::recordClockOffset,
+                                         db::Params().add(m_options.instance).add(seconds));
+    if (!stored)
+        return stored.error();
+    m_storedOffsetSeconds = seconds;
     return {};
 }
 

@@ -11,6 +11,7 @@ class Sampler {
 public:
     struct Options {
         std::string dsn;
+        Uuid instance = {};
         int niceness = 0;
         // Also samples and exports the database-wide gauges and evaluates alarms. Any number of engines may.
         bool monitorsDatabase = true;
@@ -29,6 +30,7 @@ public:
 private:
     Result<void> sample();
     Result<void> synchronizeClock();
+    Result<void> storeClockOffset();
     Result<void> storeTraffic(std::int64_t untilSecond);
     Result<void> storeRefusals();
     Result<void> runTask(const sql::Statement& statement);
@@ -40,6 +42,7 @@ private:
     const Options m_options;
     TrafficSeconds m_unstored;
     RefusalBatch m_unstoredRefusals;
+    std::int64_t m_storedOffsetSeconds = 0;
     jobs::JobConnection m_connection;
     jobs::PeriodicTask m_task;
 };

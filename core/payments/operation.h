@@ -34,6 +34,8 @@ struct Answer {
     std::int64_t accountId = 0; // of an opened wallet
     int retryAfterSeconds = 0; // 0: as the refusal's own row says
     Error error = {ErrorCode::Overloaded, ""};
+    std::int64_t refusingProvider = 0; // set if the provider's condition caused the refusal
+    std::string_view providerCause = {}; // a literal, as in tekil.provider_refusal
 };
 using OnAnswer = std::function<void(Answer)>;
 

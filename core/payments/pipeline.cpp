@@ -324,12 +324,18 @@ std::optional<Answer> Pipeline::notTakenOn(std::int64_t providerId) const
         return std::nullopt;
     const providers::Sender sender = m_providers.find(providerId);
     Answer answer = refused(ErrorCode::Overloaded, "too many payments of this provider are in flight; retry later");
-    if (sender && !sender.gate().mayAccept())
+    answer.refusingProvider = providerId;
+    answer.providerCause = "busy";
+    if (sender && !sender.gate().mayAccept()) {
         answer.error = {ErrorCode::ProviderUnavailable, "the payment provider is unavailable; retry later"};
+        const bool isOwnRateLimit = sender.gate().state() == providers::BreakerState::Closed;
+        answer.providerCause = nameOf(isOwnRateLimit ? providers::BreakerCause::RateLimited : sender.gate().cause());
+    }
     answer.retryAfterSeconds = retryAfter(providerId, {});
     if (m_providers.unusable().contains(providerId)) {
         answer.error = {ErrorCode::ProviderUnavailable, "this engine cannot use the payment provider's credentials"};
         answer.retryAfterSeconds = 60;
+        answer.providerCause = "credentials";
     }
     return answer;
 }

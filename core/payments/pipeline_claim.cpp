@@ -229,6 +229,8 @@ std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::
     if (rows.boolean(row, 18)) {
         Answer disabled = refused(ErrorCode::ProviderUnavailable, "the payment provider is disabled");
         disabled.retryAfterSeconds = 60;
+        disabled.refusingProvider = rows.int64(row, 14);
+        disabled.providerCause = "disabled";
         return disabled;
     }
     return notTakenOn(rows.int64(row, 14));

@@ -100,6 +100,18 @@ groups:
         annotations:
           summary: A provider's circuit breaker is open.
           next_step: Check the network and contact the provider.
+      - alert: TekilProviderRefusing
+        expr: job:alarm_firing:max{alarm="provider_refusing"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Payments through a provider are being refused.
+          next_step: Read the provider and the cause in the console's alarm, and follow the runbook.
+      - alert: TekilWrongClock
+        expr: job:alarm_firing:max{alarm="clock"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An engine's clock differs from the database's.
+          next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
       - alert: TekilUnknownRefunds
         expr: job:alarm_firing:max{alarm="refund"} == 1
         labels: {severity: warning}

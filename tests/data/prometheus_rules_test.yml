@@ -62,3 +62,26 @@ tests:
             exp_annotations:
               summary: A transaction has been open for more than five minutes, so the message tables cannot be vacuumed.
               next_step: Find the transaction on the Engines page and have it ended.
+  - name: refused payments and a wrong clock raise their alerts, which clear
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="provider_refusing"}', values: 1 0 0}
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="clock"}', values: 0 1 0}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60 120}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilProviderRefusing
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: provider_refusing, severity: warning}
+            exp_annotations:
+              summary: Payments through a provider are being refused.
+              next_step: Read the provider and the cause in the console's alarm, and follow the runbook.
+      - {eval_time: 1m, alertname: TekilProviderRefusing}
+      - eval_time: 1m
+        alertname: TekilWrongClock
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: clock, severity: warning}
+            exp_annotations:
+              summary: An engine's clock differs from the database's.
+              next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
+      - {eval_time: 2m, alertname: TekilWrongClock}

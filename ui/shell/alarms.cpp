@@ -53,6 +53,40 @@ QString parkedAlarmTitle(const QString& stage, int items)
                                : Words::tr("Parked outbox messages: %1").arg(count);
 }
 
+QString refusalCause(const QString& cause)
+{
+    if (cause == u"disabled"_s)
+        return Words::tr("the provider is disabled");
+    if (cause == u"credentials"_s)
+        return Words::tr("an engine cannot use its credentials");
+    if (cause == u"unauthorized"_s)
+        return Words::tr("it rejects authentication");
+    if (cause == u"rate_limited"_s)
+        return Words::tr("its rate limit is reached");
+    return cause == u"busy"_s ? Words::tr("too many payments are in flight") : Words::tr("it is not responding");
+}
+
+QString refusalNextStep(const QString& cause)
+{
+    if (cause == u"disabled"_s)
+        return Words::tr("Enable the provider in Setup, or move its merchants to another one.");
+    if (cause == u"credentials"_s)
+        return Words::tr("Check the engine's log and its secrets key, or replace the provider's secret in Setup.");
+    if (cause == u"unauthorized"_s)
+        return Words::tr("Check your access with the provider.");
+    if (cause == u"rate_limited"_s)
+        return Words::tr("Request a higher limit from the provider, then raise its rate in Setup.");
+    return cause == u"busy"_s ? Words::tr("Check the provider's latency in Metrics, or add an engine.")
+                              : Words::tr("Check the network and contact the provider.");
+}
+
+QString clockAlarmTitle(const Alarm& alarm)
+{
+    return (alarm.cause == u"fast"_s ? Words::tr("The clock of engine %1 is %2 fast", "host:pid, a duration")
+                                     : Words::tr("The clock of engine %1 is %2 slow", "host:pid, a duration"))
+        .arg(alarm.subject, formatter().age(alarm.thousandths * 1'000));
+}
+
 } // namespace
 
 Query alarmsQuery()
@@ -129,6 +163,10 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("%1 is limiting requests").arg(alarm.subject);
     if (alarm.kind == u"provider"_s)
         return Words::tr("%1 is not responding", "a provider").arg(alarm.subject);
+    if (alarm.kind == u"provider_refusing"_s)
+        return Words::tr("Payments through %1 are being refused").arg(alarm.subject);
+    if (alarm.kind == u"clock"_s)
+        return clockAlarmTitle(alarm);
     if (alarm.kind == u"engine"_s)
         return Words::tr("No heartbeat from the engine on %1", "a computer").arg(alarm.subject);
     if (alarm.kind == u"parked_messages"_s)
@@ -158,6 +196,8 @@ QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("limit %1 h").arg(alarm.threshold) + u" · "_s + Words::tr("%n payments", nullptr, items);
     if (alarm.kind == u"provider"_s)
         return since + u" · "_s + Words::tr("new payments are queued or rejected");
+    if (alarm.kind == u"provider_refusing"_s)
+        return since + u" · "_s + refusalCause(alarm.cause);
     return since;
 }
 
@@ -179,6 +219,10 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Sending resumes automatically. If this repeats, request a higher limit.");
     if (alarm.kind == u"provider"_s)
         return Words::tr("Check the network and contact the provider.");
+    if (alarm.kind == u"provider_refusing"_s)
+        return refusalNextStep(alarm.cause);
+    if (alarm.kind == u"clock"_s)
+        return Words::tr("Check time synchronization on the engine's host and on the database's host.");
     if (alarm.kind == u"engine"_s)
         return Words::tr("Check the engine's log and restart it.");
     if (alarm.kind == u"parked_messages"_s)
@@ -221,6 +265,10 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
+    if (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s)
+        return {u"setup"_s, {}};
+    if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s)
+        return {u"engines"_s, {}};
     if (alarm.kind == u"parked_messages"_s)
         return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};
     if (alarm.kind == u"outbox_overdue"_s || alarm.subject == u"outbox_backlog"_s)

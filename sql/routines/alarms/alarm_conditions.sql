@@ -1,3 +1,4 @@
+-- needs: refusals/refusing_providers
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -51,6 +52,16 @@ begin
     select 'provider', v.name, 2, count(*), min(s.since), min(s.since), null
       from tekil.provider_state s join live using (instance_id) join tekil.provider v using (provider_id)
      where s.breaker <> 'closed' group by v.name
+    union all
+    -- The other causes can pass by themselves, so they count only if requests are still refused after 30 s.
+    select 'provider_refusing', v.name, 2, r.requests, r.first_at, r.first_at + interval '30 seconds', null
+      from tekil.refusing_providers(moment) r join tekil.provider v using (provider_id)
+     where case when r.cause in ('disabled', 'credentials') then moment else r.last_at end >= r.first_at + interval '30 seconds'
+    union all
+    -- The value is the offset in seconds.
+    select 'clock', i.host || ':' || i.pid, 2, max(abs(i.clock_offset_seconds)), min(i.clock_wrong_since), min(i.clock_wrong_since), null
+      from live l join tekil.engine_instance i using (instance_id)
+     where i.clock_wrong_since is not null group by i.host, i.pid
     union all
     select 'engine', e.host, 2, count(*), min(e.heartbeat_at), max(e.heartbeat_at), null
       from tekil.engine_instance e

@@ -1,4 +1,4 @@
--- needs: alarms/alarm_conditions metrics/claim_metric_task
+-- needs: alarms/alarm_conditions alarms/condition_cause metrics/claim_metric_task
 -- Records which state alarms are active, and returns the changes.
 create or replace function tekil.evaluate_conditions(moment timestamptz) returns table (change text, name text, priority int)
     language plpgsql security definer
@@ -12,10 +12,11 @@ begin
     return query
     with active as materialized (select c.* from tekil.alarm_conditions(moment) c),
     raised as (
-        insert into tekil.alarm as a (kind, subject, priority, began_at, raised_at, value, peak, threshold)
-        select c.kind, c.subject, c.priority, c.began_at, moment, c.items, c.items, c.threshold from active c
+        insert into tekil.alarm as a (kind, subject, priority, began_at, raised_at, value, peak, threshold, cause)
+        select c.kind, c.subject, c.priority, c.began_at, moment, c.items, c.items, c.threshold, tekil.condition_cause(c.kind, c.subject)
+          from active c
         on conflict (kind, subject) where cleared_at is null
-        do update set value = excluded.value, peak = greatest(a.peak, excluded.value)
+        do update set value = excluded.value, peak = greatest(a.peak, excluded.value), cause = excluded.cause
         returning a.kind, a.subject, a.priority, a.raised_at),
     cleared as (
         update tekil.alarm a set cleared_at = moment

@@ -24,6 +24,25 @@ std::string active(const TwoEngines& fleet)
     return fleet.books.sql("select string_agg(concat_ws(' ', subject, cause), ', ') from console.active_alarms()");
 }
 
+// Refuses one payment every `period` seconds.
+void refuseFor(TwoEngines& fleet, std::string_view cause, int seconds, int period)
+{
+    for (int passed = 0; passed < seconds; passed += period) {
+        fleet.a.refused(
+            {fleet.books.merchant, "shop", "provider-unavailable", 503, "", "", fleet.books.provider, cause});
+        fleet.tick(0);
+        fleet.second += period;
+    }
+    fleet.tick(0);
+}
+
+std::string recorded(const TwoEngines& fleet, const std::string& kind)
+{
+    return fleet.books.sql("select string_agg(concat_ws(' ', subject, cause, value), ', ') from tekil.alarm "
+                           "where cleared_at is null and kind = '"
+                           + kind + "'");
+}
+
 } // namespace
 
 class AlarmsTest : public QObject {
@@ -137,6 +156,72 @@ private Q_SLOTS:
         QCOMPARE(fleet.books.sql(alarms), "0");
         fleet.books.sql("update tekil.engine_instance set roles = '{api,relay}'");
         QCOMPARE(fleet.books.sql(alarms), "1");
+    }
+
+    void lastingRefusalsRaiseAnAlarmUntilPaymentsAreAcceptedAgain()
+    {
+        TwoEngines fleet;
+        refuseFor(fleet, "unreachable", 30, 10);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "");
+        refuseFor(fleet, "rate_limited", 10, 10);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "bank rate_limited 4");
+        QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"provider_refusing\"}"), "1");
+        fleet.accept(fleet.b, 1);
+        fleet.tick(5);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "bank rate_limited 4");
+        fleet.tick(5);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "");
+        refuseFor(fleet, "rate_limited", 10, 10); // starts a new run
+        QCOMPARE(recorded(fleet, "provider_refusing"), "");
+    }
+
+    void aClientThatRetriesEachMinuteKeepsOneAlarmActive()
+    {
+        TwoEngines fleet;
+        refuseFor(fleet, "credentials", 180, 60);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "bank credentials 3");
+        QCOMPARE(fleet.books.sql("select count(*) from tekil.alarm where kind = 'provider_refusing'"), "1");
+        fleet.second += 30;
+        fleet.tick(0);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "");
+    }
+
+    void enablingAProviderClearsItsAlarm()
+    {
+        TwoEngines fleet;
+        fleet.books.sql("update tekil.provider set disabled = true");
+        refuseFor(fleet, "disabled", 30, 30);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "bank disabled 1");
+        fleet.books.sql("update tekil.provider set disabled = false");
+        fleet.tick(5);
+        QCOMPARE(recorded(fleet, "provider_refusing"), "");
+    }
+
+    void aWrongClockRaisesAnAlarmUntilItIsSet()
+    {
+        const RefundBooks books;
+        books.sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, heartbeat_at) "
+                  "values ('"
+                  + books.instance.text() + "', 'tekild', '', 'pay1', 7, '{api}', now() + '1 h')");
+        std::int64_t ahead = 0;
+        metrics::Recorder recorder([&] { return wallClockUs() + ahead * 1'000'000; });
+        metrics::Sampler sampler(recorder, {.dsn = books.database.dsn(), .instance = books.instance});
+        const auto alarmAt = [&](std::int64_t seconds) {
+            ahead = seconds;
+            // Each sample narrows the offset down to its own round trip.
+            for (int sample = 0; sample < 3; ++sample)
+                if (const auto sampled = sampler.step(); !sampled)
+                    return sampled.error().detail;
+            return books.sql(
+                "select concat_ws(' ', subject, cause, value) from console.active_alarms() where kind = 'clock'");
+        };
+        QCOMPARE(alarmAt(4), "");
+        QCOMPARE(alarmAt(600), "pay1:7 fast 600");
+        QCOMPARE(alarmAt(4), "pay1:7 fast 4");
+        QCOMPARE(alarmAt(0), "");
+        QCOMPARE(alarmAt(-90), "pay1:7 slow 90");
+        books.sql("update tekil.engine_instance set ended_at = now()");
+        QCOMPARE(alarmAt(-90), "");
     }
 
     void theHolidayCalendarWarnsNinetyDaysBeforeItEnds()

@@ -1,4 +1,4 @@
--- needs: console/version alarms/alarm_conditions
+-- needs: console/version alarms/alarm_conditions alarms/condition_cause
 -- The alarms that are active now. The value is a metric's reading, or the number of affected items.
 -- Metric alarms that no engine has evaluated for a minute are out of date. If engines run, the alarm 'evaluation' replaces them.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -17,9 +17,7 @@ begin
     select a.kind, a.subject, a.priority, a.value, (extract(epoch from a.began_at) * 1000000)::bigint,
            (extract(epoch from a.worsened_at) * 1000000)::bigint, a.threshold, a.cause
       from (select c.kind, c.subject, c.priority, c.items as value, c.began_at, c.worsened_at, c.threshold,
-                   (select s.cause from tekil.provider_state s join tekil.provider v using (provider_id)
-                     where c.kind = 'provider' and v.name = c.subject and s.breaker <> 'closed'
-                     order by s.updated_at desc limit 1) as cause
+                   tekil.condition_cause(c.kind, c.subject) as cause
               from tekil.alarm_conditions(statement_timestamp()) c
             union all
             select m.kind, m.subject, m.priority, m.value, m.began_at, m.raised_at, m.threshold, m.cause
