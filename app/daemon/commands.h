@@ -67,7 +67,7 @@ int serverRestored(const TargetOptions& target, bool json);
 struct WebhookOptions {
     std::optional<std::string> url;
     std::string overlap = "24h";
-    bool allowPrivate = false, keepSecret = false, rotate = false, off = false;
+    bool allowPrivate = false, keepSecret = false, rotate = false, enable = false, off = false;
 };
 
 struct AdminOptions {

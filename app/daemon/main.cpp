@@ -293,7 +293,10 @@ void addWebhook(CLI::App& merchant, Options& options, Command& chosen)
     webhook->add_option("--overlap", o.overlap, "How long the earlier secret still signs; 0 revokes it now")
         ->capture_default_str()
         ->excludes(keep);
-    webhook->add_flag("--off", o.off, "Removes the webhook and discards its undelivered events")->excludes(url, rotate);
+    CLI::Option* enable
+        = webhook->add_flag("--enable", o.enable, "Resumes an endpoint that returned 410")->excludes(url, rotate);
+    webhook->add_flag("--off", o.off, "Removes the webhook and discards its undelivered events")
+        ->excludes(url, rotate, enable);
     choose(webhook, daemon::setWebhook, options, chosen);
 }
 

@@ -29,8 +29,8 @@ int setWebhook(const TargetOptions& target, const AdminOptions& options, bool js
     const WebhookOptions& webhook = options.webhook;
     if (webhook.off)
         return removeWebhook(target, options.name, json);
-    if (!webhook.url && !webhook.rotate)
-        return usage("choose --url, --rotate or --off");
+    if (!webhook.url && !webhook.rotate && !webhook.enable)
+        return usage("choose --url, --rotate, --enable or --off");
     if (webhook.url)
         if (const auto checked = messages::checkWebhookUrl(*webhook.url, webhook.allowPrivate); !checked)
             return usage(checked.error().detail);
@@ -43,13 +43,15 @@ int setWebhook(const TargetOptions& target, const AdminOptions& options, bool js
                                                  {.merchant = options.name,
                                                   .url = webhook.url,
                                                   .allowPrivate = webhook.allowPrivate,
-                                                  .keepSecret = webhook.keepSecret,
+                                                  .keepSecret = webhook.keepSecret || webhook.enable,
                                                   .overlap = *overlap},
                                                  runBy());
         if (!secret)
             return fail(secret.error());
         if (secret->empty())
-            return tell(json, JsonWriter().null("secret").take(), "the webhook URL is set; its secret is unchanged");
+            return tell(json, JsonWriter().null("secret").take(),
+                        webhook.enable ? "the webhook is enabled; its kept events are being delivered"
+                                       : "the webhook URL is set; its secret is unchanged");
         return tell(json, JsonWriter().member("secret", *secret).take(),
                     "webhook secret of " + options.name + ", shown only once: " + *secret
                         + "\nAny earlier secret stays valid for at most " + webhook.overlap + ".");

@@ -1,7 +1,9 @@
 #include "core/messages/webhook_client.h"
 
+#include "core/base/clock.h"
 #include "core/messages/address_policy.h"
 #include "core/messages/envelope.h"
+#include "core/providers/backoff_rules.h"
 
 #include <curl/curl.h>
 #include <netdb.h>
@@ -95,6 +97,15 @@ void configure(Transfer& transfer, std::chrono::milliseconds timeout)
     curl_easy_setopt(handle, CURLOPT_WRITEDATA, &transfer);
 }
 
+std::chrono::seconds retryAfterOf(const Transfer& transfer)
+{
+    curl_header* header = nullptr;
+    if (curl_easy_header(transfer.handle.get(), "Retry-After", 0, CURLH_HEADER, -1, &header) != CURLHE_OK)
+        return {};
+    const std::chrono::seconds now(wallClockMs() / 1'000);
+    return providers::parseRetryAfter(header->value, now).value_or(std::chrono::seconds(0));
+}
+
 // A final status decides, even if its body never arrives.
 WebhookResult resultOf(const Transfer& transfer, CURLcode code)
 {
@@ -103,6 +114,7 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
     WebhookResult result{.ticket = transfer.ticket};
     if (status >= 200) {
         result.httpStatus = status;
+        result.retryAfter = retryAfterOf(transfer);
         if (status >= 300)
             result.error = "HTTP " + std::to_string(status) + (status < 400 ? ": redirects are not followed" : "");
     } else if (!transfer.refusedAddress.empty()) {

@@ -24,6 +24,7 @@ struct WebhookResult {
     std::uint64_t ticket = 0;
     std::optional<std::int64_t> httpStatus = {};
     std::optional<std::string> error = {}; // nothing: the endpoint responded with 2xx
+    std::chrono::seconds retryAfter = {};
 };
 
 // InvalidArgument. Host names are checked at each delivery instead, after they are resolved.

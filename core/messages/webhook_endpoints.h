@@ -15,6 +15,7 @@ struct WebhookChange {
     std::chrono::milliseconds overlap = std::chrono::hours(24); // how long earlier secrets still sign
 };
 
+// Any change but a new secret alone also enables an endpoint that a 410 disabled.
 // Returns the new secret as "whsec_…", or an empty string if it is kept. InvalidArgument, NotFound.
 Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& change, std::string_view by);
 // Returns the number of undelivered events that were discarded. NotFound.

@@ -22,9 +22,10 @@ constexpr std::size_t kCrowded = 256;
 constexpr int kPlacesWhenCrowded = 4;
 constexpr auto kSlice = 20ms;
 constexpr auto kPoll = 200ms;
+constexpr std::int64_t kGone = 410;
 
 // Of messages.take_webhooks.
-enum Column : std::uint8_t { Payment, Sequence, Number, Merchant, Id, Body, Url, AllowPrivate, Secrets };
+enum Column : std::uint8_t { Payment, Sequence, Number, Merchant, Revision, Id, Body, Url, AllowPrivate, Secrets };
 
 // Hexadecimal, separated by spaces.
 std::vector<std::string> readSecrets(std::string_view text)
@@ -100,7 +101,26 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
             .payment = rows->uuid(row, Payment),
             .sequence = static_cast<std::int32_t>(rows->int64(row, Sequence)),
             .number = static_cast<std::int32_t>(rows->int64(row, Number)),
-            .merchantId = rows->int64(row, Merchant)};
+            .merchantId = rows->int64(row, Merchant),
+            .endpointRevision = rows->int64(row, Revision)};
+    return {};
+}
+
+// Apart from the attempts' transaction, because operators lock an endpoint before its deliveries.
+Result<void> WebhookSender::disableGoneEndpoints(db::Connection& connection) const
+{
+    for (const WebhookResult& result : m_finished) {
+        if (result.httpStatus != kGone)
+            continue;
+        const Attempt& attempt = m_attempts.at(result.ticket);
+        const auto disabled = connection.run(sql::messages::disableWebhook,
+                                             db::Params().add(attempt.merchantId).add(attempt.endpointRevision));
+        if (!disabled)
+            return disabled.error();
+        if (disabled->count() > 0)
+            spdlog::error("the webhook endpoint of {} returned 410 and is disabled; its events are kept",
+                          disabled->text(0, 0));
+    }
     return {};
 }
 
@@ -112,6 +132,7 @@ Result<void> WebhookSender::record(db::Connection& connection)
     std::vector<std::int32_t> sequences, numbers;
     std::vector<std::optional<std::int64_t>> statuses;
     std::vector<std::optional<std::string>> errors;
+    std::vector<std::int64_t> waits;
     for (const WebhookResult& result : m_finished) {
         const Attempt& attempt = m_attempts.at(result.ticket);
         paymentIds.push_back(attempt.payment);
@@ -119,11 +140,14 @@ Result<void> WebhookSender::record(db::Connection& connection)
         numbers.push_back(attempt.number);
         statuses.push_back(result.httpStatus);
         errors.push_back(result.error);
+        waits.push_back(result.retryAfter.count());
     }
     if (fault::at(fault::WebhookRecordBefore))
         return fault::away();
+    if (auto disabled = disableGoneEndpoints(connection); !disabled)
+        return disabled;
     db::Params params;
-    params.add(paymentIds).add(sequences).add(numbers).add(statuses).add(errors).add(m_instance);
+    params.add(paymentIds).add(sequences).add(numbers).add(statuses).add(errors).add(m_instance).add(waits);
     const auto parked = connection.run(sql::messages::recordWebhooks, params);
     if (!parked)
         return parked.error();

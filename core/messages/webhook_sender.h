@@ -25,9 +25,11 @@ private:
         std::int32_t sequence = 0;
         std::int32_t number = 0;
         std::int64_t merchantId = 0;
+        std::int64_t endpointRevision = 0;
     };
 
     Result<void> startDue(db::Connection& connection);
+    Result<void> disableGoneEndpoints(db::Connection& connection) const;
     Result<void> record(db::Connection& connection);
 
     const Uuid m_instance;

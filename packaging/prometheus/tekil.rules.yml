@@ -70,6 +70,12 @@ groups:
         annotations:
           summary: A merchant's webhook has been failing for more than 15 minutes.
           next_step: Read the last error on the Messages page, and contact the merchant.
+      - alert: TekilWebhookDisabled
+        expr: job:alarm_firing:max{alarm="webhook_disabled"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
+          next_step: Contact the merchant, then enable the webhook or set a new URL.
       - alert: TekilMixedBrokers
         expr: job:alarm_firing:max{alarm="mixed_brokers"} == 1
         labels: {severity: warning}

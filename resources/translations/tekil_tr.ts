@@ -1842,6 +1842,72 @@
         <source>Payout due dates depend on it. Have the next year&apos;s holidays added to tekil.holiday.</source>
         <translation>Hakediş vadeleri bu takvime bağlıdır. Gelecek yılın tatillerini tekil.holiday tablosuna ekletin.</translation>
     </message>
+    <message>
+        <source>the provider is disabled</source>
+        <translation>sağlayıcı devre dışı</translation>
+    </message>
+    <message>
+        <source>an engine cannot use its credentials</source>
+        <translation>bir motor kimlik bilgilerini kullanamıyor</translation>
+    </message>
+    <message>
+        <source>it rejects authentication</source>
+        <translation>kimlik doğrulamayı reddediyor</translation>
+    </message>
+    <message>
+        <source>its rate limit is reached</source>
+        <translation>hız sınırına ulaşıldı</translation>
+    </message>
+    <message>
+        <source>too many payments are in flight</source>
+        <translation>işlenmekte olan çok fazla ödeme var</translation>
+    </message>
+    <message>
+        <source>it is not responding</source>
+        <translation>yanıt vermiyor</translation>
+    </message>
+    <message>
+        <source>Enable the provider in Setup, or move its merchants to another one.</source>
+        <translation>Sağlayıcıyı Tanımlar sayfasında etkinleştirin veya işyerlerini başka bir sağlayıcıya taşıyın.</translation>
+    </message>
+    <message>
+        <source>Check the engine&apos;s log and its secrets key, or replace the provider&apos;s secret in Setup.</source>
+        <translation>Motorun günlüğünü ve şifreleme anahtarını kontrol edin veya sağlayıcının gizli anahtarını Tanımlar sayfasında değiştirin.</translation>
+    </message>
+    <message>
+        <source>Request a higher limit from the provider, then raise its rate in Setup.</source>
+        <translation>Sağlayıcıdan daha yüksek bir sınır isteyin, ardından Tanımlar sayfasında hızını artırın.</translation>
+    </message>
+    <message>
+        <source>Check the provider&apos;s latency in Metrics, or add an engine.</source>
+        <translation>Metrikler sayfasında sağlayıcının gecikmesini kontrol edin veya bir motor ekleyin.</translation>
+    </message>
+    <message>
+        <source>The clock of engine %1 is %2 fast</source>
+        <comment>host:pid, a duration</comment>
+        <translation>%1 motorunun saati %2 ileri</translation>
+    </message>
+    <message>
+        <source>The clock of engine %1 is %2 slow</source>
+        <comment>host:pid, a duration</comment>
+        <translation>%1 motorunun saati %2 geri</translation>
+    </message>
+    <message>
+        <source>Payments through %1 are being refused</source>
+        <translation>%1 üzerinden yapılan ödemeler reddediliyor</translation>
+    </message>
+    <message>
+        <source>Webhooks to %1 are disabled after HTTP 410</source>
+        <translation>%1 işyerinin webhook&apos;ları HTTP 410 sonrasında devre dışı</translation>
+    </message>
+    <message>
+        <source>Check time synchronization on the engine&apos;s host and on the database&apos;s host.</source>
+        <translation>Motorun ve veritabanının sunucularında saat eşitlemesini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Its events are kept. Contact the merchant, then retry one on the Messages page or set a new URL in Setup.</source>
+        <translation>Olayları saklanıyor. İşyeriyle görüşün, ardından Mesajlar sayfasında birini yeniden deneyin veya Tanımlar sayfasında yeni bir URL belirleyin.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>

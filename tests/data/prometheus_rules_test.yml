@@ -85,3 +85,17 @@ tests:
               summary: An engine's clock differs from the database's.
               next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
       - {eval_time: 2m, alertname: TekilWrongClock}
+  - name: a disabled webhook raises its alert
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="webhook_disabled"}', values: 1 0}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilWebhookDisabled
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: webhook_disabled, severity: warning}
+            exp_annotations:
+              summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
+              next_step: Contact the merchant, then enable the webhook or set a new URL.
+      - {eval_time: 1m, alertname: TekilWebhookDisabled}

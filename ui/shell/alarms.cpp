@@ -175,6 +175,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Outbox overdue by %1", "a duration").arg(age);
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Webhooks to %1 are failing").arg(alarm.subject);
+    if (alarm.kind == u"webhook_disabled"_s)
+        return Words::tr("Webhooks to %1 are disabled after HTTP 410").arg(alarm.subject);
     if (alarm.kind == u"mixed_brokers"_s)
         return Words::tr("Engines use different brokers");
     if (alarm.kind == u"long_transaction"_s)
@@ -231,6 +233,9 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Read the last error on the Messages page, and contact the merchant.");
+    if (alarm.kind == u"webhook_disabled"_s)
+        return Words::tr("Its events are kept. Contact the merchant, then retry one on the Messages page or set a new "
+                         "URL in Setup.");
     if (alarm.kind == u"mixed_brokers"_s)
         return Words::tr("RabbitMQ's subscribers miss messages. Start every relay and worker with the same broker.");
     if (alarm.kind == u"long_transaction"_s)
@@ -273,7 +278,7 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};
     if (alarm.kind == u"outbox_overdue"_s || alarm.subject == u"outbox_backlog"_s)
         return {u"messages"_s, u"tab:waiting stage:outbox"_s};
-    if (alarm.kind == u"webhook_failing"_s)
+    if (alarm.kind == u"webhook_failing"_s || alarm.kind == u"webhook_disabled"_s)
         return {u"messages"_s, u"tab:waiting stage:webhook merchant:"_s + alarm.subject};
     if (alarm.kind == u"engine"_s || alarm.kind == u"mixed_brokers"_s || alarm.kind == u"long_transaction"_s
         || alarm.subject == u"db_lock_wait"_s || isAboutEvaluation(alarm))

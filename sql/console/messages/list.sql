@@ -25,7 +25,7 @@ select m.id, m.stage, m.operation_id::text, m.type, m.state, m.tries, m.next_us,
 --@ where waiting
    and m.state = 'pending'
 --@ where not_due
-   and m.next_at > statement_timestamp()
+   and (m.next_at > statement_timestamp() or m.is_endpoint_disabled)
 --@ where stage
    and m.stage = :stage
 --@ where merchant

@@ -1,9 +1,10 @@
 -- Records webhook attempts in their payments' timelines. One without an error is delivered. A failed one is retried after 2,
 -- 4, 8 s and so on, up to four hours and less up to a fifth at random, or parked; unless another attempt has begun since.
+-- It waits at least its Retry-After ($7, in seconds). After a 410 it stays due, for when its endpoint is enabled again.
 -- Returns the parked ones.
 with input as (
-    select i.*, r.ctid from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[])
-        as i (operation_id, sequence, attempt, http_status, error)
+    select i.*, r.ctid from unnest($1::uuid[], $2::int[], $3::int[], $4::int[], $5::text[], $7::bigint[])
+        as i (operation_id, sequence, attempt, http_status, error, retry_after)
      cross join lateral (select x.ctid from tekil.webhook_delivery x
                           where x.operation_id = i.operation_id and x.sequence = i.sequence offset 0) r),
 delivered as (
@@ -12,13 +13,14 @@ delivered as (
     returning i.*, d.kind, d.body, 'delivered'::text as outcome, null::timestamptz as next_at),
 failed as (
     update tekil.webhook_delivery d
-       set last_error = i.error, state = case when d.retry_until <= now() then 'parked' else 'pending' end,
-           next_at = greatest(now(), least(d.retry_until,
-               now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5))))
+       set last_error = i.error, state = case when d.retry_until <= now() and i.http_status is distinct from 410 then 'parked' else 'pending' end,
+           next_at = case when d.retry_until <= now() or i.http_status = 410 then now()
+                          else greatest(now() + make_interval(secs => i.retry_after), least(d.retry_until,
+                              now() + make_interval(secs => least(2 ^ least(d.tries, 14), 14400) * (1 - random() / 5)))) end
       from input i
      where i.error is not null and d.ctid = i.ctid and d.tries = i.attempt
     returning i.*, d.kind, d.body, case d.state when 'parked' then 'parked' else 'failed' end as outcome,
-              case when d.state = 'pending' then d.next_at end as next_at),
+              case when d.state = 'pending' and i.http_status is distinct from 410 then d.next_at end as next_at),
 events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)
     select p.merchant_id, p.idempotency_key, a.operation_id, 'webhook', $6::uuid,

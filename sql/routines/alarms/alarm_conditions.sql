@@ -94,8 +94,11 @@ begin
      cross join lateral (select w.retry_until, w.last_error from tekil.webhook_delivery w
                           where w.merchant_id = e.merchant_id and case w.state when 'pending' then w.next_at end is not null
                           order by case w.state when 'pending' then w.next_at end desc limit 100) d
-     where d.last_error is not null and d.retry_until < moment + interval '71:45'
+     where d.last_error is not null and d.retry_until < moment + interval '71:45' and e.disabled_at is null
      group by m.name
+    union all
+    select 'webhook_disabled', m.name, 2, 1, e.disabled_at, e.disabled_at, null
+      from tekil.webhook_endpoint e join tekil.merchant m using (merchant_id) where e.disabled_at is not null
     union all
     select 'mixed_brokers', 'brokers', 2, count(*), max(i.started_at), max(i.started_at), null
       from live l join tekil.engine_instance i using (instance_id)

@@ -1,17 +1,20 @@
--- needs: desk/lock_message
+-- needs: desk/lock_message messages/enable_webhook
 -- Makes a message due now, and returns whether that changed it. Only a parked message gets a new retry budget.
--- A message that is already due keeps its place in the queue.
+-- A message that is already due keeps its place in the queue. Retrying a webhook enables its endpoint, if a 410 disabled that.
 create or replace function tekil.retry_message(stage text, message_id text, operation_id uuid, sequence int) returns boolean
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     moment constant timestamptz := clock_timestamp();
+    was_disabled constant boolean := (select tekil.enable_webhook(w.merchant_id) from tekil.webhook_delivery w
+                                       where stage = 'webhook' and w.operation_id = retry_message.operation_id
+                                         and w.sequence = retry_message.sequence) is true;
     locked record := tekil.lock_message(stage, message_id, operation_id, sequence);
     is_parked constant boolean := locked.state = 'parked';
 begin
     if (is_parked or locked.next_at > moment) is not true then
-        return false;
+        return was_disabled;
     end if;
     case stage
     when 'outbox' then

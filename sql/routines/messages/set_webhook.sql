@@ -1,6 +1,7 @@
--- needs: audit/write_audit
+-- needs: audit/write_audit messages/enable_webhook
 -- Sets a merchant's webhook. A null URL or secret stays as it is. Earlier secrets sign for at most `overlap` more, and only
 -- the latest five are kept. Waiting deliveries are retried at once at a new URL.
+-- Any change but a new secret alone enables a disabled endpoint.
 -- Returns done, no_merchant, or no_webhook if there is nothing to keep. The audit log gets no secret and no URL query.
 -- With a null `by`, the caller writes the audit row.
 create or replace function tekil.set_webhook(merchant_name text, new_url text, allows_private boolean, new_secret bytea,
@@ -10,6 +11,7 @@ create or replace function tekil.set_webhook(merchant_name text, new_url text, a
 as $$
 declare
     id bigint;
+    was_disabled boolean;
 begin
     select m.merchant_id into id from tekil.merchant m where m.name = merchant_name for no key update;
     if id is null then
@@ -18,9 +20,12 @@ begin
     if (new_url is null or new_secret is null) and not exists (select from tekil.webhook_endpoint e where e.merchant_id = id) then
         return 'no_webhook';
     end if;
+    if new_url is not null or new_secret is null then
+        was_disabled := tekil.enable_webhook(id);
+    end if;
     if new_url is not null then
-        insert into tekil.webhook_endpoint (merchant_id, url, allow_private) values (id, new_url, allows_private)
-        on conflict (merchant_id) do update set url = excluded.url, allow_private = excluded.allow_private;
+        insert into tekil.webhook_endpoint as e (merchant_id, url, allow_private) values (id, new_url, allows_private)
+        on conflict (merchant_id) do update set url = excluded.url, allow_private = excluded.allow_private, revision = e.revision + 1;
         -- Anything due within 30 s may be in flight.
         update tekil.webhook_delivery d set next_at = clock_timestamp()
          where d.merchant_id = id and d.state = 'pending' and d.next_at > clock_timestamp() + interval '30 seconds';
@@ -34,7 +39,7 @@ begin
                 select x.created_at from tekil.webhook_secret x where x.merchant_id = id order by x.created_at desc limit 5));
     end if;
     perform tekil.write_audit('owner', null, by, 'merchant.webhook', 'merchant ' || merchant_name, null,
-        jsonb_strip_nulls(jsonb_build_object('url', split_part(new_url, '?', 1),
+        jsonb_strip_nulls(jsonb_build_object('url', split_part(new_url, '?', 1), 'enabled', nullif(was_disabled, false),
             'allowPrivate', case when new_url is not null then allows_private end, 'newSecret', new_secret is not null)))
       where by is not null;
     return 'done';

@@ -6,6 +6,9 @@
 #include "tests/support/test_main.h"
 #include "tests/support/webhook_receiver.h"
 
+#include <QDateTime>
+#include <QLocale>
+
 using namespace tekil;
 using namespace tekil::test;
 using namespace std::chrono_literals;
@@ -141,6 +144,86 @@ private Q_SLOTS:
                  "parked " + std::to_string(waits.size() + 1) + " HTTP 503");
         QCOMPARE(receiver.received().back().type, "payment.unknown");
         QVERIFY(hooks.timeline().ends_with("parked 503"));
+    }
+
+    void aRetryWaitsForRetryAfter_data()
+    {
+        QTest::addColumn<QString>("header");
+        QTest::addColumn<int>("minutes");
+        const auto dateIn = [](int seconds) {
+            return QLocale::c().toString(QDateTime::currentDateTimeUtc().addSecs(seconds),
+                                         u"ddd, dd MMM yyyy HH:mm:ss 'GMT'");
+        };
+        QTest::newRow("seconds") << "600" << 10;
+        QTest::newRow("date") << dateIn(1'810) << 30;
+        QTest::newRow("above the limit") << "99999999999999999999" << 60;
+        QTest::newRow("past date") << dateIn(-600) << 0;
+        QTest::newRow("unreadable") << "soon" << 0;
+    }
+
+    void aRetryWaitsForRetryAfter()
+    {
+        const QFETCH(QString, header);
+        const QFETCH(int, minutes);
+        Webhooks hooks;
+        WebhookReceiver receiver;
+        receiver.respondWith(429, "retry-after: " + header.toStdString() + "\r\n");
+        hooks.set(receiver.url());
+        hooks.complete();
+        hooks.drain();
+        QVERIFY(hooks.sendUntilAttempts(1));
+        QCOMPARE(hooks.sql("select round(extract(epoch from next_at - at) / 60) || ' ' || (next_at > at + '1 s') from "
+                           "tekil.webhook_delivery, tekil.key_event e where e.kind = 'webhook'"),
+                 std::to_string(minutes) + " true");
+    }
+
+    void aGoneEndpointKeepsItsEventsUntilItIsEnabled()
+    {
+        Webhooks hooks;
+        WebhookReceiver receiver;
+        const std::string alarms = "select string_agg(kind || ' ' || subject, ', ') from console.active_alarms()";
+        receiver.respondWith(410);
+        hooks.set(receiver.url());
+        hooks.complete();
+        hooks.drain();
+        hooks.sql("update tekil.webhook_delivery set retry_until = now()"); // its last attempt
+        QVERIFY(hooks.sendUntilAttempts(1));
+        hooks.complete();
+        hooks.drain();
+        must(messages::setWebhook(hooks.owner, {.merchant = "shop"}, "test")); // only a new secret
+        must(hooks.sender.step(hooks.connection));
+        QCOMPARE(hooks.sql("select string_agg(state || ' ' || tries, ', ' order by tries) from console.message where "
+                           "last_error ~ '410'"),
+                 "pending 0, pending 1");
+        QCOMPARE(hooks.sql(alarms), "webhook_disabled shop");
+
+        receiver.respondWith(200);
+        must(messages::setWebhook(hooks.owner, {.merchant = "shop", .keepSecret = true}, "test"));
+        QCOMPARE(hooks.count("webhook_delivery where retry_until is not null"), "0");
+        QVERIFY(hooks.sendAll());
+        QCOMPARE(receiver.count(), std::size_t{3});
+        QCOMPARE(hooks.sql(alarms), "");
+    }
+
+    void aLate410FromTheOldUrlDoesNotDisableTheNewOne()
+    {
+        Webhooks hooks;
+        WebhookReceiver receiver;
+        std::atomic<bool> arrived = false, moved = false;
+        const RawServer old([&](RawClient& peer) {
+            arrived = !peer.message().empty();
+            moved.wait(false);
+            peer.send("HTTP/1.1 410 Gone\r\nContent-Length: 0\r\n\r\n");
+        });
+        hooks.set("http://127.0.0.1:" + std::to_string(old.port()));
+        hooks.complete();
+        hooks.drain();
+        const bool wasCalled = hooks.sendUntil([&] { return arrived.load(); });
+        hooks.set(receiver.url());
+        moved = true;
+        moved.notify_all();
+        QVERIFY(wasCalled && hooks.sendAll());
+        QCOMPARE(hooks.timeline(), "payment.completed 1 failed 410, payment.completed 2 delivered 200");
     }
 
     void aSlowEndpointDelaysNoOther()

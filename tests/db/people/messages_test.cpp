@@ -76,6 +76,17 @@ private Q_SLOTS:
         QCOMPARE(desk.sql("select count(retry_until) from tekil.webhook_delivery"), "1");
     }
 
+    void retryingAWebhookEnablesItsEndpoint()
+    {
+        MessageDesk desk("resume", "pending");
+        desk.sql(
+            "update tekil.webhook_endpoint set disabled_at = now(); update tekil.webhook_delivery set next_at = now()");
+        const std::string held = "select count(*) from console.message where is_endpoint_disabled";
+        QCOMPARE(desk.read("ops1", held), "1");
+        QCOMPARE(desk.work("ops1", "retry").facts["done"_L1].toInt(), 3);
+        QCOMPARE(desk.read("ops1", held), "0");
+    }
+
     void onlyParkedMessagesAreDiscardedAndOnlyWithAReason()
     {
         MessageDesk desk("discard", "parked");

@@ -6,14 +6,17 @@ select u.stage || ':' || u.message_id as id, u.stage, u.message_id, u.operation_
        (extract(epoch from u.next_at) * 1000000)::bigint as next_us,
        (extract(epoch from u.created_at) * 1000000)::bigint as created_us,
        (extract(epoch from u.retry_until) * 1000000)::bigint as retry_until_us,
-       left(u.last_error, 1000) as last_error, m.name as merchant, p.invoice_id,
+       coalesce(left(u.last_error, 1000), d.reason) as last_error, m.name as merchant, p.invoice_id,
        case u.stage
            when 'outbox' then exists (select from tekil.outbox_message e
                                        where e.operation_id = u.operation_id and e.sequence < u.sequence and e.state <> 'sent')
            when 'webhook' then exists (select from tekil.webhook_delivery e
                                         where e.operation_id = u.operation_id and e.sequence < u.sequence)
-           else false end as is_blocked
+           else false end as is_blocked,
+       d.reason is not null as is_endpoint_disabled
   from tekil.undelivered_message u
   left join tekil.payment p on p.operation_id = u.operation_id
-  left join tekil.merchant m on m.merchant_id = p.merchant_id;
+  left join tekil.merchant m on m.merchant_id = p.merchant_id
+  left join lateral (select 'the endpoint is disabled, because it returned HTTP 410' as reason from tekil.webhook_endpoint e
+                      where u.stage = 'webhook' and e.merchant_id = p.merchant_id and e.disabled_at is not null offset 0) d on true;
 grant select on console.message to tekil_support, tekil_auditor, tekil_admin;
