@@ -92,8 +92,10 @@ Result<Answer> openWallet(db::Connection& connection, std::int64_t merchantId, c
     const std::string_view outcome = rows->text(0, 0);
     if (outcome == "key_refused")
         return Answer{.kind = Answer::Kind::Refused, .error = {ErrorCode::KeyInvalid, std::string(rows->text(0, 1))}};
-    if (outcome == "mismatch" || outcome == "expired")
-        return Answer{.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch};
+    if (outcome == "mismatch")
+        return Answer{.kind = Answer::Kind::Mismatch};
+    if (outcome == "expired")
+        return Answer{.kind = Answer::Kind::Expired, .accountId = rows->int64(0, 2)};
     return Answer{.kind = Answer::Kind::Ended,
                   .status = 201,
                   .body = std::string(rows->text(0, 1)),

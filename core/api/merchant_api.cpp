@@ -93,8 +93,11 @@ http::Response responseOf(const Answer& answer)
         return http::problem(ProblemType::PayloadMismatch,
                              "this key was used for a different request; use a new key for a new operation");
     case Answer::Kind::Expired:
-        return http::problem(ProblemType::KeyExpired,
-                             "this key was used and its response has expired; the request is never executed again");
+        return withLocation(
+            http::problem(ProblemType::KeyExpired,
+                          "this key was used and its response has expired; GET its location for the result",
+                          {.members = "\"location\":" + quoteJson(locationOf(answer)), .headers = {}}),
+            answer);
     case Answer::Kind::Duplicate: {
         const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(answer.operationId.text())
                                                   + ",\"location\":" + quoteJson(locationOf(answer)),

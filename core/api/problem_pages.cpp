@@ -56,7 +56,8 @@ std::string_view explanationOf(http::ProblemType type)
                "Location names it; poll that payment.";
     case KeyExpired:
         return "A response is replayed for 24 hours after the first request, or up to 72 if the merchant is set up so. "
-               "This key is older, and the request was not executed again. Look the payment up with GET.";
+               "This key is older, and the request was not executed again. The header Location names its payment, "
+               "refund or wallet; read that with GET.";
     case NotRefundable:
         return "Only a Completed payment can be refunded. If it is Processing or Unknown, wait until it ends.";
     case RefundExceeds:

@@ -175,7 +175,7 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
 // Columns of payments.read_back: ord, operation, hash, status, response status and body, expired, hash version, lease
 // left in ms, merchant known, account usable, provider known, account's currency, above the limit, provider id, age in
 // ms, held, shrunk to a tombstone, provider disabled, provider's kind, the account is a wallet, why the storage profile
-// refuses the key, and whether a refused key has a payment.
+// refuses the key, and a refused key's payment, its invoice and whether it has this amount.
 void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     const auto first = rows.optionalUuid(row, 1);
@@ -206,8 +206,10 @@ std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::
     const bool isToken = !request.method.empty();
     if (!rows.boolean(row, 9))
         return refused(ErrorCode::Forbidden, "this merchant is disabled");
-    if (rows.boolean(row, 22))
-        return Answer{.kind = Answer::Kind::Expired};
+    if (const auto earlier = rows.optionalUuid(row, 22)) {
+        const bool same = rows.text(row, 23) == request.invoiceId && rows.boolean(row, 24);
+        return Answer{.kind = same ? Answer::Kind::Expired : Answer::Kind::Mismatch, .operationId = *earlier};
+    }
     if (const auto refusal = rows.optionalText(row, 21))
         return refused(ErrorCode::KeyInvalid, std::string(*refusal));
     if (!isToken || request.creditAccountId) {
@@ -249,7 +251,7 @@ void Pipeline::answerByRecord(const OperationPtr& operation, const db::Rows& row
         m_events.note(submission.merchantId, submission.key, first, "mismatch");
         operation->answer({.kind = Answer::Kind::Mismatch});
     } else if (rows.boolean(row, 17) || (!rows.isNull(row, 5) && rows.boolean(row, 6))) {
-        operation->answer({.kind = Answer::Kind::Expired});
+        operation->answer({.kind = Answer::Kind::Expired, .operationId = first});
     } else if (!rows.isNull(row, 5)) {
         m_events.note(submission.merchantId, submission.key, first, "replay");
         operation->answer({.kind = Answer::Kind::Ended,

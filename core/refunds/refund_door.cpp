@@ -149,8 +149,10 @@ Result<void> RefundDoor::start(db::Connection& connection, const AskedPtr& asked
         awaitEnd(asked);
     } else if (outcome == "declined" || outcome == "known") {
         return answerKnown(connection, asked);
-    } else if (outcome == "expired" || outcome == "mismatch") {
-        finish(asked, {.kind = outcome == "expired" ? Answer::Kind::Expired : Answer::Kind::Mismatch});
+    } else if (outcome == "expired") {
+        finish(asked, {.kind = Answer::Kind::Expired, .operationId = rows->uuid(0, 1)});
+    } else if (outcome == "mismatch") {
+        finish(asked, {.kind = Answer::Kind::Mismatch});
     } else if (outcome == "key_refused") {
         const auto why = connection.run(sql::storage::keyRefusal, db::Params().add(submission.key), db::Mode::Reads);
         if (!why)
@@ -188,7 +190,7 @@ Result<void> RefundDoor::answerKnown(db::Connection& connection, const AskedPtr&
         m_pipeline.note(submission.merchantId, submission.key, first, "mismatch");
         finish(asked, {.kind = Answer::Kind::Mismatch});
     } else if (rows->boolean(0, 6)) {
-        finish(asked, {.kind = Answer::Kind::Expired});
+        finish(asked, {.kind = Answer::Kind::Expired, .operationId = first});
     } else if (!rows->isNull(0, 5)) {
         if (!own)
             m_pipeline.note(submission.merchantId, submission.key, first, "replay");

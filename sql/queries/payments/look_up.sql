@@ -20,12 +20,16 @@ select r.ord, r.operation_id,
   from found r
   left join tekil.payment p on p.operation_id = r.operation_id
 union all
--- Its key's record has gone with its retention; the payment stays.
+-- Its key's record has gone with its retention; the payment stays. Of a key that was used again, this is the latest.
 select i.ord, p.operation_id,
        tekil.with_charged(tekil.payment_body(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency,
            p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at), p.captured_minor, p.currency), p.status, p.provider_id,
        null, 0, false,
        (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0)
   from input i
-  join tekil.payment p on p.operation_id = i.operation_id and p.merchant_id = i.merchant_id
- where not exists (select from tekil.idempotency_record r where r.operation_id = i.operation_id)
+ cross join lateral (
+       select x.* from tekil.payment x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
+       union all
+       (select x.* from tekil.payment x where x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
+         order by x.created_at desc limit 1)) p
+ where i.ord not in (select f.ord from found f)

@@ -1,7 +1,7 @@
 -- needs: accounts/account_json storage/key_refusal
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
 -- because an engine may grant no other account. Outcomes: opened | replayed | mismatch | expired | key_refused,
--- whose body is the reason.
+-- whose body is the reason. A key's history outlives its record, so it never opens a second wallet.
 create or replace function tekil.open_wallet(merchant bigint, key text, id uuid, version smallint, hash bytea, wanted_currency text,
     customer text, instance uuid, out outcome text, out body text, out wallet bigint)
     language plpgsql security definer
@@ -12,6 +12,16 @@ declare
     refusal constant text := tekil.key_refusal(key);
     known tekil.idempotency_record;
 begin
+    select a.account_id, case when (a.currency, a.owner_name) is not distinct from (wanted_currency, customer) then 'expired'
+                              else 'mismatch' end
+      into wallet, outcome
+      from tekil.key_event e join tekil.account a on a.account_id = (e.facts ->> 'accountId')::bigint
+     where e.merchant_id = merchant and e.idempotency_key = key and e.kind = 'claimed'
+       and not exists (select from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key)
+     order by e.event_id desc limit 1;
+    if found then
+        return;
+    end if;
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, kind, hash_version, request_hash, status,
         invoice_is_number, currency, lease_epoch, created_at, expires_at)
     select merchant, key, id, 'account', version, hash, 'Processing', false, wanted_currency, 1, moment, moment + m.key_retention
@@ -20,8 +30,7 @@ begin
     if not found then
         select * into known from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key;
         if not found and refusal is not null then
-            outcome := case when exists (select from tekil.key_event e where e.merchant_id = merchant and e.idempotency_key = key
-                                            and e.kind = 'claimed' and e.facts ? 'accountId') then 'expired' else 'key_refused' end;
+            outcome := 'key_refused';
             body := refusal;
             return;
         elsif not found then

@@ -95,6 +95,46 @@ private Q_SLOTS:
         lab.owner("delete from tekil.idempotency_record where idempotency_key in ('purged', 'wallet')");
         QCOMPARE(postTo(lab, "/accounts", kWallet, "wallet").problem(), "key-expired"s);
         QCOMPARE(lab.post(purged, "purged").problem(), "key-expired"s);
+        QCOMPARE(lab.post(payment("6.00"), "purged").status, 422); // another invoice
+    }
+
+    void aLateRetryFindsItsResult_data()
+    {
+        QTest::addColumn<QString>("profile");
+        for (const char* profile : {"plain", "time"})
+            QTest::newRow(profile) << profile;
+    }
+
+    void aLateRetryFindsItsResult()
+    {
+        const QFETCH(QString, profile);
+        EngineLab lab;
+        lab.admin({"merchant", "refunds", "--name", "shop", "--on"}, "merchantId");
+        const std::string body = payment("5.00");
+        const Reply paid = lab.post(body, "/payments");
+        const std::string refunds = paid.header("Location") + "/refunds";
+        // The path serves as the key. The time profile takes no such key anew, as it takes none of a dropped day.
+        const std::vector<std::tuple<std::string, std::string, Reply>> requests{
+            {"/payments", body, paid},
+            {refunds, kRefund, postTo(lab, refunds, kRefund, refunds)},
+            {"/accounts", kWallet, postTo(lab, "/accounts", kWallet, "/accounts")}};
+        QCOMPARE(lab.engine().terminate().value_or(-1), 0);
+        lab.admin({"storage", "--keys", profile.toStdString()}, "keys");
+        lab.restart();
+        for (const char* ageing : {"update tekil.idempotency_record set expires_at = now() where shrunk_at is null",
+                                   "select tekil.expire_keys(10)", "delete from tekil.idempotency_record"}) {
+            lab.owner(ageing);
+            for (const auto& [path, sent, first] : requests) {
+                const Reply again = postTo(lab, path, sent, path);
+                QCOMPARE(again.status, 409);
+                QCOMPARE(again.header("Location"), first.header("Location"));
+                QCOMPARE(again.member("location"), first.header("Location"));
+                QCOMPARE(lab.get(again.header("Location")).status, 200);
+            }
+            QCOMPARE(lab.get("/payments?idempotencyKey=%2Fpayments").member("operationId"), paid.member("operationId"));
+        }
+        QCOMPARE(postTo(lab, "/accounts", R"({"currency":"TRY","customerId":"other"})", "/accounts").status, 422);
+        QCOMPARE(lab.sql("select count(*) from tekil.payment"), "1"s);
     }
 };
 
