@@ -37,6 +37,11 @@ class OpenApiTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { m_document = parseJson(resources::openapi).value(); }
     void itIsOfThisVersion();
+    // Generators make a member with a default required.
+    void itHasNoDefaults()
+    {
+        QCOMPARE(std::string_view(resources::openapi).find("\"default\":"), std::string_view::npos);
+    }
     void everyProblemStandsInItAsTheTableHasIt();
     void itKnowsTheMembersOfAPayment();
     void itKnowsTheMembersOfARefund();

@@ -1,0 +1,1 @@
+../../oracles/support/engine.js
