@@ -77,7 +77,7 @@ struct Engine::Impl {
           refundWorker(
               loop, pipeline, providers, refundJournal,
               {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
-          events(options.dsn, instance, options.niceness, options.secretsKey),
+          events(options.dsn, instance, options.niceness, options.secretsKey, providers),
           lostCommits(
               pipeline, restores,
               {.remembered = [this] { return refundJournal.ids(); },

@@ -1,6 +1,7 @@
 #include "core/engine/reconciler.h"
 
 #include "core/reconciliation/settlement_import.h"
+#include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
 
@@ -9,6 +10,8 @@ namespace tekil::engine {
 Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid instance)
 {
     constexpr std::chrono::milliseconds kPause{20}; // between batches, to leave room for payments
+    if (const auto matched = connection.run(sql::settlement::matchLateAliases); !matched)
+        spdlog::warn("settlement lines could not be matched by their aliases: {}", matched.error().detail);
     const auto applied = reconciliation::applyConsequences(connection, instance);
     if (!applied)
         return applied.error();

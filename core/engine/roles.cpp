@@ -13,6 +13,7 @@
 #include "core/messages/worker.h"
 #include "core/payments/retention.h"
 #include "core/recovery/recovery.h"
+#include "core/recovery/reevaluation.h"
 
 namespace tekil::engine {
 namespace {
@@ -85,6 +86,10 @@ void addRecovery(const RoleContext& context, jobs::TaskGroup& tasks)
     tasks.add(std::make_unique<recovery::Recovery>(context.pipeline, context.instance, context.options.lease));
     tasks.add(context.refundPoll);
     tasks.add(context.eventPoll);
+    const auto reevaluate = [context](db::Connection& connection) {
+        return recovery::reevaluate(connection, context.instance);
+    };
+    tasks.add(every(2s, "reevaluation", context, unlessHalted(context, reevaluate)));
 }
 
 void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)

@@ -77,7 +77,8 @@ public:
                 .reference = reference,
                 .invoiceId = request().invoiceId,
                 .method = request().method,
-                .buyer = request().buyer};
+                .buyer = request().buyer,
+                .spentKeys = spentKeys};
     }
 
     // Answers the client once; later answers are dropped.
@@ -106,6 +107,9 @@ public:
     std::int32_t providerVersion = 0; // of the settings that it was last prepared or sent with
     std::int64_t sent = 0; // attempts that may have reached the provider before it was taken over
     std::string reference; // the provider's id of the charge, once known
+    int spentKeys = 0; // see providers::Subject
+    bool isDeferred = false; // the provider has responded that it did not execute a request
+    std::chrono::nanoseconds retryAt{}; // bootTime() at which that response's Retry-After ends
     std::int64_t epoch = 1;
     int tries = 0; // of the present step
     std::chrono::nanoseconds started{}; // bootTime() when it came or was taken over

@@ -3,6 +3,7 @@
 
 #include "core/base/fault.h"
 #include "core/payments/batch.h"
+#include "core/providers/alias_store.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -32,7 +33,10 @@ Result<void> Pipeline::finish(db::Connection& connection, Batch& batch)
     std::vector<std::optional<std::string>> references, codes, answers;
     std::vector<bool> asked, sentLate;
     std::vector<std::optional<std::int64_t>> sentAfter;
+    providers::AliasBatch aliases;
     for (const OperationPtr& operation : batch) {
+        if (const auto& reference = operation->outcome.reference)
+            aliases.add(operation->id, *reference, operation->outcome.aliases, operation->asked);
         asked.push_back(operation->asked);
         attempts.push_back(operation->attempt > 0 ? std::optional<std::int64_t>(operation->attempt) : std::nullopt);
         proofs.push_back(operation->proof);
@@ -51,6 +55,8 @@ Result<void> Pipeline::finish(db::Connection& connection, Batch& batch)
     params.add(answers).add(m_options.instance).add(asked).add(sentAfter).add(sentLate);
     if (fault::at(fault::FinishBefore))
         return fault::away();
+    if (auto stored = aliases.store(connection); !stored)
+        return stored;
     const auto rows = connection.run(sql::payments::finish, params);
     if (!rows)
         return rows.error();

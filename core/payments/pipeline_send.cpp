@@ -21,6 +21,16 @@ using providers::Proof;
 
 // A provider may replay its error under the same key, so an unconfirmed charge is cancelled after one re-send.
 constexpr std::int64_t kMostConfirmations = 2;
+// A preparation that fails under so many keys in a row fails the payment.
+constexpr int kMostPreparationKeys = 6;
+
+void noteDeferral(Operation& operation, const providers::ChargeOutcome& outcome)
+{
+    if (outcome.proof != Proof::NotSent || !outcome.httpStatus)
+        return;
+    operation.isDeferred = true;
+    operation.retryAt = bootTime() + outcome.retryAfter.value_or(0s);
+}
 
 providers::ChargeOutcome nothingSent()
 {
@@ -108,10 +118,14 @@ void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& 
 void Pipeline::prepare(const OperationPtr& operation, const providers::Sender& sender)
 {
     sender.prepare(operation->subject(), [this, operation](providers::ChargeOutcome outcome) {
+        noteDeferral(*operation, outcome);
         if (outcome.reference) {
             operation->reference = *outcome.reference;
             toSend(operation);
-        } else if (outcome.proof == Proof::Refused && operation->sent == 0) {
+        } else if (outcome.isReplayedError && operation->spentKeys + 1 < kMostPreparationKeys) {
+            ++operation->spentKeys; // only on a replay, so that another engine arrives at the same key
+            toSend(operation);
+        } else if ((outcome.proof == Proof::Refused || outcome.isReplayedError) && operation->sent == 0) {
             toFinish(operation, "refused", std::move(outcome));
         } else if (outcome.code) {
             notReached(operation, "the provider did not prepare it: " + *outcome.code);
@@ -198,7 +212,7 @@ void Pipeline::send(const OperationPtr& operation, const OpenAttempt& attempt)
                              .body = operation->chargeBody,
                              .sendBefore = std::string(attempt.sendBefore),
                              .sendBeforeBoot = operation->sendBefore,
-                             .firstAttempt = operation->attempt == 1};
+                             .firstAttempt = operation->sent == 0};
     const providers::Sender sender = m_providers.find(operation->providerId);
     if (operation->lost || halted() || !sender) { // found out since: the lease, or what the database had confirmed
         slot.reset();
@@ -206,7 +220,8 @@ void Pipeline::send(const OperationPtr& operation, const OpenAttempt& attempt)
         return;
     }
     sender.send(std::move(slot), std::move(charge), [this, operation, sender](providers::ChargeOutcome outcome) {
-        if (outcome.proof != Proof::NotSent)
+        noteDeferral(*operation, outcome);
+        if (outcome.reachedProvider())
             m_recorder.providerResponded(operation->providerId, sender.row().name, bootTime() - outcome.sentAt);
         std::string proof(nameOf(outcome.proof));
         toFinish(operation, std::move(proof), std::move(outcome));
@@ -231,8 +246,10 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
 {
     // Taken over, it comes back by itself when its lease ends. And while one provider is away, what its clients no
     // longer wait for must not fill the room that the others need.
-    if (operation->recovered
-        && operation->tries++ == 0) { // its age is in its rows: they say whether it may still be sent
+    // A provider that deferred it is there, so it is kept for the length of one lease.
+    const bool waitsForLease = operation->recovered
+                               && !(operation->isDeferred && bootTime() - operation->started < m_options.lease);
+    if (waitsForLease && operation->tries++ == 0) { // its age is in its rows: they say whether it may still be sent
         providers::ChargeOutcome outcome = nothingSent();
         if (const auto sender = m_providers.find(operation->providerId);
             operation->asksFirst && (!sender || sender.row().canInquiry))
@@ -244,7 +261,7 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
         const std::lock_guard lock(m_mutex);
         m_unsent.push_back(operation);
     }
-    if (operation->recovered || m_draining || (operation->due && isCrowded(operation->providerId))) {
+    if (waitsForLease || m_draining || (operation->due && isCrowded(operation->providerId))) {
         leave(operation);
         return;
     }
@@ -255,6 +272,8 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
     m_loop.after(wait, [this, operation, deadline] {
         if (bootTime() - operation->started > deadline)
             toFinish(operation, "expired", nothingSent());
+        else if (bootTime() < operation->retryAt && !operation->lost)
+            sendAgainLater(operation);
         else
             toSend(operation);
     });

@@ -10,6 +10,7 @@
 #include "core/providers/text_fields.h"
 
 #include <cstdint>
+#include <span>
 
 namespace tekil::providers {
 
@@ -38,6 +39,7 @@ struct Subject {
     TextFields buyer = {};
     Uuid paymentId = {}; // this and the next one name a refund's charge
     std::string paymentReference = {};
+    int spentKeys = 0; // idempotency keys of its preparation under which the provider replays an error
 };
 
 // A response or event in Tekil's terms.
@@ -50,8 +52,10 @@ struct Report {
         Prepared, // it exists and moves no money until it is confirmed
         Rejected, // this request was not executed, and would not be if it were repeated
         NotFound,
-        Unauthorized,
+        Unauthorized, // this and the next two: the request was not executed, and may be repeated
         RateLimited,
+        Deferred, // for a reason that need not concern other operations
+        Unverified, // its signature is wrong or missing
         Changed // an event that only calls for a status inquiry
     };
 
@@ -64,7 +68,10 @@ struct Report {
     std::string code = {}; // the provider's decline or error code
     std::string providerStatus = {};
     std::string paymentReference = {}; // of a refund's charge
+    std::vector<std::string> aliases = {}; // the provider's other ids for the same charge
 };
+
+struct ErrorRule;
 
 class Adapter {
 public:
@@ -92,6 +99,14 @@ public:
     // Reads the response to prepare(), request() or cancellation(). The body is null if it was not JSON.
     virtual Report readResponse(int status, const JsonValue& body, const Subject& subject) const = 0;
     virtual Report readInquiry(int status, const JsonValue& body, const Subject& subject) const = 0;
+    // The table by which readResponse() classifies errors; see error_rules.h. Stored errors are classified by it too.
+    virtual std::span<const ErrorRule> errorRules() const = 0;
+    // False if the provider signs such a response, and its signature is not right.
+    virtual bool isAuthentic(const JsonValue& /*body*/, Call /*call*/, bool /*isInquiry*/,
+                             std::string_view /*secret*/) const
+    {
+        return true;
+    }
     // Whether responses and events are stored as they came. Otherwise only their Report is.
     virtual bool speaksTekilProtocol() const { return false; }
 
@@ -102,6 +117,8 @@ public:
         = 0;
     // Unrecognized for an event that is not about a charge or a refund.
     virtual Report readEvent(const JsonValue& event) const = 0;
+    // For an event that only names its object, the request that retrieves it. readEvent() then reads the response.
+    virtual std::optional<http::OutRequest> retrieval(const JsonValue& /*event*/) const { return std::nullopt; }
 };
 
 } // namespace tekil::providers

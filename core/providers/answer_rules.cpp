@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/providers/backoff_rules.h"
+#include "core/providers/error_rules.h"
 #include "core/providers/generic/generic_adapter.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxReferenceLength = 200;
 constexpr std::size_t kMaxCodeLength = 64;
+constexpr std::size_t kMaxAliases = 8;
 
 std::optional<std::string> textMember(const JsonValue& object, std::string_view name, std::size_t maxLength)
 {
@@ -41,6 +43,15 @@ bool isAbout(const Report& report, const Subject& subject)
     return id && *id == subject.operationId && report.call == subject.call;
 }
 
+std::vector<std::string> usableAliases(const Report& report)
+{
+    std::vector<std::string> aliases;
+    for (const std::string& alias : report.aliases)
+        if (upTo(kMaxReferenceLength, alias) && alias != report.reference && aliases.size() < kMaxAliases)
+            aliases.push_back(alias);
+    return aliases;
+}
+
 // A charge or refund ends only by a report with our operation id and a final status.
 void applyReport(const Report& report, const Subject& subject, ChargeOutcome& outcome)
 {
@@ -63,6 +74,8 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
         outcome.code = "unreadable_answer";
         outcome.reference.reset();
     }
+    if (outcome.reference)
+        outcome.aliases = usableAliases(report);
 }
 
 bool describesOperation(const Report& report)
@@ -83,7 +96,27 @@ struct Reading {
     bool isTekilObject = false; // a success status with an object of Tekil's protocol
 };
 
-Reading read(const Adapter& adapter, const http::Answered& answered, const Subject& subject, bool isInquiry)
+std::optional<BreakerCause> backoffOf(Status status)
+{
+    if (status == Status::Unauthorized)
+        return BreakerCause::Unauthorized;
+    return status == Status::RateLimited ? std::optional(BreakerCause::RateLimited) : std::nullopt;
+}
+
+// Why a response that says nothing about the operation leaves it as it is.
+std::string reasonOf(const Report& report, int httpStatus, bool isSuccess, bool isObject)
+{
+    if (!isSuccess)
+        return "http_" + std::to_string(httpStatus);
+    if (const auto cause = backoffOf(report.status))
+        return std::string(nameOf(*cause));
+    if (report.status == Status::Unverified)
+        return "signature_invalid";
+    return isObject ? "unknown_status" : "unreadable_answer";
+}
+
+Reading read(const Adapter& adapter, const http::Answered& answered, const Subject& subject, bool isInquiry,
+             std::string_view apiSecret)
 {
     auto json = parseJson(answered.body);
     const bool isJson = json.ok();
@@ -91,23 +124,22 @@ Reading read(const Adapter& adapter, const http::Answered& answered, const Subje
     Reading reading{isInquiry ? adapter.readInquiry(answered.status, body, subject)
                               : adapter.readResponse(answered.status, body, subject),
                     {}};
+    if (!adapter.isAuthentic(body, subject.call, isInquiry, apiSecret))
+        reading.report.status = Status::Unverified;
     const bool isSuccess = answered.status == 200 || (answered.status == 201 && !isInquiry);
     reading.isTekilObject = adapter.speaksTekilProtocol() && isSuccess && body.isObject();
     ChargeOutcome& outcome = reading.outcome;
     outcome.httpStatus = answered.status;
     outcome.sentAt = answered.sentAt;
-    if (!isSuccess)
+    if (!isSuccess || backoffOf(reading.report.status))
         outcome.retryAfter = retryAfterOf(answered);
+    const std::string* replayed = answered.headers.find("Idempotent-Replayed");
+    outcome.isReplayedError = answered.status >= 500 && replayed != nullptr && *replayed == "true";
     // What cannot be stored as text is kept out; the status and the reason say enough.
     if (isJson)
         outcome.answer = adapter.speaksTekilProtocol() ? answered.body : reportJson(reading.report);
-    if (reading.report.status == Status::Unauthorized || reading.report.status == Status::RateLimited)
-        outcome.backoff = reading.report.status == Status::Unauthorized ? BreakerCause::Unauthorized
-                                                                        : BreakerCause::RateLimited;
-    outcome.code = !isSuccess        ? "http_" + std::to_string(answered.status)
-                   : outcome.backoff ? std::string(nameOf(*outcome.backoff))
-                   : body.isObject() ? "unknown_status"
-                                     : "unreadable_answer";
+    outcome.backoff = backoffOf(reading.report.status);
+    outcome.code = reasonOf(reading.report, answered.status, isSuccess, body.isObject());
     return reading;
 }
 
@@ -116,6 +148,33 @@ void refuse(const Report& report, ChargeOutcome& outcome)
     outcome.proof = Proof::Refused;
     if (const auto code = upTo(kMaxCodeLength, report.code))
         outcome.code = "refused_" + *code;
+}
+
+bool wasNotExecuted(const Report& report)
+{
+    return report.status == Status::Deferred || backoffOf(report.status);
+}
+
+// A rejection ends the operation only if no earlier attempt may have executed.
+void applyError(const Report& report, const Subject& subject, bool isListed, bool isFirst, ChargeOutcome& outcome)
+{
+    if (!report.operationId.empty() && !isAbout(report, subject))
+        return;
+    if (isFirst && (isListed || report.status == Status::Rejected))
+        refuse(report, outcome);
+    else if (wasNotExecuted(report))
+        outcome.proof = Proof::NotSent;
+}
+
+// The reverse of reportJson() for an error, with the class that the adapter gives it today.
+Report storedError(const Adapter& adapter, int httpStatus, const JsonValue& stored, Call call)
+{
+    Report report{.call = call,
+                  .operationId = std::string(stored.textOf("operationId")),
+                  .code = std::string(stored.textOf(stored.find("declineCode") ? "declineCode" : "errorCode")),
+                  .providerStatus = std::string(stored.textOf("providerStatus"))};
+    report.status = classifyError(adapter.errorRules(), httpStatus, report);
+    return report;
 }
 
 ChargeOutcome withoutResponse(const http::Outcome& outcome)
@@ -144,6 +203,8 @@ std::string_view statusName(const Report& report)
     case Status::NotFound: return "not_found";
     case Status::Unauthorized: return "unauthorized";
     case Status::RateLimited: return "rate_limited";
+    case Status::Deferred: return "deferred";
+    case Status::Unverified: return "unverified";
     case Status::Changed: return "changed";
     }
     return "";
@@ -157,13 +218,14 @@ ChargeOutcome classify(const Adapter& adapter, const http::Outcome& outcome, con
     const auto* answered = std::get_if<http::Answered>(&outcome);
     if (!answered)
         return withoutResponse(outcome);
-    auto [report, result, isTekilObject] = read(adapter, *answered, charge.subject, false);
+    auto [report, result, isTekilObject] = read(adapter, *answered, charge.subject, false,
+                                                provider.credentials.apiSecret);
     const bool isListed = answered->status >= 400 && answered->status < 500
                           && std::ranges::count(provider.definiteRefusals, answered->status) > 0;
     if (isTekilObject || describesOperation(report))
         applyReport(report, charge.subject, result);
-    else if (charge.firstAttempt && (isListed || report.status == Status::Rejected))
-        refuse(report, result);
+    else
+        applyError(report, charge.subject, isListed, charge.firstAttempt, result);
     return std::move(result);
 }
 
@@ -175,15 +237,18 @@ ChargeOutcome classifyPreparation(const Adapter& adapter, const http::Outcome& o
         result.unreached = true;
         return result;
     }
-    auto [report, result, isTekilObject] = read(adapter, *answered, subject, false);
+    auto [report, result, isTekilObject] = read(adapter, *answered, subject, false, {});
     if (report.status == Status::Rejected)
         refuse(report, result);
+    else if (wasNotExecuted(report))
+        result.proof = Proof::NotSent;
     else if (describesOperation(report) && isAbout(report, subject) && isSameMoney(report, subject.amount))
         result.reference = upTo(kMaxReferenceLength, report.reference);
     return std::move(result);
 }
 
-InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject)
+InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outcome, const Subject& subject,
+                               std::string_view apiSecret)
 {
     InquiryOutcome result;
     const auto* answered = std::get_if<http::Answered>(&outcome);
@@ -192,7 +257,7 @@ InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outc
         result.charge.unreached = true;
         return result;
     }
-    auto [report, charge, isTekilObject] = read(adapter, *answered, subject, true);
+    auto [report, charge, isTekilObject] = read(adapter, *answered, subject, true, apiSecret);
     result.charge = std::move(charge);
     result.charge.sentAt = {};
     result.notFound = report.status == Status::NotFound;
@@ -201,6 +266,22 @@ InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outc
         applyReport(report, subject, result.charge);
     result.isUnconfirmed = result.charge.code == "unconfirmed" && result.charge.reference;
     return result;
+}
+
+ChargeOutcome classifyStored(const Adapter& adapter, const StoredResponse& response, const Subject& subject)
+{
+    const auto json = parseJson(response.body);
+    const JsonValue body = json ? *json : JsonValue();
+    const Report report = adapter.speaksTekilProtocol() ? adapter.readResponse(response.httpStatus, body, subject)
+                                                        : storedError(adapter, response.httpStatus, body, subject.call);
+    ChargeOutcome outcome;
+    outcome.httpStatus = response.httpStatus;
+    outcome.code = reasonOf(report, response.httpStatus, response.httpStatus == 200, body.isObject());
+    if (report.status == Status::Declined)
+        applyReport(report, subject, outcome);
+    else
+        applyError(report, subject, response.isListedRefusal, true, outcome);
+    return outcome;
 }
 
 std::string reportJson(const Report& report)
@@ -216,7 +297,20 @@ std::string reportJson(const Report& report)
                                      {"originalReference", &report.paymentReference}})
         if (upTo(kMaxReferenceLength, *text))
             json.member(name, *text);
+    std::string aliases;
+    for (const std::string& alias : usableAliases(report))
+        aliases.append(aliases.empty() ? "" : ",").append(quoteJson(alias));
+    if (!aliases.empty())
+        json.raw("otherReferences", "[" + aliases + "]");
     return json.take();
+}
+
+std::vector<std::string> aliasesOf(const JsonValue& object)
+{
+    std::vector<std::string> aliases;
+    for (const JsonValue& alias : object.at("otherReferences").items)
+        aliases.push_back(alias.text);
+    return aliases;
 }
 
 std::optional<Uuid> operationOf(std::string_view object)

@@ -26,9 +26,7 @@ std::optional<std::chrono::seconds> parseRetryAfter(std::string_view value, std:
 
 std::optional<BreakerCause> backoffCause(const ChargeOutcome& outcome)
 {
-    if (outcome.httpStatus == 401 || outcome.httpStatus == 407)
-        return BreakerCause::Unauthorized;
-    if (outcome.httpStatus == 429 || (outcome.httpStatus == 503 && outcome.retryAfter))
+    if (outcome.httpStatus == 503 && outcome.retryAfter)
         return BreakerCause::RateLimited;
     return outcome.backoff;
 }

@@ -35,7 +35,7 @@ struct ProviderRow {
     bool canInquiry = false;
     std::chrono::milliseconds timeout{5'000};
     std::size_t maxConcurrency = 64;
-    // HTTP statuses that prove, on a first and only attempt, that nothing was charged.
+    // HTTP statuses that prove, unless an earlier attempt may have executed, that nothing was charged.
     std::vector<int> definiteRefusals;
     std::chrono::milliseconds sendDeadline{900'000}; // from the request on; not sent by then is Failed
     BreakerRules breaker;
@@ -52,9 +52,9 @@ struct ProviderRow {
 enum class Proof : std::uint8_t {
     Captured, // the provider charged, or gave back, exactly this
     Declined, // the provider said no
-    Refused,  // a status that the provider's row lists as a definite refusal, on a first and only attempt
+    Refused,  // the provider rejected the request, and no earlier attempt may have executed
     Unknown,  // nothing: silence, or an answer that is no proof
-    NotSent,  // not a byte went out
+    NotSent,  // not a byte went out, or the response says that the request was not executed
 };
 
 constexpr std::string_view nameOf(Proof proof)
@@ -78,7 +78,11 @@ struct ChargeOutcome {
     std::chrono::nanoseconds sentAt{};    // bootTime() when its first byte had been written; zero: none was
     bool unreached = false;               // no connection, or no answer in it: what a circuit breaker counts
     std::optional<std::chrono::seconds> retryAfter = {}; // from the response's Retry-After header
-    std::optional<BreakerCause> backoff = {}; // where the body, not the HTTP status, rejects the caller
+    std::optional<BreakerCause> backoff = {}; // the response rejects the caller, not just this operation
+    std::vector<std::string> aliases = {}; // the provider's ids of the charge besides `reference`
+    bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
+
+    bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }
 };
 
 // What asking for a charge brought. A failed inquiry is Unknown and changes nothing.
@@ -97,7 +101,7 @@ struct Charge {
     std::string body;       // as stored; sent byte for byte unless the adapter masks it
     std::string sendBefore; // RFC 3339, told to the provider
     std::chrono::nanoseconds sendBeforeBoot{}; // the same on CLOCK_BOOTTIME: not a byte from there on
-    bool firstAttempt = true;
+    bool firstAttempt = true; // no earlier attempt may have executed
 };
 
 using OnOutcome = std::function<void(ChargeOutcome)>;

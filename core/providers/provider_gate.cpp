@@ -71,7 +71,7 @@ bool ProviderGate::ended(const ChargeOutcome& outcome, std::chrono::nanoseconds 
     const bool wasOpen = m_breaker.state(now) == BreakerState::Open;
     if (const auto cause = backoffCause(outcome))
         m_breaker.trip(now, *cause, outcome.retryAfter);
-    else if (outcome.httpStatus == 403 && outcome.proof == Proof::Unknown) // may concern one payment, so it only counts
+    else if (outcome.httpStatus == 403 && outcome.proof != Proof::Refused) // may concern one payment, so it only counts
         m_breaker.unreached(now, BreakerCause::Unauthorized);
     else if (outcome.unreached)
         m_breaker.unreached(now);

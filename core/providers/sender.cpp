@@ -102,7 +102,7 @@ std::unique_ptr<Slot> Sender::takeReady() const
 void Sender::send(std::unique_ptr<Slot> slot, Charge charge, OnOutcome onOutcome) const
 {
     std::move(*slot).charge(std::move(charge), [self = *this, onOutcome = std::move(onOutcome)](ChargeOutcome outcome) {
-        if (outcome.proof != Proof::NotSent)
+        if (outcome.reachedProvider())
             self.record(outcome, bootTime() - outcome.sentAt);
         onOutcome(std::move(outcome));
     });
@@ -113,7 +113,8 @@ void Sender::inquire(Inquiry inquiry) const
     const auto call = [self = *this, inquiry] {
         const auto read = [self, inquiry, began = bootTime()](const http::Outcome& outcome) {
             const bool isLost = fault::at(inquiry.cancels ? fault::CancelAfter : fault::InquiryAfter);
-            InquiryOutcome result = classifyInquiry(self.adapter(), isLost ? lost() : outcome, inquiry.subject);
+            InquiryOutcome result = classifyInquiry(self.adapter(), isLost ? lost() : outcome, inquiry.subject,
+                                                    self.row().credentials.apiSecret);
             self.record(result.charge, bootTime() - began);
             self.m_gate->asked();
             inquiry.onOutcome(std::move(result));
@@ -129,6 +130,21 @@ void Sender::inquire(Inquiry inquiry) const
         inquiry.onSkipped();
         return false;
     });
+}
+
+void Sender::retrieve(http::OutRequest request, std::function<void(std::optional<JsonValue>)> onObject) const
+{
+    const auto call = [self = *this, request = std::move(request), onObject] {
+        self.m_provider->call(request, [self, onObject, began = bootTime()](const http::Outcome& outcome) {
+            const Subject any{.operationId = {}, .amount = Money(1, allCurrencies().front())};
+            self.record(classifyInquiry(self.adapter(), outcome, any).charge, bootTime() - began);
+            const auto* answered = std::get_if<http::Answered>(&outcome);
+            auto object = parseJson(answered && answered->status == 200 ? answered->body : "");
+            onObject(object ? std::optional(*std::move(object)) : std::nullopt);
+        });
+    };
+    if (!inTurn(call))
+        onObject(std::nullopt);
 }
 
 void Sender::testConnection(std::function<void(std::string, std::string)> onResult) const

@@ -43,6 +43,8 @@ public:
         std::function<void(InquiryOutcome)> onOutcome;
     };
     void inquire(Inquiry inquiry) const;
+    // Sends an adapter's retrieval(). The callback gets nothing if that fails.
+    void retrieve(http::OutRequest request, std::function<void(std::optional<JsonValue>)> onObject) const;
 
     // Inquires about an operation that cannot exist, even while the breaker is open. The result is a code of
     // tekil.provider_test.

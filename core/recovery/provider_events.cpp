@@ -6,6 +6,7 @@
 #include "core/http/content_type.h"
 #include "core/http/problem.h"
 #include "core/providers/adapters.h"
+#include "core/providers/alias_store.h"
 #include "core/providers/answer_rules.h"
 #include "sql_queries.h"
 
@@ -46,6 +47,11 @@ http::Response notSigned(std::string_view detail)
                          http::RetryAdvice::Never);
 }
 
+Error queueIsFull()
+{
+    return {ErrorCode::Overloaded, "too many events are queued; retry later"};
+}
+
 // `known` is the row of events.secret.
 SignatureCheck checkEvent(const providers::Adapter& adapter, const db::Rows& known, const http::Request& request,
                           const std::optional<SecretsKey>& key)
@@ -62,7 +68,8 @@ SignatureCheck checkEvent(const providers::Adapter& adapter, const db::Rows& kno
 
 Result<std::string> paymentOfReference(db::Connection& connection, std::int64_t provider, const std::string& reference)
 {
-    const auto rows = connection.run(sql::events::prepared, db::Params().add(provider).add(reference), db::Mode::Reads);
+    const auto rows = connection.run(sql::events::paymentOfReference, db::Params().add(provider).add(reference),
+                                     db::Mode::Reads);
     if (!rows)
         return rows.error();
     return rows->count() == 0 ? std::string() : rows->uuid(0, 0).text();
@@ -89,13 +96,14 @@ Result<std::string> translate(db::Connection& connection, std::int64_t provider,
 
 } // namespace
 
-ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key)
-    : m_instance(instance), m_key(std::move(key)), m_lane({.name = "events",
-                                                           .dsn = std::move(dsn),
-                                                           .niceness = niceness,
-                                                           .maxBatch = 16,
-                                                           .capacity = 2'000,
-                                                           .patience = kPatience}),
+ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key,
+                               providers::ProviderRegistry& providers)
+    : m_instance(instance), m_key(std::move(key)), m_providers(providers), m_lane({.name = "events",
+                                                                                   .dsn = std::move(dsn),
+                                                                                   .niceness = niceness,
+                                                                                   .maxBatch = 16,
+                                                                                   .capacity = 2'000,
+                                                                                   .patience = kPatience}),
       m_task("event poll", kLook, m_lane, std::bind_front(&ProviderEvents::applyWaiting, this))
 {
 }
@@ -121,7 +129,7 @@ void ProviderEvents::handle(const http::Request& request, const http::Responder&
                                      return store(connection, name, request, responder);
                                  },
                                  failed}))
-        failed(Error{ErrorCode::Overloaded, "too many events are queued; retry later"});
+        failed(queueIsFull());
 }
 
 Result<void> ProviderEvents::store(db::Connection& connection, const std::string& provider,
@@ -138,26 +146,57 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
                                        : "sign \"t.body\" with the agreed secret: t=<unix>,v1=<hex>"));
         return {};
     }
-    Result<std::string> object = request.body;
-    if (!adapter->speaksTekilProtocol()) {
-        const auto json = parseJson(request.body);
-        object = translate(connection, known->int64(0, 0), json ? adapter->readEvent(*json) : Report());
-    } else if (!providers::operationOf(request.body) && !providers::reportsMovement(request.body)) {
+    const Delivery delivery{.provider = known->int64(0, 0), .hash = sha256(request.body), .responder = responder};
+    if (adapter->speaksTekilProtocol()) {
+        if (providers::operationOf(request.body) || providers::reportsMovement(request.body))
+            return keep(connection, request.body, delivery);
         responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or not a UUID"}));
         return {};
     }
+    const auto json = parseJson(request.body);
+    if (auto retrieval = json ? adapter->retrieval(*json) : std::nullopt)
+        return retrieve(connection, *std::move(retrieval), delivery);
+    return keep(connection, translate(connection, delivery.provider, json ? adapter->readEvent(*json) : Report()),
+                delivery);
+}
+
+// The event is acknowledged only with its object stored, so after a failure the provider delivers it again.
+Result<void> ProviderEvents::retrieve(db::Connection& connection, http::OutRequest request, const Delivery& delivery)
+{
+    const auto sender = m_providers.load(connection, delivery.provider);
+    if (!sender)
+        return sender.error();
+    const auto failed = [delivery](const Error& error) { delivery.responder.answer(http::problemOf(error)); };
+    sender->retrieve(std::move(request), [this, delivery, failed,
+                                          adapter = &sender->adapter()](const std::optional<JsonValue>& object) {
+        if (!object) {
+            failed(Error{ErrorCode::ProviderUnavailable, "the event's object could not be retrieved; retry later"});
+            return;
+        }
+        const auto store = [this, delivery, report = adapter->readEvent(*object)](db::Connection& own) {
+            return keep(own, translate(own, delivery.provider, report), delivery);
+        };
+        if (!m_lane.push(jobs::Chore{store, failed}))
+            failed(queueIsFull());
+    });
+    return {};
+}
+
+Result<void> ProviderEvents::keep(db::Connection& connection, const Result<std::string>& object,
+                                  const Delivery& delivery)
+{
     if (!object)
         return object.error();
     if (object->empty()) {
-        responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", false).take()));
+        delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", false).take()));
         return {};
     }
-    const Sha256 hash = sha256(request.body);
     const auto stored = connection.run(
-        sql::events::store, db::Params().add(known->int64(0, 0)).add(std::span<const std::uint8_t>(hash)).add(*object));
+        sql::events::store,
+        db::Params().add(delivery.provider).add(std::span<const std::uint8_t>(delivery.hash)).add(*object));
     if (!stored)
         return stored.error();
-    responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
+    delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
     m_task.wake();
     return {};
 }
@@ -201,8 +240,15 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
                           .key = std::string(rows->text(0, 5)),
                           .paymentId = rows->uuid(0, 6)};
     const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.call);
-    // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
     const auto object = parseJson(body);
+    if (object && rows->boolean(0, 8)) {
+        providers::AliasBatch aliases;
+        aliases.add(subject.paymentId, std::string(object->textOf("providerReference")), providers::aliasesOf(*object),
+                    true);
+        if (auto stored = aliases.store(connection); !stored)
+            return stored;
+    }
+    // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
     if (object && rows->boolean(0, 8)
         && (object->textOf("status") == "changed"
             || (outcome.proof == providers::Proof::Declined && subject.call == providers::Call::Charge

@@ -2,10 +2,11 @@
 // as an inquiry's answer would be. Late truth is a case, never a revival.
 #pragma once
 
+#include "core/base/digest.h"
 #include "core/base/sealed_box.h"
 #include "core/http/server.h"
 #include "core/jobs/chore_task.h"
-#include "core/providers/provider.h"
+#include "core/providers/provider_registry.h"
 
 #include <atomic>
 #include <string>
@@ -15,7 +16,8 @@ namespace tekil::recovery {
 
 class ProviderEvents {
 public:
-    ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key);
+    ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key,
+                   providers::ProviderRegistry& providers);
 
     static bool isFor(std::string_view path) { return path.starts_with("/providers/"); }
     // Runs on a loop thread and does not block; answers later.
@@ -36,6 +38,14 @@ private:
 
     Result<void> store(db::Connection& connection, const std::string& provider, const http::Request& request,
                        const http::Responder& responder);
+    // A signed event that is not answered yet.
+    struct Delivery {
+        std::int64_t provider = 0;
+        Sha256 hash = {};
+        http::Responder responder;
+    };
+    Result<void> retrieve(db::Connection& connection, http::OutRequest request, const Delivery& delivery);
+    Result<void> keep(db::Connection& connection, const Result<std::string>& object, const Delivery& delivery);
     Result<jobs::NextRun> applyWaiting(db::Connection& connection);
     Result<void> apply(db::Connection& connection, std::int64_t event, std::int64_t provider, const std::string& body);
     Result<void> applyUnmatched(db::Connection& connection, std::int64_t event) const;
@@ -46,6 +56,7 @@ private:
 
     const Uuid m_instance;
     const std::optional<SecretsKey> m_key;
+    providers::ProviderRegistry& m_providers;
     jobs::ChoreLane m_lane;
     jobs::ChoreTask m_task;
 };

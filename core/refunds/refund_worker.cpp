@@ -244,7 +244,7 @@ Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr
                              .body = held->body,
                              .sendBefore = std::string(rows->text(0, 1)),
                              .sendBeforeBoot = sendBefore,
-                             .firstAttempt = attempt == 1};
+                             .firstAttempt = held->sent == 0};
     const auto responded = [this, held, attempt, before, sendBefore](const providers::ChargeOutcome& outcome) {
         Ending ending{.proof = proofOf(outcome.proof), .outcome = outcome, .attempt = attempt};
         if (outcome.sentAt.count() > 0) {
@@ -322,6 +322,11 @@ Result<void> RefundWorker::finish(db::Connection& connection, const HeldPtr& hel
         return rows.error();
     if (fault::at(fault::RefundFinishAfter))
         return fault::inDoubt();
+    if (const auto& pause = ending.outcome.retryAfter; pause && ending.proof == "not_sent")
+        if (const auto postponed = connection.run(sql::refunds::postpone,
+                                                  db::Params().add(held->id).add(payments::milliseconds(*pause)));
+            !postponed)
+            return postponed.error();
     leave(held);
     return {};
 }

@@ -103,7 +103,7 @@ void Bank::Impl::receive(BankKind kind, const Request& request, const Responder&
              .intercept = [this, operation = *read, before = *sendBeforeUs] { return intercept(operation, before); },
              .respond = [](const BankEntry& entry) { return http::jsonResponse(201, entryJson(entry)); },
              .fail =
-                 [](int status) {
+                 [](int status, const std::string& /*code*/) {
                      return http::problem(status, "scripted-error", "The script says so", "A scripted error.",
                                           RetryAdvice::SameKey);
                  }},

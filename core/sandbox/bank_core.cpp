@@ -52,7 +52,7 @@ Response BankCore::book(const BankCall& call, const BankRule& rule, std::uint64_
         response = call.respond(entry);
     }
     if (rule.act == BankAct::Error)
-        return call.fail(rule.status);
+        return call.fail(rule.status, rule.errorCode);
     if (rule.act == BankAct::Malformed && !isRefused)
         response->body.resize(response->body.size() / 2);
     return *std::move(response);

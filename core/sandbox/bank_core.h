@@ -17,7 +17,7 @@ struct BankCall {
     // A response in place of a booking, such as a replay. Called at the instant of booking.
     std::function<std::optional<http::Response>()> intercept;
     std::function<http::Response(const BankEntry&)> respond;
-    std::function<http::Response(int status)> fail; // a scripted error
+    std::function<http::Response(int status, const std::string& code)> fail; // a scripted error
 };
 
 class BankCore : public std::enable_shared_from_this<BankCore> {

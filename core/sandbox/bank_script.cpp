@@ -197,6 +197,7 @@ void readAct(Reader& reader, BankRule& rule)
     }
     if (rule.act == BankAct::Error) {
         rule.status = static_cast<int>(reader.integer("status", 400, 599).value_or(rule.status));
+        rule.errorCode = reader.text("errorCode").value_or("");
         rule.book = reader.boolean("book").value_or(false);
     }
     if (rule.takesUp())

@@ -50,6 +50,7 @@ struct BankRule {
     bool reset = false;          // Drop, Close, LateCapture without an answer: RST instead of FIN
     bool book = false;           // Error
     int status = 503;            // Error
+    std::string errorCode;       // Error, in the Stripe and iyzico dialects
     std::int64_t captureAfterMs = 0; // LateCapture
     bool unanswered = false;         // LateCapture
     std::int64_t notFoundMs = 0;     // for so long an inquiry finds nothing

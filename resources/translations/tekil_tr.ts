@@ -2201,6 +2201,10 @@
         <source>Refused attempt: %1</source>
         <translation>Reddedilen deneme: %1</translation>
     </message>
+    <message>
+        <source>%1 marked %2 as failed, based on the provider&apos;s stored responses</source>
+        <translation>%1, sağlayıcının saklanan yanıtlarına dayanarak başarısız olarak işaretledi: %2</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
@@ -5694,6 +5698,18 @@
     <message>
         <source>Status: %1</source>
         <translation>Durum: %1</translation>
+    </message>
+    <message>
+        <source>The provider did not execute the request</source>
+        <translation>Sağlayıcı isteği işlemedi</translation>
+    </message>
+    <message>
+        <source>The signature of the provider&apos;s response was not valid</source>
+        <translation>Sağlayıcı yanıtının imzası geçersiz</translation>
+    </message>
+    <message>
+        <source>not executed</source>
+        <translation>işlenmedi</translation>
     </message>
 </context>
 <context>

@@ -66,7 +66,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const Charge& charge : {first, second}) {
         const ChargeOutcome outcome = classify(generic, answered, charge, row);
         const bool good = status == 200 || status == 201;
-        fuzz::holds(outcome.proof != Proof::NotSent, "what was answered was sent");
+        fuzz::holds(outcome.proof != Proof::NotSent || status == 401 || status == 407 || status == 409 || status == 429,
+                    "only these say that a request was not executed");
         if (outcome.proof == Proof::Captured)
             fuzz::holds(good && claim.ours && claim.sameMoney && claim.status == "captured", "captured is this charge");
         if (outcome.proof == Proof::Declined)

@@ -1,10 +1,25 @@
 #include "core/providers/generic/generic_adapter.h"
 
+#include "core/providers/error_rules.h"
+
+#include <array>
+
 namespace tekil::providers {
 
 namespace {
 
 using Status = Report::Status;
+
+// Source: docs/providers.md, "Generic protocol". The provider's settings add its definite refusals.
+constexpr std::array kErrorRules{
+    ErrorRule{"409", "/problems/send-before-passed", "", Status::Deferred, Status::Deferred}};
+
+Report readError(int status, const JsonValue& body, Call call)
+{
+    Report report{.call = call, .providerStatus = std::string(body.textOf("type"))};
+    report.status = classifyError(kErrorRules, status, report);
+    return report;
+}
 
 std::string pathOf(Call call)
 {
@@ -69,15 +84,17 @@ public:
 
     Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
     {
-        return status == 200 || status == 201 ? readObject(body, subject.call) : Report();
+        return status == 200 || status == 201 ? readObject(body, subject.call) : readError(status, body, subject.call);
     }
 
     Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
     {
         if (status == 404 && stringOf(body, "status") == "not_found")
             return {.status = Status::NotFound};
-        return status == 200 ? readObject(body, subject.call) : Report();
+        return status == 200 ? readObject(body, subject.call) : readError(status, body, subject.call);
     }
+
+    std::span<const ErrorRule> errorRules() const override { return kErrorRules; }
 
     bool speaksTekilProtocol() const override { return true; }
 

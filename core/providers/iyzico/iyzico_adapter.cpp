@@ -1,6 +1,7 @@
 #include "core/providers/iyzico/iyzico_adapter.h"
 
 #include "core/base/digest.h"
+#include "core/providers/error_rules.h"
 #include "core/providers/iyzico/iyzico_requests.h"
 
 #include <algorithm>
@@ -11,40 +12,81 @@ namespace tekil::providers {
 namespace {
 
 using Status = Report::Status;
-using Codes = std::initializer_list<std::string_view>;
+using Names = std::initializer_list<std::string_view>;
 
 constexpr std::array<std::string_view, 8> kCurrencies{"TRY", "EUR", "USD", "GBP", "NOK", "CHF", "RUB", "IRR"};
 constexpr std::array<std::string_view, 8> kBuyerMembers{
     "name", "surname", "identityNumber", "email", "registrationAddress", "city", "country", "ip"};
 
-bool isOneOf(std::string_view code, Codes codes)
+bool isOneOf(std::string_view code, Names codes)
 {
     return std::ranges::count(codes, code) > 0;
 }
 
-// Bank timeouts, system errors and every other code may hide a charge.
-Status statusOfError(std::string_view code)
+// The sources are pages of docs.iyzico.com. An error comes with HTTP 200 or a 4xx. Its type is "failure", unless it is
+// a refund's and has `retryable`.
+constexpr std::string_view kHttp = "200 400-499", kFailure = "failure final_failure";
+constexpr std::array kErrorRules{
+    // "Refund & Cancel": iyzico may repeat the refund by itself.
+    ErrorRule{kHttp, "retryable_failure", "", Status::Unrecognized, Status::Unrecognized},
+    // "Error Codes": system errors, timeouts and "approved before" may hide a movement. A bank's code is 10000 plus its
+    // ISO 8583 response code, where 68, 91 and 96 are such errors.
+    ErrorRule{kHttp, "", "1 2 10068 10091 10096 10202-10204 10214 10216 10219 10228 10236", Status::Unrecognized,
+              Status::Unrecognized},
+    // "Error Codes": a wrong signature or API key.
+    ErrorRule{kHttp, kFailure, "1000 1001", Status::Unauthorized, Status::Unauthorized},
+    // "Limiters".
+    ErrorRule{kHttp, kFailure, "50000", Status::RateLimited, Status::RateLimited},
+    // "Fraud Notifications".
+    ErrorRule{kHttp, kFailure, "6000 6001", Status::Declined, Status::Rejected},
+    // "Error Codes": validation and business errors are raised before the bank is called.
+    ErrorRule{kHttp, kFailure, "3-9999", Status::Rejected, Status::Rejected},
+    // "Error Codes": the bank declined. For a refund, that is final only with "retryable": false.
+    ErrorRule{kHttp, "final_failure", "10001-10235", Status::Declined, Status::Declined},
+    ErrorRule{kHttp, "failure", "10001-10235", Status::Declined, Status::Unrecognized}};
+
+Report readFailure(int status, const JsonValue& body, const Subject& subject)
 {
-    if (isOneOf(code, {"10005", "10012", "10034", "10041", "10043", "10051", "10054", "10057", "10058", "10084",
-                       "10093", "10201", "10209", "10217"}))
-        return Status::Declined;
-    // An invalid e-mail address or identity number, an unknown card token, or an account that must use 3-D Secure.
-    if (isOneOf(code, {"4", "5", "9", "10", "18", "3006", "5010"}))
-        return Status::Rejected;
-    if (isOneOf(code, {"1000", "1001"}))
-        return Status::Unauthorized;
-    return code == "50000" ? Status::RateLimited : Status::Unrecognized;
+    Report report{.call = subject.call,
+                  .operationId = body.textOf("conversationId").empty() ? subject.operationId.text()
+                                                                       : std::string(body.textOf("conversationId")),
+                  .code = std::string(body.textOf("errorCode")),
+                  .providerStatus = std::string(body.textOf("status"))};
+    const JsonValue& retryable = body.at("retryable");
+    if (subject.call == Call::Refund && retryable.isBool())
+        report.providerStatus.insert(0, retryable.boolean ? "retryable_" : "final_");
+    report.status = classifyError(kErrorRules, status, report);
+    return report;
 }
 
-Report readFailure(const JsonValue& body, const Subject& subject)
+std::vector<std::string> transactionIdsOf(const JsonValue& payment)
 {
-    const std::string_view code = body.textOf("errorCode");
-    return {.status = body.textOf("status") == "failure" ? statusOfError(code) : Status::Unrecognized,
-            .call = subject.call,
-            .operationId = body.find("conversationId") ? std::string(body.textOf("conversationId"))
-                                                       : subject.operationId.text(),
-            .code = std::string(code),
-            .providerStatus = std::string(body.textOf("status"))};
+    std::vector<std::string> ids;
+    for (const JsonValue& item : payment.at("itemTransactions").items)
+        ids.emplace_back(item.textOf("paymentTransactionId"));
+    return ids;
+}
+
+// A price is signed without trailing zeros: "10.5" and "10".
+std::string signedText(const JsonValue& body, std::string_view name)
+{
+    const auto minor = minorFromDecimal(body.textOf(name), 2);
+    std::string text = minor && isOneOf(name, {"price", "paidPrice"}) ? decimalFromMinor(*minor, 2) : "";
+    if (text.empty())
+        return std::string(body.textOf(name));
+    text.erase(text.find_last_not_of('0') + 1);
+    if (text.ends_with('.'))
+        text.pop_back();
+    return text;
+}
+
+// "Response Signature Validation".
+bool isSigned(const JsonValue& body, Names members, std::string_view key)
+{
+    std::string text;
+    for (const std::string_view name : members)
+        text.append(":").append(signedText(body, name));
+    return !key.empty() && sameInConstantTime(body.textOf("signature"), hex(hmacSha256(key, text.substr(1))));
 }
 
 // An inquiry's conversationId only echoes the inquiry, so the basket id names the payment where there is one.
@@ -60,7 +102,8 @@ Report readPayment(const JsonValue& body)
             .amount = std::string(body.textOf("paidPrice")),
             .currency = std::string(body.textOf("currency")),
             .code = fraud == "-1" ? "fraud_rejected" : "",
-            .providerStatus = "fraudStatus " + std::string(fraud)};
+            .providerStatus = "fraudStatus " + std::string(fraud),
+            .aliases = transactionIdsOf(body)};
 }
 
 Report readDetail(const JsonValue& body)
@@ -182,17 +225,8 @@ public:
 
     Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
     {
-        if (status >= 500 || (status >= 300 && status < 400))
-            return {.code = std::string(body.textOf("errorCode"))};
-        if (status != 200 || body.textOf("status") != "success") {
-            Report report = readFailure(body, subject);
-            // iyzico may repeat a failed refund by itself, unless it says otherwise.
-            const JsonValue& retryable = body.at("retryable");
-            if (subject.call == Call::Refund && report.status == Status::Declined
-                && (!retryable.isBool() || retryable.boolean))
-                report.status = Status::Unrecognized;
-            return report;
-        }
+        if (status != 200 || body.textOf("status") != "success")
+            return readFailure(status, body, subject);
         if (subject.call == Call::Charge)
             return readPayment(body);
         return {.status = Status::Done,
@@ -208,12 +242,25 @@ public:
         if (status == 200 && body.textOf("status") == "success")
             return subject.call == Call::Charge ? readDetail(body) : readRefundReport(body, subject);
         // A failure is the inquiry's own, so its code never declines the payment.
-        Report report = readFailure(body, subject);
+        Report report = readFailure(status, body, subject);
         if (status < 500 && isOneOf(report.code, {"5086", "5087"}))
             report.status = Status::NotFound;
         else if (report.status == Status::Declined || report.status == Status::Rejected)
             report.status = Status::Unrecognized;
         return report;
+    }
+
+    std::span<const ErrorRule> errorRules() const override { return kErrorRules; }
+
+    // Failures and the reporting API, which serves a refund's inquiry, are not signed.
+    bool isAuthentic(const JsonValue& body, Call call, bool isInquiry, std::string_view secret) const override
+    {
+        const std::string_view key = iyzico::keysOf(secret).secretKey;
+        if (body.textOf("status") != "success")
+            return true;
+        if (call == Call::Charge)
+            return isSigned(body, {"paymentId", "currency", "basketId", "conversationId", "paidPrice", "price"}, key);
+        return isInquiry || isSigned(body, {"paymentId", "price", "currency", "conversationId"}, key);
     }
 
     bool signsEventsWithApiSecret() const override { return true; }
@@ -227,18 +274,24 @@ public:
         if (headers.size() != 1 || !body)
             return SignatureCheck::Malformed;
         const std::string_view key = iyzico::keysOf(secret).secretKey;
-        std::string text(key);
-        for (const char* name : {"iyziEventType", "paymentId", "paymentConversationId", "status"})
-            text += body->textOf(name);
-        return !key.empty() && sameInConstantTime(headers.front(), hex(hmacSha256(key, text))) ? SignatureCheck::Good
-                                                                                               : SignatureCheck::Wrong;
+        const auto signs = [&](Names members) {
+            std::string text(key);
+            for (const std::string_view name : members)
+                text += body->textOf(name);
+            return !key.empty() && sameInConstantTime(headers.front(), hex(hmacSha256(key, text)));
+        };
+        // "Webhook": the direct format, and that of the hosted pages.
+        return signs({"iyziEventType", "paymentId", "paymentConversationId", "status"})
+                       || signs({"iyziEventType", "iyziPaymentId", "token", "paymentConversationId", "status"})
+                   ? SignatureCheck::Good
+                   : SignatureCheck::Wrong;
     }
 
     Report readEvent(const JsonValue& event) const override
     {
         return {.status = Status::Changed,
                 .operationId = std::string(event.textOf("paymentConversationId")),
-                .reference = std::string(event.textOf("paymentId")),
+                .reference = std::string(event.textOf(event.find("paymentId") ? "paymentId" : "iyziPaymentId")),
                 .providerStatus = std::string(event.textOf("iyziEventType")) + " "
                                   + std::string(event.textOf("status"))};
     }

@@ -1,5 +1,6 @@
 #include "core/providers/stripe/stripe_adapter.h"
 
+#include "core/providers/error_rules.h"
 #include "core/providers/stripe/stripe_amounts.h"
 
 #include <algorithm>
@@ -14,8 +15,19 @@ using Form = std::vector<std::pair<std::string_view, std::string>>;
 
 constexpr const char* kApiVersion = "2026-12-16.endive";
 constexpr const char* kIntents = "/v1/payment_intents";
-constexpr std::array<std::string_view, 5> kRefundRejections{
-    "amount_too_large", "charge_already_refunded", "charge_disputed", "refund_disputed_payment", "resource_missing"};
+
+// The sources are pages of docs.stripe.com. A 409, a 5xx and an idempotency_error may hide a movement.
+constexpr std::array kErrorRules{
+    // "Error codes": another request may have used the intent or the key.
+    ErrorRule{"400-499", "", "payment_intent_unexpected_state idempotency_key_in_use", Status::Unrecognized,
+              Status::Unrecognized},
+    // "Rate limits": one object was locked, and the request was not processed. Any other 429 concerns the account.
+    ErrorRule{"429", "", "lock_timeout", Status::Deferred, Status::Deferred},
+    // "Errors": the key lacks a permission, perhaps only for this call.
+    ErrorRule{"403", "invalid_request_error", "", Status::Deferred, Status::Deferred},
+    // "Errors" and "Advanced error handling": content errors. Some have no code.
+    ErrorRule{"402", "card_error", "", Status::Declined, Status::Rejected},
+    ErrorRule{"400 402 404", "invalid_request_error", "", Status::Rejected, Status::Rejected}};
 
 http::OutRequest post(std::string path, std::string key, const Form& form)
 {
@@ -40,19 +52,26 @@ std::string declineCodeOf(const JsonValue& error)
     return std::string(error.textOf(error.textOf("decline_code").empty() ? "code" : "decline_code"));
 }
 
+// A member that is an id, or the expanded object.
+std::string idOf(const JsonValue& member)
+{
+    return member.isObject() ? std::string(member.textOf("id")) : member.text;
+}
+
 Report readObject(const JsonValue& object)
 {
     const std::string_view status = object.textOf("status");
     Report report{.operationId = std::string(object.at("metadata").textOf("operation_id")),
                   .reference = std::string(object.textOf("id")),
                   .currency = upperCaseCode(object.textOf("currency")),
-                  .providerStatus = std::string(status)};
+                  .providerStatus = std::string(status),
+                  .aliases = {idOf(object.at("latest_charge"))}};
     const bool hasReceived = status == "succeeded" && object.at("amount_received").isNumber();
     if (const auto currency = Currency::fromCode(report.currency))
         report.amount = fromStripeAmount(object.textOf(hasReceived ? "amount_received" : "amount"), *currency);
     if (object.textOf("object") == "refund") {
         report.call = Call::Refund;
-        report.paymentReference = object.textOf("payment_intent");
+        report.paymentReference = idOf(object.at(object.at("payment_intent").isNull() ? "charge" : "payment_intent"));
         report.code = object.textOf("failure_reason");
         report.status = status == "succeeded"                                ? Status::Done
                         : status == "failed" || status == "canceled"         ? Status::Declined
@@ -76,28 +95,34 @@ Report readObject(const JsonValue& object)
 
 Report readError(int status, const JsonValue& error, const Subject& subject)
 {
-    const std::string_view type = error.textOf("type");
-    const bool isCreation = subject.call == Call::Charge && subject.reference.empty();
-    Report report{.call = subject.call, .code = declineCodeOf(error), .providerStatus = std::string(type)};
-    const bool isInvalid = (status == 400 || status == 404) && type == "invalid_request_error";
-    const bool isCardError = status == 402 && type == "card_error";
-    if (isCreation) {
-        report.status = isInvalid || isCardError ? Status::Rejected : Status::Unrecognized;
-    } else if (subject.call == Call::Refund) {
-        if (isInvalid && std::ranges::count(kRefundRejections, report.code) > 0)
-            report.status = Status::Rejected;
-    } else if (isCardError) {
-        // The intent that comes with the error must not be one that can still succeed by itself.
-        const JsonValue& intent = error.at("payment_intent");
-        const Status state = readObject(intent).status;
-        if (intent.isObject()
-            && (intent.textOf("id") != subject.reference || state == Status::Done || state == Status::Pending))
-            return report;
-        report.status = Status::Declined;
+    Report report{
+        .call = subject.call, .code = declineCodeOf(error), .providerStatus = std::string(error.textOf("type"))};
+    const bool isConfirmation = subject.call == Call::Charge && !subject.reference.empty();
+    // No rule matches an error whose intent is another one, or can still succeed by itself.
+    const JsonValue& object = error.at("payment_intent");
+    const Report intent = readObject(object);
+    if (isConfirmation && object.isObject()
+        && (object.textOf("id") != subject.reference || intent.status == Status::Done
+            || intent.status == Status::Pending))
+        report.providerStatus += ", intent " + intent.providerStatus;
+    report.status = classifyError(kErrorRules, status, report);
+    if (report.status == Status::Declined && !isConfirmation) {
+        report.status = Status::Rejected;
+    } else if (report.status == Status::Declined) {
         report.operationId = subject.operationId.text();
         report.reference = subject.reference;
+        report.aliases = intent.aliases;
     }
     return report;
+}
+
+// The outcome is left to the intent's own event or to an inquiry.
+Report readCharge(const JsonValue& charge)
+{
+    return {.status = Status::Changed,
+            .reference = idOf(charge.at("payment_intent")),
+            .providerStatus = "charge " + std::string(charge.textOf("status")),
+            .aliases = {std::string(charge.textOf("id"))}};
 }
 
 // The subject's entry in a list of refunds or in search results. A success outweighs any other entry.
@@ -155,7 +180,8 @@ public:
         form.emplace_back("payment_method", subject.method["token"]);
         form.emplace_back("allowed_payment_method_types[0]", "card");
         form.emplace_back("metadata[operation_id]", subject.operationId.text());
-        return post(kIntents, subject.operationId.text() + "-create", form);
+        const std::string suffix = subject.spentKeys == 0 ? "" : "-" + std::to_string(subject.spentKeys + 1);
+        return post(kIntents, subject.operationId.text() + "-create" + suffix, form);
     }
 
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view /*sendBefore*/) const override
@@ -215,9 +241,15 @@ public:
         const bool cannotSearch = subject.call == Call::Charge && subject.reference.empty()
                                   && (status == 400 || status == 404);
         const bool isMissing = status == 404 && error.textOf("code") == "resource_missing";
-        return {.status = isMissing || cannotSearch ? Status::NotFound : Status::Unrecognized,
-                .code = std::string(error.textOf("code"))};
+        Report report = readError(status, error, subject);
+        if (isMissing || cannotSearch)
+            report.status = Status::NotFound;
+        else if (report.status == Status::Declined) // the error is the inquiry's own
+            report.status = Status::Unrecognized;
+        return report;
     }
+
+    std::span<const ErrorRule> errorRules() const override { return kErrorRules; }
 
     SignatureCheck checkEvent(const http::Request& event, std::string_view secret,
                               std::chrono::seconds now) const override
@@ -227,7 +259,22 @@ public:
                                    : SignatureCheck::Malformed;
     }
 
-    Report readEvent(const JsonValue& event) const override { return readObject(event.at("data").at("object")); }
+    Report readEvent(const JsonValue& event) const override
+    {
+        const JsonValue& object = event.find("data") ? event.at("data").at("object") : event;
+        return object.textOf("object") == "charge" ? readCharge(object) : readObject(object);
+    }
+
+    // A thin event. The path is built here, so that an event cannot direct the API key elsewhere.
+    std::optional<http::OutRequest> retrieval(const JsonValue& event) const override
+    {
+        const JsonValue& related = event.at("related_object");
+        const std::string type(related.textOf("type"));
+        if (related.textOf("id").empty() || (type != "payment_intent" && type != "charge" && type != "refund"))
+            return std::nullopt;
+        return http::OutRequest{.method = "GET",
+                                .path = "/v1/" + type + "s/" + http::percentEncode(related.textOf("id"))};
+    }
 };
 
 } // namespace

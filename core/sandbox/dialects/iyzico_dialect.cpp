@@ -31,6 +31,15 @@ Response failure(std::string_view code, std::string_view conversationId, int sta
     return http::jsonResponse(status, json.take());
 }
 
+Response scriptedFailure(int status, std::string_view code, std::string_view conversationId)
+{
+    if (status >= 500)
+        return failure("1", conversationId, status);
+    if (code.empty() || code.find_first_not_of("0123456789") != std::string_view::npos)
+        code = status == 429 ? "50000" : status == 401 ? "1000" : "11";
+    return failure(code, conversationId, status == 429 ? 200 : status);
+}
+
 // A number with eight decimals.
 std::string priceOf(const BankEntry& entry)
 {
@@ -45,7 +54,23 @@ std::string codeOf(const BankEntry& entry)
     return entry.declineCode == "insufficient_funds" ? "10051" : "10005";
 }
 
-JsonWriter paymentJson(const BankEntry& entry, std::string_view conversationId)
+std::string signedPriceOf(const BankEntry& entry)
+{
+    std::string price = priceOf(entry);
+    price.erase(price.find_last_not_of('0') + 1);
+    return price.ends_with('.') ? price.substr(0, price.size() - 1) : price;
+}
+
+std::string signatureOf(const BankScript& script, std::initializer_list<std::string_view> values)
+{
+    std::string text;
+    for (const std::string_view value : values)
+        text.append(":").append(value);
+    const std::string_view secret = script.secret.empty() ? kIyzicoSecret : std::string_view(script.secret);
+    return hex(hmacSha256(secret.substr(secret.find(':') + 1), text.substr(1)));
+}
+
+JsonWriter paymentJson(const BankScript& script, const BankEntry& entry, std::string_view conversationId)
 {
     JsonWriter json = start("success", conversationId);
     json.member("paymentId", std::to_string(entry.number())).member("basketId", entry.operation.operationId);
@@ -54,6 +79,11 @@ JsonWriter paymentJson(const BankEntry& entry, std::string_view conversationId)
         .member("currency", entry.operation.currency.code());
     json.member("binNumber", "552879").member("lastFourDigits", "0008");
     json.number("fraudStatus", entry.status == BankStatus::Pending ? 0 : 1);
+    json.raw("itemTransactions",
+             "[" + JsonWriter().member("paymentTransactionId", iyzicoTransactionId(entry)).take() + "]");
+    json.member("signature", signatureOf(script, {std::to_string(entry.number()), entry.operation.currency.code(),
+                                                  entry.operation.operationId, conversationId, signedPriceOf(entry),
+                                                  signedPriceOf(entry)}));
     return json;
 }
 
@@ -76,38 +106,39 @@ bool isCharge(const BankEntry* entry)
     return entry && entry->operation.kind == BankKind::Charge && entry->merchantReference == kIyzicoMark;
 }
 
-Routed callOf(BankKind kind, const JsonValue& body, const BankEntry* charge)
+Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, const BankEntry* charge)
 {
     const std::string id(body.textOf("conversationId"));
     const auto currency = Currency::fromCode(body.textOf("currency"));
     const auto minor = minorFromDecimal(body.textOf(charge ? "price" : "paidPrice"), 2);
     if (id.empty() || !currency || currency->exponent() != 2 || !minor || *minor <= 0)
         return failure("11", id);
-    const auto respond = [id, paymentId = std::string(body.textOf("paymentId"))](const BankEntry& entry) {
+    const auto respond = [&script, id, paymentId = std::string(body.textOf("paymentId"))](const BankEntry& entry) {
         if (entry.status == BankStatus::Declined)
             return failure(codeOf(entry), id);
         if (entry.operation.kind == BankKind::Charge)
-            return http::jsonResponse(200, paymentJson(entry, id).take());
+            return http::jsonResponse(200, paymentJson(script, entry, id).take());
         if (entry.status == BankStatus::Pending)
             return failure("10219", id); // the bank timed out
         JsonWriter json = start("success", id);
         json.member("paymentId", paymentId).raw("price", priceOf(entry));
+        json.member("signature",
+                    signatureOf(script, {paymentId, signedPriceOf(entry), entry.operation.currency.code(), id}));
         return http::jsonResponse(200, json.member("currency", entry.operation.currency.code()).take());
     };
-    return BankCall{
-        .operation = {.kind = kind,
-                      .idempotencyKey = std::string(kIyzicoMark),
-                      .operationId = id,
-                      .originalOperationId = charge ? charge->operation.operationId : "",
-                      .merchantReference = charge ? "" : std::string(kIyzicoMark),
-                      .amountMinor = *minor,
-                      .currency = *currency},
-        .intercept = [] { return std::nullopt; },
-        .respond = respond,
-        .fail = [id](int status) { return status == 429 ? failure("50000", id) : failure("1", id, status); }};
+    return BankCall{.operation = {.kind = kind,
+                                  .idempotencyKey = std::string(kIyzicoMark),
+                                  .operationId = id,
+                                  .originalOperationId = charge ? charge->operation.operationId : "",
+                                  .merchantReference = charge ? "" : std::string(kIyzicoMark),
+                                  .amountMinor = *minor,
+                                  .currency = *currency},
+                    .intercept = [] { return std::nullopt; },
+                    .respond = respond,
+                    .fail = [id](int status, const std::string& code) { return scriptedFailure(status, code, id); }};
 }
 
-Routed charge(const JsonValue& body)
+Routed charge(const BankScript& script, const JsonValue& body)
 {
     const std::string_view id = body.textOf("conversationId");
     if (body.at("buyer").textOf("email").find('@') == std::string_view::npos)
@@ -119,10 +150,10 @@ Routed charge(const JsonValue& body)
     const auto& items = body.at("basketItems").items;
     if (items.size() != 1 || items.front().textOf("price") != body.textOf("price"))
         return failure("5062", id);
-    return callOf(BankKind::Charge, body, nullptr);
+    return callOf(script, BankKind::Charge, body, nullptr);
 }
 
-Response detail(const BankBooks& books, const JsonValue& body)
+Response detail(const BankScript& script, const BankBooks& books, const JsonValue& body)
 {
     const std::string_view id = body.textOf("conversationId");
     const BankEntry* entry = body.find("paymentId")
@@ -131,7 +162,7 @@ Response detail(const BankBooks& books, const JsonValue& body)
                                                      std::string(body.textOf("paymentConversationId")));
     if (!isCharge(entry) || bootTime() < entry->hiddenUntil)
         return failure("5087", id);
-    JsonWriter json = paymentJson(*entry, id);
+    JsonWriter json = paymentJson(script, *entry, id);
     json.member("paymentStatus", entry->status == BankStatus::Declined ? "FAILURE" : "SUCCESS");
     return http::jsonResponse(200, json.take());
 }
@@ -164,19 +195,25 @@ Routed dispatch(const BankCore& bank, const Request& request)
         return failure("11", {});
     const std::string call = request.method + " " + request.path;
     if (call == "POST /payment/auth")
-        return charge(*body);
+        return charge(bank.rules, *body);
     if (call == "POST /v2/payment/refund") {
         const BankEntry* paid = bank.books.ofNumber(body->textOf("paymentId"));
-        return isCharge(paid) ? callOf(BankKind::Refund, *body, paid) : failure("5086", body->textOf("conversationId"));
+        return isCharge(paid) ? callOf(bank.rules, BankKind::Refund, *body, paid)
+                              : failure("5086", body->textOf("conversationId"));
     }
     if (!bank.rules.inquiry)
         return failure("1", {}, 501);
     if (call == "POST /payment/detail")
-        return detail(bank.books, *body);
+        return detail(bank.rules, bank.books, *body);
     return call == "GET /v2/reporting/payment/details" ? report(bank.books, request) : failure("11", {}, 404);
 }
 
 } // namespace
+
+std::string iyzicoTransactionId(const BankEntry& entry)
+{
+    return "9000" + std::to_string(entry.number());
+}
 
 void routeIyzico(BankCore& bank, const Request& request, const http::Responder& responder)
 {

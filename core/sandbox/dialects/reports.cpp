@@ -75,7 +75,7 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period)
             continue;
         const Amounts amounts = amountsOf(*entry, 1);
         csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs), isRefund ? "refund" : "auth",
-                        std::to_string(charge->number()), std::to_string(entry->number()), operation.operationId,
+                        std::to_string(charge->number()), iyzicoTransactionId(*entry), operation.operationId,
                         charge->operation.operationId, amounts.gross, operation.currency.code(), "0", amounts.fee,
                         amounts.net, operation.currency.code(), "R" + payoutOf(period), timeOf(period.endUs - 1)});
     }

@@ -20,7 +20,9 @@ constexpr std::string_view kOfRefund = "/v1/refunds/re_";
 Response error(int status, std::string_view type, std::string_view code, const std::string& intent = {})
 {
     JsonWriter json;
-    json.member("type", type).member("code", code).member("message", "Simulated error: " + std::string(code));
+    json.member("type", type).member("message", "Simulated error: " + std::string(code));
+    if (!code.empty())
+        json.member("code", code);
     if (!intent.empty())
         json.raw("payment_intent", intent);
     return http::jsonResponse(status, JsonWriter().raw("error", json.take()).take());
@@ -159,9 +161,8 @@ BankCall StripeDialect::callOf(const Request& request, BankOperation operation)
             .respond = {},
             // Stripe stores a 500 under the key. The other errors come before the key is read.
             .fail =
-                [this, request](int status) {
-                    const Response response = error(status, status < 500 ? "invalid_request_error" : "api_error",
-                                                    "scripted");
+                [this, request](int status, const std::string& code) {
+                    const Response response = error(status, status < 500 ? "invalid_request_error" : "api_error", code);
                     return status == 500 ? store(request, response) : response;
                 }};
 }
@@ -203,7 +204,7 @@ StripeDialect::Routed StripeDialect::refund(const Request& request)
                                      .amountMinor = minor,
                                      .currency = charge.currency});
     call.respond = [this, request](const BankEntry& entry) {
-        return entry.declineCode == "exceeds_capture" ? invalid("amount_too_large")
+        return entry.declineCode == "exceeds_capture" ? invalid("")
                                                       : store(request, http::jsonResponse(200, refundJson(entry)));
     };
     return call;
@@ -246,6 +247,8 @@ std::string StripeDialect::intentJson(const Intent& intent)
     JsonWriter json = startObject(id, "payment_intent", intent.operation);
     json.member("client_secret", id + "_secret_simulated");
     const BankEntry* entry = intent.entry;
+    if (entry)
+        json.member("latest_charge", "ch_" + std::to_string(entry->number()));
     if (entry && entry->status == BankStatus::Declined)
         json.raw("last_payment_error", JsonWriter()
                                            .member("type", "card_error")

@@ -14,7 +14,7 @@ begin
           from tekil.reconciliation_case r
           join tekil.settlement_line l on l.line_id = r.line_id
           join tekil.reconciliation_case_fact f
-            on f.kind in ('duplicate_charge', 'late_capture', 'unexpected_charge') and f.truth in (l.original_ref, l.provider_ref)
+            on f.kind in ('duplicate_charge', 'late_capture', 'unexpected_charge') and f.truth in (l.original_ref, l.provider_ref, l.other_refs ->> 'alias')
            and f.facts ->> 'currency' = l.currency and (f.facts ->> 'amountMinor')::bigint = - l.amount_minor
           join tekil.reconciliation_case c on c.case_id = f.case_id and c.provider_id = r.provider_id
          where r.kind = 'unexpected_refund' and r.state = 'open' and r.line_id = any (line_ids)

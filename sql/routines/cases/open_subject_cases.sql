@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_standing bookings/review_cases
+-- needs: payments/charge_reference settlement/payouts/payout_standing bookings/review_cases
 -- Opens cases, in the transaction of what they are about: of a payment, or of what has its own subject, such as a settlement
 -- line that names none, or a payout, of which what did not come is at risk. The same truth told again, even of a resolved case, changes nothing; another truth of an open case is
 -- added to it. Returns how many were opened.
@@ -24,6 +24,14 @@ begin
                                and (m.amount_minor, m.currency) <> (abs((i.facts ->> 'amountMinor')::bigint), i.facts ->> 'currency')))
                    then ' settled' else '' end
               from unnest(kinds, subjects, truths, told) with ordinality as i (kind, subject, truth, facts, place) order by i.place);
+    end if;
+    -- A charge that a case has under another of its ids is no news.
+    if kinds && array['late_capture', 'duplicate_charge'] then
+        truths := array(
+            select coalesce((select min(f.truth) from tekil.reconciliation_case_fact f
+                              where i.kind in ('late_capture', 'duplicate_charge') and f.kind = i.kind and f.subject = i.subject
+                                and tekil.charge_reference(f.subject, f.truth) = tekil.charge_reference(i.subject, i.truth)), i.truth)
+              from unnest(kinds, subjects, truths) with ordinality as i (kind, subject, truth, place) order by i.place);
     end if;
     insert into tekil.reconciliation_case (kind, severity, operation_id, subject, line_id, instance_id, provider_id,
         at_risk_minor, currency, facts, opened_at)

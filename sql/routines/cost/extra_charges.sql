@@ -45,7 +45,7 @@ begin
                  and (r.reference is distinct from paid.provider_reference or extra_kind = 'late_capture' or l.kind in ('refund', 'void'))
                  and (select x.consequences from tekil.settlement_file x where x.file_id = l.file_id) <> 'held'
                  and not exists (select from tekil.told_elsewhere(l))) n
-          left join tekil.refund f on f.operation_id = paid.operation_id and f.charge_reference = r.reference
+          left join tekil.refund f on f.operation_id = paid.operation_id and tekil.charge_reference(f.operation_id, f.charge_reference) = r.reference
                                   and f.status <> 'Failed' and f.reversed_at is null
          -- A response and a line are the same charge if either lacks a reference.
          where r.line_id is not null or not exists (
@@ -79,8 +79,9 @@ begin
                 -- Under the payment's own reference it may be one charge that a file lists twice.
                 when j.is_partly_returned or j.reference is null or j.currency <> paid.currency or extra_kind = 'duplicate_charge' and (
                          j.reference = paid.provider_reference
-                         -- Stripe's reports name the payment's own charge by another kind of id.
+                         -- Until its alias is known, a Stripe charge id may be the payment's own.
                          or paid.provider_reference like 'pi\_%' and j.reference not like 'pi\_%'
+                            and not exists (select from tekil.charge_alias a where a.operation_id = paid.operation_id)
                             and not exists (select from tekil.settlement_match m where m.leg_id = paid.operation_id)
                          or exists (select from tekil.settlement_match m join tekil.settlement_line l using (line_id)
                                      where m.leg_id = paid.operation_id and l.provider_ref = j.reference))

@@ -1,6 +1,6 @@
 -- needs: payments/lock_endings payments/decide_endings payments/write_endings payments/write_exceptions payments/keep_late_proofs payments/key_response
 -- Ends attempts and, where the answer proves it, payments. Proofs: captured | declined | refused (a definite refusal
--- that is no decline: Failed) | unknown | not_sent (tried again later: the payment stays) | expired (no byte was ever
+-- that is no decline: Failed) | unknown | not_sent (no byte left, or it was not executed: the payment stays) | expired (no byte was ever
 -- sent and the send deadline has passed: Failed not_sent; otherwise it changes nothing) | not_found (the provider was
 -- asked: Failed not_charged where that is final at this provider and late enough to be, else as unknown) | left (an
 -- Unknown one for which an engine can do nothing: given back for a day).
@@ -36,7 +36,7 @@ begin
                                 then nextval('tekil.key_event_event_id_seq') end
           from unnest(held) h
          where a.operation_id = h.operation_id and a.attempt = h.attempt
-           and (a.state = 'open' or a.state = 'no_answer' and h.http_status is not null)
+           and (a.state = 'open' or a.state = 'no_answer' and h.http_status is not null and (h.proof <> 'not_sent' or a.why = 'sender_lost'))
         returning a.operation_id, a.end_event)
     select coalesce(array_agg(e.operation_id), '{}') into ordinary from ended e where e.end_event is not null;
 

@@ -17,6 +17,12 @@ as $$
        and case p.status when 'Completed' then i.proof in ('declined', 'refused')
                          when 'Failed' then i.proof = 'captured'
                          else i.proof <> 'left' end;
+    insert into tekil.reevaluation (operation_id)
+    select a.operation_id from unnest(operation_ids, attempts, proofs, http_statuses) as i (operation_id, attempt, proof, http_status)
+      join tekil.provider_attempt a on a.operation_id = i.operation_id and a.attempt = i.attempt
+     where i.operation_id = any (lost) and i.proof in ('not_sent', 'refused') and i.http_status is not null
+       and (a.state = 'open' or a.why = 'sender_lost')
+    on conflict do nothing;
     update tekil.provider_attempt a
        set state = case when i.proof in ('not_sent', 'expired') then 'not_sent'
                         when i.http_status is null then 'no_answer' else 'answered' end,
@@ -24,7 +30,7 @@ as $$
       from unnest(operation_ids, attempts, proofs, codes, http_statuses, answers)
            as i (operation_id, attempt, proof, code, http_status, answer)
      where i.operation_id = any (lost) and a.operation_id = i.operation_id and a.attempt = i.attempt
-       and (a.state = 'open' or a.state = 'no_answer' and i.http_status is not null);
+       and (a.state = 'open' or a.state = 'no_answer' and i.http_status is not null and (i.proof <> 'not_sent' or a.why = 'sender_lost'));
     update tekil.idempotency_record r set locked_until = moment
      where r.operation_id = any (lost) and r.status = 'Unknown' and r.lease_holder is null and r.locked_until > moment
 $$;

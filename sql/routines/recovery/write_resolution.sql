@@ -1,4 +1,4 @@
--- needs: payments/payment_json payments/with_charged
+-- needs: recovery/ask_for_aliases payments/payment_json payments/with_charged
 -- Writes the end that people have proved for an Unknown payment: its state and history, its record with the answer that
 -- repeats get, its message. What was released is asked for some more times, since it may yet turn out to be captured.
 -- The caller holds record and payment, and has posted the effect.
@@ -40,6 +40,7 @@ begin
     select held.operation_id, v.provider_id, moment + interval '10 seconds'
       from tekil.provider v where becomes = 'Failed' and v.provider_id = held.provider_id and v.can_inquiry
     on conflict do nothing;
+    perform tekil.ask_for_aliases(array[held.operation_id]) where becomes = 'Completed';
 end
 $$;
 revoke all on function tekil.write_resolution(tekil.payment, text, bigint, text, text, timestamptz) from public;

@@ -23,6 +23,7 @@ begin
            recovery_tries = case when becomes = r.status then r.recovery_tries + 1 else 0 end,
            locked_until = case when not is_end then moment + case
                when proof = 'left' then interval '1 day'
+               when r.status = 'Processing' then least(interval '1 second' * 2 ^ least(r.recovery_tries, 3), interval '5 seconds')
                else least(interval '1 second' * 2 ^ least(r.recovery_tries, 10), interval '10 minutes') end end
      where r.refund_id = held.refund_id
     returning * into known;

@@ -31,13 +31,19 @@ begin
     perform tekil.report_late_refund(held, finish_refund.attempt, sent_after_us, sent_late, instance);
     perform tekil.keep_reports(array[held.refund_id], array[finish_refund.code], array[finish_refund.reference])
       where proof = 'unknown';
+    -- A refusal that comes after a takeover.
+    insert into tekil.reevaluation (operation_id)
+    select a.refund_id from tekil.refund_attempt a
+     where held.lease_epoch <> finish_refund.lease_epoch and proof in ('not_sent', 'refused') and finish_refund.http_status is not null
+       and a.refund_id = held.refund_id and a.attempt = finish_refund.attempt and (a.state = 'open' or a.why = 'sender_lost')
+    on conflict do nothing;
     update tekil.refund_attempt a
        set state = case when proof in ('not_sent', 'expired') then 'not_sent'
                         when finish_refund.http_status is null then 'no_answer' else 'answered' end,
            http_status = finish_refund.http_status, answer_body = left(finish_refund.answer, 65536),
            why = finish_refund.code, ended_at = moment
      where a.refund_id = held.refund_id and a.attempt = finish_refund.attempt
-       and (a.state = 'open' or a.state = 'no_answer' and finish_refund.http_status is not null);
+       and (a.state = 'open' or a.state = 'no_answer' and finish_refund.http_status is not null and (proof <> 'not_sent' or a.why = 'sender_lost'));
 
     if held.completed_at is not null
        or held.lease_epoch <> finish_refund.lease_epoch and proof not in ('refunded', 'declined') then

@@ -27,7 +27,10 @@ const std::string kRows = R"(
         lease_epoch, created_at, expires_at)
     values (1, 'K', gen_random_uuid(), 1, sha256(''), 'Unknown', 1, 1, 'sale', '1', true, 1, 'TRY', 1, now(), now());
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts)
-    select 1, 'K', operation_id, 'answer', jsonb_build_object('code', 'pending') from tekil.idempotency_record)";
+    select 1, 'K', operation_id, 'answer', jsonb_build_object('code', 'pending') from tekil.idempotency_record;
+    insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
+        send_before, state, http_status, started_at, ended_at)
+    select operation_id, 1, 1, 1, operation_id, '', now(), 'answered', 429, now(), now() from tekil.idempotency_record)";
 
 } // namespace
 
@@ -52,6 +55,7 @@ private Q_SLOTS:
         QCOMPARE(database.sql("select string_agg(login, ' ') from tekil.bound_operator"), "released_new"s);
         QCOMPARE(database.sql("select array_agg(key_reused order by created_at) from tekil.refund"), "{f,t}"s);
         QCOMPARE(database.sql("select code from tekil.provider_report"), "pending"s);
+        QCOMPARE(database.sql("select count(*) from tekil.reevaluation"), "1"s);
         QCOMPARE(database.sql("select num_nulls(provider_bodies, uploads) from tekil.storage"), "2"s); // kept for ever
     }
 };

@@ -3,6 +3,10 @@
 #include "core/base/digest.h"
 #include "tests/system/providers/provider_lab.h"
 
+#include <future>
+#include <mutex>
+#include <set>
+
 using namespace tekil;
 using namespace tekil::test;
 
@@ -16,6 +20,11 @@ class AdaptersTest : public QObject {
     std::string attemptsOf(const Reply& paid) const
     {
         return m_lab->sql("select count(*) from tekil.provider_attempt where operation_id = '"
+                          + paid.member("operationId") + "'");
+    }
+    std::string aliasesOf(const Reply& paid) const
+    {
+        return m_lab->sql("select string_agg(alias, ' ' order by alias) from tekil.charge_alias where operation_id = '"
                           + paid.member("operationId") + "'");
     }
 
@@ -72,6 +81,108 @@ private Q_SLOTS:
         QCOMPARE(m_lab->get(stuck.header("Location")).member("declineCode") + attemptsOf(stuck), "canceled2"s);
     }
 
+    void aRequestThatWasNotExecutedIsRepeatedAndItsRefusalIsFinal()
+    {
+        m_lab->owner(
+            "update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}', version = version + 1");
+        m_lab->script(R"({"rules":[{"when":{"amount":"20.00"},"do":"capture"},)"
+                      R"({"when":{"attempt":1},"do":"error","status":429},)"
+                      R"({"when":{"attempt":2},"do":"error","status":401},)"
+                      R"({"when":{"amount":"2.00"},"do":"error","status":400}]})");
+        for (const char* provider : {"stripe", "iyzico", "bank"}) {
+            const Reply paid = m_lab->pay(provider, "1.00");
+            QCOMPARE(paid.member("status") + attemptsOf(paid), "Completed3"s);
+            const Reply refused = m_lab->pay(provider, "2.00");
+            QCOMPARE(refused.member("failureCode") + attemptsOf(refused), "provider_refused3"s);
+        }
+        std::vector<std::future<std::string>> refunds;
+        for (const char* provider : {"stripe", "iyzico", "bank"})
+            refunds.push_back(std::async(std::launch::async, [this, paid = m_lab->pay(provider, "20.00")] {
+                const std::string first = m_lab->refund(paid, "1.00").member("status");
+                return first + " " + m_lab->refund(paid, "2.00").member("failureCode");
+            }));
+        for (auto& outcomes : refunds)
+            QCOMPARE(outcomes.get(), "Completed provider_refused"s);
+        m_lab->owner("update tekil.provider set definite_refusals = '{}'");
+    }
+
+    void aRefusalAfterALostResponseIsNotFinal()
+    {
+        const Reply paid = m_lab->pay("stripe", "20.00");
+        m_lab->script(R"({"rules":[{"when":{"attempt":1},"do":"close"},)"
+                      R"({"when":{"attempt":2},"do":"error","status":400}]})");
+        const std::string id = m_lab->refund(paid, "1.00").member("refundId");
+        QVERIFY(m_lab->becomes(
+            "select count(*) from tekil.refund_attempt where http_status = 400 and refund_id = '" + id + "'", "1"));
+        QVERIFY(m_lab->sql("select status from tekil.refund where refund_id = '" + id + "'") != "Failed");
+        m_lab->script("{}");
+        QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + id + "'", "Completed"));
+    }
+
+    void aReplayedErrorOfTheCreationGetsANewKeyUntilItFails()
+    {
+        std::mutex mutex;
+        std::set<std::string> keys;
+        const RawServer stripe([&](RawClient& peer) {
+            const std::string request = peer.message(std::chrono::seconds(10));
+            const std::size_t at = request.find("-create");
+            if (at == std::string::npos)
+                return;
+            const std::lock_guard lock(mutex);
+            keys.insert(request.substr(at, request.find('\r', at) - at));
+            peer.send(
+                "HTTP/1.1 500 Error\r\nIdempotent-Replayed: true\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+        });
+        m_lab->admin({"provider", "add", "--name", "broken", "--kind", "stripe", "--url",
+                      "http://127.0.0.1:" + std::to_string(stripe.port()), "--secret-file",
+                      m_lab->file("secret", kApiSecret)},
+                     "providerId");
+        const Reply paid = m_lab->pay("broken", "1.00");
+        QCOMPARE(paid.member("failureCode") + attemptsOf(paid), "provider_refused0"s);
+        const std::lock_guard lock(mutex);
+        QCOMPARE(keys.size(), 6U);
+    }
+
+    void aThinEventIsAcknowledgedOnlyWithItsObject()
+    {
+        m_lab->script(R"({"inquiry":false,"rules":[{"do":"drop"}]})");
+        const Reply paid = m_lab->pay("stripe", "8.50");
+        const std::string body = R"({"object":"v2.core.event","related_object":{"type":"payment_intent","id":)"
+                                 + quoteJson(paid.member("providerReference")) + "}}";
+        const auto deliver = [&] {
+            return m_lab->event("stripe", "Stripe-Signature: " + ProviderLab::signatureOf(body), body);
+        };
+        QCOMPARE(deliver().status, 503);
+        QVERIFY(m_lab->becomes("with due as (update tekil.idempotency_record set locked_until = 'infinity' where "
+                               "lease_holder is null and operation_id = '"
+                                   + paid.member("operationId") + "' returning 1) select count(*) from due",
+                               "1"));
+        m_lab->script("{}");
+        QCOMPARE(deliver().body, R"({"stored":true})"s);
+        QVERIFY(m_lab->reaches(paid, "Completed"));
+        QCOMPARE(aliasesOf(paid).substr(0, 3), "ch_"s);
+    }
+
+    void aliasesComeFromResponsesInquiriesAndEvents()
+    {
+        const Reply paid = m_lab->pay("stripe", "8.60");
+        const std::string charge = aliasesOf(paid), id = "'" + paid.member("operationId") + "'";
+        QVERIFY(charge.starts_with("ch_") && aliasesOf(m_lab->pay("iyzico", "8.60")).starts_with("9000"));
+        // As the upgrade finds a payment of an earlier release.
+        m_lab->owner("delete from tekil.charge_alias where operation_id = " + id
+                     + "; insert into tekil.late_inquiry (operation_id, provider_id, due_at, for_aliases) select "
+                       "operation_id, provider_id, now(), true from tekil.payment where operation_id = "
+                     + id);
+        QTRY_COMPARE(aliasesOf(paid), charge);
+        m_lab->stripeEvent(R"("object":"charge","id":"py_2","payment_intent":)"
+                           + quoteJson(paid.member("providerReference")));
+        QTRY_COMPARE(aliasesOf(paid), charge + " py_2");
+        m_lab->stripeEvent(R"("object":"refund","id":"re_y","amount":100,"status":"succeeded","charge":)"
+                           + quoteJson(charge));
+        QVERIFY(m_lab->becomes("select string_agg(kind, ' ') from tekil.reconciliation_case where operation_id = " + id,
+                               "unexpected_refund"));
+    }
+
     void anIntentThatCannotBeCreatedFailsWithoutAnAttempt()
     {
         const Reply paid = m_lab->post(
@@ -113,7 +224,7 @@ private Q_SLOTS:
             return "X-IYZ-SIGNATURE-V3: " + hex(hmacSha256(key, key + "API_AUTH42" + id + "FAILURE"));
         };
         QCOMPARE(m_lab->event("iyzico", signature("another-key"), body).status, 401);
-        QCOMPARE(m_lab->event("iyzico", signature("lab-secret-key-0123456789"), body).status, 200);
+        QCOMPARE(m_lab->event("iyzico", signature("secret-key"), body).status, 200);
         QVERIFY(m_lab->reaches(paid, "Completed")); // the inquiry decides, not the event
     }
 

@@ -15,7 +15,7 @@ namespace tekil::test {
 
 using namespace std::string_literals;
 
-inline constexpr const char* kApiSecret = "lab-api-key:lab-secret-key-0123456789";
+inline constexpr const char* kApiSecret = "api-key:secret-key"; // by default, tekil-bank signs responses with it
 inline constexpr const char* kEventSecret = "whsec_lab_event_secret_0123";
 
 class ProviderLab : public EngineLab {

@@ -19,12 +19,13 @@ class SharedSenderTest : public QObject {
         return lab.post(payment("100.00"), freshKey()).member("operationId");
     }
 
-    static Reply refund(const EngineLab& lab, const std::string& paymentId, const std::string& key)
+    static Reply refund(const EngineLab& lab, const std::string& paymentId, const std::string& key,
+                        const std::string& prefer = "wait=10")
     {
-        return lab.send(
-            "POST", "/payments/" + paymentId + "/refunds",
-            {"Authorization: Bearer " + lab.apiKey(), "Content-Type: application/json", "Idempotency-Key: " + key},
-            R"({"amount":1})");
+        return lab.send("POST", "/payments/" + paymentId + "/refunds",
+                        {"Authorization: Bearer " + lab.apiKey(), "Content-Type: application/json",
+                         "Idempotency-Key: " + key, "Prefer: " + prefer},
+                        R"({"amount":1})");
     }
 
     static std::string alarmCause(const EngineLab& lab)
@@ -40,7 +41,9 @@ private Q_SLOTS:
         const std::string paid = pay(lab);
         QCOMPARE(refund(lab, paid, "before").status, 201);
         lab.script(R"({"rules":[{"do":"error","status":401}]})");
-        QCOMPARE(refund(lab, paid, "rejected").member("status"), "Unknown"s);
+        QCOMPARE(refund(lab, paid, "rejected", "respond-async").status, 202);
+        QVERIFY(lab.becomes("select count(*) from tekil.refund_attempt where state = 'not_sent' and http_status = 401",
+                            "1"));
         QCOMPARE(lab.post(payment("1.00"), freshKey()).status, 503);
         QCOMPARE(refund(lab, paid, "after").status, 503);
         QCOMPARE(refund(lab, paid, "before").status, 201);
@@ -60,14 +63,14 @@ private Q_SLOTS:
             peer.send("HTTP/1.1 429 Too Many Requests\r\nRetry-After: 600\r\nContent-Length: 0\r\n\r\n");
         });
         EngineLab lab({.providerPort = provider.port()});
-        QCOMPARE(lab.post(payment("1.00"), freshKey()).member("status"), "Unknown"s);
+        QCOMPARE(lab.post(payment("1.00"), freshKey(), {"Prefer: respond-async"}).status, 202);
+        QVERIFY(lab.becomes("select max(state) from tekil.provider_attempt", "not_sent"));
         const Reply refused = lab.post(payment("1.00"), freshKey());
         QCOMPARE(refused.status, 503);
         QVERIFY2(std::stoi(refused.header("Retry-After")) > 10, refused.head.c_str());
-        QVERIFY(
-            lab.becomes("select (lease_epoch > 2)::text from tekil.idempotency_record", "true")); // its inquiry is due
         QTRY_COMPARE_WITH_TIMEOUT(alarmCause(lab), "rate_limited"s, 20'000);
         QCOMPARE(requests.load(), 1);
+        QCOMPARE(lab.sql("select status from tekil.payment"), "Processing"s);
     }
 
     void aRefundWaitsForTheOnlyConnection()

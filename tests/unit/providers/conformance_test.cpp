@@ -1,11 +1,12 @@
 // The rules that every adapter must follow. Its sample responses are in tests/data/providers/<kind>.json, where $ID
 // stands for the operation id, $AMOUNT for the amount as a string and #AMOUNT as a number. PRIVATE marks what must not
-// be stored.
+// be stored, and $SIGNATURE is an iyzico signature.
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/backoff_rules.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
+#include "tests/unit/providers/iyzico_signature.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -54,16 +55,19 @@ class AdapterConformanceTest : public QObject {
         body.replace(u"$ID"_s, QString::fromLatin1(kId))
             .replace(u"\"#AMOUNT\""_s, amount)
             .replace(u"$AMOUNT"_s, amount);
-        return {pair[0].toInt(), {}, body.toStdString()};
+        return {pair[0].toInt(), {}, test::withIyzicoSignature(body.toStdString())};
     }
+    std::string secret() const { return m_samples[u"secret"_s].toString().toStdString(); }
     ChargeOutcome sent(const http::Outcome& response, Call call = Call::Charge, bool isFirst = true) const
     {
+        ProviderRow row;
+        row.credentials.apiSecret = secret();
         return classify(*m_adapter, response,
-                        {.subject = subjectOf(call), .body = {}, .sendBefore = {}, .firstAttempt = isFirst}, {});
+                        {.subject = subjectOf(call), .body = {}, .sendBefore = {}, .firstAttempt = isFirst}, row);
     }
     InquiryOutcome asked(const http::Outcome& response, Call call = Call::Charge) const
     {
-        return classifyInquiry(*m_adapter, response, subjectOf(call));
+        return classifyInquiry(*m_adapter, response, subjectOf(call), secret());
     }
     // The four ways to hear of a success, each changed in the same way.
     std::vector<ChargeOutcome> successes(const QString& from = {}, const QString& to = {}) const
@@ -168,18 +172,32 @@ private Q_SLOTS:
         QVERIFY(outcome.notFound && outcome.charge.proof == Proof::Unknown);
     }
 
-    void aRejectedCallerOpensTheBreakerAndDecidesNothing()
+    void aRejectedCallerOpensTheBreakerAndWasNotSent()
     {
         for (const auto& [name, cause] :
              {std::pair(u"unauthorized"_s, BreakerCause::Unauthorized), {u"rateLimited"_s, BreakerCause::RateLimited}})
-            for (const ChargeOutcome& outcome : {sent(sample(name)), asked(sample(name)).charge})
-                QVERIFY(outcome.proof == Proof::Unknown && backoffCause(outcome) == cause);
+            for (const Call call : {Call::Charge, Call::Refund}) {
+                for (const bool isFirst : {true, false}) {
+                    const ChargeOutcome outcome = sent(sample(name), call, isFirst);
+                    QVERIFY(outcome.proof == Proof::NotSent && backoffCause(outcome) == cause);
+                }
+                const InquiryOutcome inquiry = asked(sample(name), call);
+                QVERIFY(inquiry.failed() && inquiry.charge.proof == Proof::Unknown
+                        && backoffCause(inquiry.charge) == cause);
+            }
+    }
+
+    void anInquirysOwnErrorFailsNothing()
+    {
+        http::Answered error = sample(u"declined"_s);
+        error.status = 402;
+        for (const Call call : {Call::Charge, Call::Refund})
+            QVERIFY(asked(error, call).failed() && asked(error, call).charge.proof == Proof::Unknown);
     }
 
     void nothingPrivateIsStored()
     {
-        const std::string secret = m_samples[u"secret"_s].toString().toStdString();
-        QVERIFY(m_adapter->checkSecret(secret).ok() && !m_adapter->checkSecret(secret + "\r\nX: 1").ok());
+        QVERIFY(m_adapter->checkSecret(secret()).ok() && !m_adapter->checkSecret(secret() + "\r\nX: 1").ok());
         for (const Call call : {Call::Charge, Call::Refund}) {
             http::OutRequest request = *m_adapter->request(subjectOf(call), "2026-01-01T00:00:00Z");
             const std::string stored = m_adapter->mask(subjectOf(call), request.body);
@@ -187,7 +205,7 @@ private Q_SLOTS:
             // A masked body cannot be sent again.
             QVERIFY(stored == request.body || m_adapter->kind().capability.find("idempotent") == std::string::npos);
             const http::OutRequest before = request;
-            m_adapter->authorize(request, secret, "123");
+            m_adapter->authorize(request, secret(), "123");
             QVERIFY(request.body == before.body && request.path == before.path);
             QVERIFY(request.headers.size() > before.headers.size());
         }
@@ -224,11 +242,10 @@ private Q_SLOTS:
     {
         http::Request event;
         event.body = sample(u"captured"_s).body;
-        const std::string secret = m_samples[u"secret"_s].toString().toStdString();
-        QVERIFY(m_adapter->checkEvent(event, secret, {}) != SignatureCheck::Good);
+        QVERIFY(m_adapter->checkEvent(event, secret(), {}) != SignatureCheck::Good);
         for (const char* header : {"Tekil-Signature", "Stripe-Signature", "X-IYZ-SIGNATURE-V3"})
             event.headers.add(header, "t=0,v1=" + std::string(64, '0'));
-        QVERIFY(m_adapter->checkEvent(event, secret, {}) == SignatureCheck::Wrong);
+        QVERIFY(m_adapter->checkEvent(event, secret(), {}) == SignatureCheck::Wrong);
     }
 };
 

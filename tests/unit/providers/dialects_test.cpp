@@ -31,12 +31,10 @@ class DialectsTest : public QObject {
         return "{\"object\":\"payment_intent\",\"amount\":1050,\"currency\":\"try\",\"id\":\"" + id + R"(","status":")"
                + status + "\",\"metadata\":{\"operation_id\":\"" + m_charge.operationId.text() + "\"}}";
     }
-    ChargeOutcome sent(const char* kind, int status, const std::string& body, bool isFirst = true,
-                       Call call = Call::Charge) const
+    ChargeOutcome sent(const char* kind, int status, const std::string& body) const
     {
-        Charge charge{.subject = m_charge, .body = {}, .sendBefore = {}, .firstAttempt = isFirst};
-        charge.subject.call = call;
-        return classify(*findAdapter(kind), http::Answered{status, {}, body}, charge, {});
+        return classify(*findAdapter(kind), http::Answered{status, {}, body},
+                        {.subject = m_charge, .body = {}, .sendBefore = {}}, {});
     }
 
 private Q_SLOTS:
@@ -103,17 +101,46 @@ private Q_SLOTS:
         QVERIFY(search(intent("canceled") + "," + intent("processing", "pi_2")).failed());
     }
 
-    void aRejectionEndsOnlyAFirstAttempt()
+    void iyzicoResponsesNeedTheirSignature()
     {
-        const std::string unknownToken = R"({"status":"failure","errorCode":"3006"})";
-        QVERIFY(sent("iyzico", 200, unknownToken).proof == Proof::Refused);
-        QVERIFY(sent("iyzico", 200, unknownToken, false).proof == Proof::Unknown);
-        for (const char* code : {"1", "2", "10204", "10214", "10219", "50000"})
-            QVERIFY(sent("iyzico", 200, "{\"status\":\"failure\",\"errorCode\":\""s + code + "\"}").proof
-                    == Proof::Unknown);
-        const std::string declined = R"({"status":"failure","errorCode":"10012","retryable":)";
-        QVERIFY(sent("iyzico", 200, declined + "false}", true, Call::Refund).proof == Proof::Declined);
-        QVERIFY(sent("iyzico", 200, declined + "true}", true, Call::Refund).proof == Proof::Unknown);
+        const std::string id = quoteJson(m_charge.operationId.text());
+        const auto success = [&id](const std::string& signature) {
+            return http::Answered{
+                200,
+                {},
+                R"({"status":"success","paymentStatus":"SUCCESS","fraudStatus":1,"paymentId":"7",)"
+                R"("currency":"TRY","price":100.0,"paidPrice":10.50,"itemTransactions":[{"paymentTransactionId":8}],"basketId":)"
+                    + id + R"(,"conversationId":)" + id + signature + "}"};
+        };
+        const auto signature = [this](const char* key) {
+            const std::string text = "7:TRY:" + m_charge.operationId.text() + ":" + m_charge.operationId.text()
+                                     + ":10.5:100";
+            return R"(,"signature":)" + quoteJson(hex(hmacSha256(key, text)));
+        };
+        const Adapter& iyzico = *findAdapter("iyzico");
+        ProviderRow row;
+        row.credentials.apiSecret = "api:right";
+        Charge charge{.subject = m_charge, .body = {}, .sendBefore = {}};
+        const ChargeOutcome right = classify(iyzico, success(signature("right")), charge, row);
+        QVERIFY(right.proof == Proof::Captured && right.aliases == std::vector{"8"s});
+        for (const std::string& wrong : {signature("wrong"), ""s}) {
+            QVERIFY(classifyInquiry(iyzico, success(wrong), m_charge, "api:right").failed());
+            for (const Call call : {Call::Charge, Call::Refund}) {
+                charge.subject.call = call;
+                const ChargeOutcome outcome = classify(iyzico, success(wrong), charge, row);
+                QVERIFY(outcome.proof == Proof::Unknown && outcome.code == "signature_invalid" && !outcome.reference);
+            }
+        }
+    }
+
+    void iyzicoSignsTheEventsOfHostedPagesDifferently()
+    {
+        http::Request event;
+        event.body
+            = R"({"iyziEventType":"CHECKOUT_FORM_AUTH","iyziPaymentId":7,"token":"t","paymentConversationId":"c","status":"SUCCESS"})";
+        event.headers.add("X-IYZ-SIGNATURE-V3", hex(hmacSha256("key", "keyCHECKOUT_FORM_AUTH7tcSUCCESS")));
+        QVERIFY(findAdapter("iyzico")->checkEvent(event, "api:key", {}) == SignatureCheck::Good);
+        QVERIFY(findAdapter("iyzico")->checkEvent(event, "api:other", {}) == SignatureCheck::Wrong);
     }
 
     void stripeRefundsAChargeOrAnIntent()

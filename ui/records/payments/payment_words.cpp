@@ -33,6 +33,8 @@ QString sentence(const QString& code)
         return Words::tr("The provider rejected the credentials");
     if (code == u"rate_limited"_s)
         return Words::tr("The provider's rate limit was exceeded");
+    if (code == u"signature_invalid"_s)
+        return Words::tr("The signature of the provider's response was not valid");
     if (code == u"no_provider_reference"_s)
         return Words::tr("The payment has no provider reference to refund");
     if (code == u"amount_not_supported"_s)
@@ -177,7 +179,7 @@ QString attemptOutcome(const Attempt& attempt)
     if (attempt.state == u"open"_s)
         return Words::tr("in flight");
     if (attempt.state == u"not_sent"_s)
-        return Words::tr("not sent");
+        return attempt.httpStatus ? Words::tr("not executed") : Words::tr("not sent");
     if (attempt.state == u"no_answer"_s)
         return attempt.why == u"connection_closed"_s ? Words::tr("connection closed") : Words::tr("no response");
     return attempt.httpStatus ? Words::tr("returned HTTP %1").arg(*attempt.httpStatus) : Words::tr("response received");

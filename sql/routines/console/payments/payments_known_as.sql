@@ -7,6 +7,9 @@ create function console.payments_known_as(name text) returns table (operation_id
 as $$
     select c.operation_id, 'reference' from tekil.payment_state_change c where c.provider_reference = payments_known_as.name
     union
+    select a.operation_id, 'reference' from tekil.provider v
+      join tekil.charge_alias a on a.provider_id = v.provider_id and a.alias = payments_known_as.name
+    union
     -- An Unknown payment may be told its reference without a change of state.
     select p.operation_id, 'reference' from tekil.payment p
      where p.operation_id = any (array(select r.operation_id from tekil.idempotency_record r

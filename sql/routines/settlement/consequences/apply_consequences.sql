@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/consequences/follow_chargebacks settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back clearing/post_chargebacks
+-- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/consequences/follow_chargebacks settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back clearing/post_chargebacks
 -- Applies what follows from settlement files: one batch of what is due, of one file or of all, in one transaction. Each is
 -- judged from its payment as it now is, and its own row says that it is done, so it happens once, whoever does it and
 -- however often it is begun. Returns what it came to, in numbers.
@@ -80,6 +80,7 @@ begin
                                 and split_part(x.reference, '_', 1) <> split_part(t.reference, '_', 1)), t.reference) as reference
               from unnest(told) t
              where t.verdict = 'charged' order by t.payment_id, t.line_id) c;
+    perform tekil.ask_for_aliases(completed);
     told := array(select row (t.consequence_id, t.file_id, t.line_id, t.payment_id, t.refund_id,
                          case when t.verdict = 'charged' and t.payment_id <> all (completed) then 'wait'
                               -- Another match was taken back meanwhile: it is the payment's own charge.

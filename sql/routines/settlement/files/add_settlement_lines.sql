@@ -1,4 +1,4 @@
--- needs: settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
+-- needs: settlement/matching/aliased_charge settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
 -- Stores one batch of a file's lines, each with the payment or refund that its references name by key, matches them, and
 -- notes what is open. A line that is known, by its key and occurrence, is not stored again; where it says something else
 -- than it did, that is noted and nothing is overwritten. Returns what it came to, in numbers; of known lines, which files told
@@ -37,6 +37,17 @@ begin
         if found then
             return;
         end if;
+    end if;
+    -- A line that names a charge by an alias is stored under the charge's reference, by which everything else knows it.
+    if exists (select from tekil.charge_alias a where a.provider_id = provider) then
+        select array_agg(coalesce(c.reference, g.provider_ref) order by g.place), array_agg(coalesce(o.reference, g.original_ref) order by g.place),
+               array_agg(case when c.reference is null or g.provider_ref is null then g.other_refs
+                              else (coalesce(g.other_refs, '{}')::jsonb || jsonb_build_object('alias', g.provider_ref))::text end order by g.place)
+          into provider_refs, original_refs, other_refs
+          from unnest(add_settlement_lines.provider_refs, add_settlement_lines.original_refs, add_settlement_lines.other_refs, operation_ids)
+               with ordinality as g (provider_ref, original_ref, other_refs, operation_id, place)
+          left join lateral tekil.aliased_charge(provider, g.provider_ref, g.other_refs::jsonb ->> 'modification', g.operation_id) c on true
+          left join lateral tekil.aliased_charge(provider, g.original_ref, null, g.operation_id) o on true;
     end if;
     with given as materialized (
         select g.*, own.operation_id as own_id, back.refund_id, coalesce(own.operation_id, back.operation_id, told.operation_id) as payment_id,

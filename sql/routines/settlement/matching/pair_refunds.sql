@@ -1,4 +1,4 @@
--- needs: settlement/files/told_elsewhere settlement/matching/is_told_in_parts
+-- needs: payments/charge_reference settlement/files/told_elsewhere settlement/matching/is_told_in_parts
 -- Says which refund each of these lines is about that name only the payment (many sources call one of the same day a void): of refunds
 -- of the same money that no line names yet the first line means the first, and so on; first the lines that have the reference of the
 -- payment's own charge. Refunds that are Completed go first. One whose end is not known is named only where there is a line for each of them,
@@ -16,7 +16,7 @@ as $$
               from tekil.settlement_line x
              cross join lateral (select * from tekil.refund r where r.operation_id = x.payment_id offset 0) f
              where x.line_id = any (line_ids) and x.kind in ('refund', 'void') and x.refund_id is null
-               and f.charge_reference in (x.provider_ref, x.original_ref) and f.status <> 'Failed' and f.reversed_at is null
+               and tekil.charge_reference(f.operation_id, f.charge_reference) in (x.provider_ref, x.original_ref) and f.status <> 'Failed' and f.reversed_at is null
                and (f.currency, -f.amount_minor) = (x.currency, x.amount_minor) and not exists (select from tekil.told_elsewhere(x))
                and (select count(*) from tekil.settlement_line o
                      where o.payment_id = x.payment_id and o.refund_id = f.refund_id
