@@ -29,6 +29,10 @@ private Q_SLOTS:
         // After a restore, another refund can get the same sequence.
         QCOMPARE(received[1].id, paid.member("operationId") + "_4_RefundCompleted_" + refund.member("refundId"));
         QCOMPARE(std::ranges::count(received[0].signature, ' '), 1);
+        lab.owner("update tekil.webhook_endpoint set disabled_at = now()");
+        QCOMPARE(lab.tekild({"admin", "merchant", "webhook", "--name", "shop", "--enable"}).exitCode, 0);
+        QCOMPARE(lab.count("webhook_endpoint where disabled_at is null"), 1);
+        QCOMPARE(lab.count("webhook_secret"), 2);
         QCOMPARE(lab.admin({"merchant", "webhook", "--name", "shop", "--off"}, "discarded").empty(), false);
         QCOMPARE(lab.count("webhook_endpoint"), 0);
         QVERIFY(lab.engine().log().find(rotated.substr(6)) == std::string::npos);
@@ -43,7 +47,8 @@ private Q_SLOTS:
             return all;
         };
         const std::vector<std::tuple<Texts, int, std::string>> cases{
-            {webhook("shop", {}), 2, "--url, --rotate or --off"},
+            {webhook("shop", {}), 2, "--url, --rotate, --enable or --off"},
+            {webhook("shop", {"--enable"}), 1, "has no webhook yet"},
             {webhook("shop", {"--url", "http://127.0.0.1:1/"}), 2, "--allow-private"},
             {webhook("shop", {"--url", "shop.example"}), 2, "https://"},
             {webhook("shop", {"--url", "https://shop.example", "--off"}), 2, "excludes"},

@@ -83,6 +83,10 @@ void AdminTest::aDisabledProviderTakesNoNewPaymentButReplays()
     const Reply first = lab.post(body, key);
     QCOMPARE(exitOf(lab, {"provider", "disable", "--name", "bank"}), 0);
     QCOMPARE(lab.post(later, laterKey).status, 503);
+    QTRY_COMPARE(lab.owner("select count(*) from tekil.provider_refusal"), "1");
+    QCOMPARE(lab.owner("select subject || ' ' || tekil.condition_cause(kind, subject) from "
+                       "tekil.alarm_conditions(now() + '30 s') where kind = 'provider_refusing'"),
+             "bank disabled");
     QCOMPARE(lab.post(body, key).body, first.body);
     QCOMPARE(exitOf(lab, {"provider", "enable", "--name", "bank"}), 0);
     QCOMPARE(lab.post(later, laterKey).status, 201);

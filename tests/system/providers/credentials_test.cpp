@@ -143,6 +143,7 @@ private Q_SLOTS:
         const Reply third = lab.pay("bank", "1.00");
         QVERIFY(third.status == 503 && !third.header("Retry-After").empty());
         QCOMPARE(lab.count("idempotency_record"), 2);
+        QTRY_COMPARE(lab.owner("select max(cause) from tekil.provider_refusal"), "rate_limited"s);
     }
 
     void wrongOptionsAreNamedAndAddNothing()

@@ -284,6 +284,27 @@ private Q_SLOTS:
                                      u"Webhook payment.completed delivered, attempt 3|"_s}));
     }
 
+    void anAlarmNamesItsSubjectAndItsCause()
+    {
+        const auto alarm = [](const QString& kind, const QString& subject, const QString& cause) {
+            Alarm made;
+            made.kind = kind;
+            made.subject = subject;
+            made.cause = cause;
+            made.thousandths = 600'000;
+            return made;
+        };
+        const Alarm gone = alarm(u"webhook_disabled"_s, u"shop"_s, {});
+        QCOMPARE(alarmTitle(gone, 0), u"Webhooks to shop are disabled after HTTP 410"_s);
+        QCOMPARE(placeOf(gone).filter, u"tab:waiting stage:webhook merchant:shop"_s);
+        QCOMPARE(alarmTitle(alarm(u"clock"_s, u"pay1:7"_s, u"slow"_s), 0).simplified(),
+                 u"The clock of engine pay1:7 is 10 min 00 s slow"_s);
+        const Alarm refusing = alarm(u"provider_refusing"_s, u"bank"_s, u"disabled"_s);
+        QCOMPARE(alarmTitle(refusing, 0), u"Payments through bank are being refused"_s);
+        QVERIFY(alarmDetail(refusing, 0).endsWith(u"the provider is disabled"_s));
+        QVERIFY(alarmNextStep(refusing).startsWith(u"Enable the provider"_s));
+    }
+
     void aParkedAlarmOpensItsStage()
     {
         Alarm alarm;
