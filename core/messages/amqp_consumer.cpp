@@ -2,6 +2,8 @@
 
 #include "core/messages/amqp_topology.h"
 
+#include <algorithm>
+
 namespace tekil::messages {
 
 namespace {
@@ -12,6 +14,17 @@ using Clock = std::chrono::steady_clock;
 constexpr std::uint16_t kPrefetch = 512;
 constexpr auto kReceiveWait = 20ms;
 constexpr auto kCallLimit = 3s;
+
+bool wasRejected(const amqp_basic_properties_t& properties)
+{
+    if ((properties._flags & AMQP_BASIC_HEADERS_FLAG) == 0)
+        return false;
+    const std::span headers(properties.headers.entries, static_cast<std::size_t>(properties.headers.num_entries));
+    return std::ranges::any_of(headers, [](const amqp_table_entry_t& header) {
+        return amqpText(header.key) == "x-first-death-reason" && header.value.kind == AMQP_FIELD_KIND_UTF8
+               && amqpText(header.value.value.bytes) == "rejected";
+    });
+}
 
 } // namespace
 
@@ -36,9 +49,13 @@ Result<void> AmqpConsumer::subscribe()
     amqp_basic_qos(m_connection.state(), kAmqpChannel, 0, kPrefetch, 0);
     if (auto limited = m_connection.checkLastCall(); !limited)
         return limited;
-    amqp_basic_consume(m_connection.state(), kAmqpChannel, amqpBytes(kWorkerQueue), amqp_empty_bytes, 0, 0, 0,
-                       amqp_empty_table);
-    return m_connection.checkLastCall();
+    for (const std::string_view queue : {kRetryQueue, kWorkerQueue}) { // each queue's name is its consumer's tag
+        amqp_basic_consume(m_connection.state(), kAmqpChannel, amqpBytes(queue), amqpBytes(queue), 0, 0, 0,
+                           amqp_empty_table);
+        if (auto subscribed = m_connection.checkLastCall(); !subscribed)
+            return subscribed;
+    }
+    return {};
 }
 
 // amqp_consume_message() would wait for a whole body without a limit, and allocate any size that the sender chose.
@@ -62,21 +79,29 @@ Result<void> AmqpConsumer::handle(const amqp_frame_t& frame)
     if (frame.frame_type == AMQP_FRAME_METHOD) {
         const amqp_method_t& method = frame.payload.method;
         if (method.id == AMQP_BASIC_CANCEL_METHOD)
-            return m_connection.error(
-                "the queue tekil.worker was deleted or is unavailable; it will be declared again");
-        if (method.id == AMQP_BASIC_DELIVER_METHOD)
-            m_arriving = {static_cast<const amqp_basic_deliver_t*>(method.decoded)->delivery_tag};
+            return m_connection.error("a queue of the worker was deleted or is unavailable; it will be declared again");
+        if (method.id == AMQP_BASIC_DELIVER_METHOD) {
+            const auto* deliver = static_cast<const amqp_basic_deliver_t*>(method.decoded);
+            m_arriving = {deliver->delivery_tag};
+            m_skipsArriving = amqpText(deliver->consumer_tag) == kRetryQueue;
+        }
         return {};
     }
     if (frame.frame_type == AMQP_FRAME_HEADER) {
         m_missingBytes = frame.payload.properties.body_size;
+        m_skipsArriving = m_skipsArriving
+                          && wasRejected(
+                              *static_cast<const amqp_basic_properties_t*>(frame.payload.properties.decoded));
     } else {
         const std::string_view fragment = amqpText(frame.payload.body_fragment);
         m_arriving.body += fragment.substr(0, kMaxMessageBytes + 1 - m_arriving.body.size());
         m_missingBytes -= std::min<std::uint64_t>(fragment.size(), m_missingBytes);
     }
-    if (m_missingBytes == 0)
-        m_unsettled.emplace(++m_lastTag, std::exchange(m_arriving, {}));
+    if (m_missingBytes > 0)
+        return {};
+    if (m_skipsArriving)
+        return m_connection.check(amqp_basic_ack(m_connection.state(), kAmqpChannel, m_arriving.brokerTag, 0));
+    m_unsettled.emplace(++m_lastTag, std::exchange(m_arriving, {}));
     return {};
 }
 

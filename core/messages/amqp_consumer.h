@@ -35,6 +35,7 @@ private:
     std::uint64_t m_lastTag = 0;
     Received m_arriving; // its frames may span several calls
     std::uint64_t m_missingBytes = 0;
+    bool m_skipsArriving = false; // the dead letter of a message that a worker has rejected and parked
 };
 
 } // namespace tekil::messages

@@ -8,9 +8,12 @@ namespace {
 
 constexpr std::string_view kDeadExchange = "tekil.dead";
 constexpr std::string_view kDeadQueue = "tekil.worker.dead";
+// RabbitMQ 3 does not know -1 as "no limit".
+constexpr std::int32_t kNoDeliveryLimit = 1'000'000'000;
 
 struct Route {
     std::string_view exchange, exchangeType, bindingKey, queue, deadLetterExchange;
+    bool liftsDeliveryLimit = false;
 };
 
 Result<void> declare(AmqpConnection& connection, const Route& route)
@@ -23,6 +26,8 @@ Result<void> declare(AmqpConnection& connection, const Route& route)
     std::vector arguments{amqpField("x-queue-type", "quorum")};
     if (!route.deadLetterExchange.empty())
         arguments.push_back(amqpField("x-dead-letter-exchange", route.deadLetterExchange));
+    if (route.liftsDeliveryLimit)
+        arguments.push_back({amqpBytes("x-delivery-limit"), {AMQP_FIELD_KIND_I32, {.i32 = kNoDeliveryLimit}}});
     amqp_queue_declare(connection.state(), kAmqpChannel, amqpBytes(route.queue), 0, kDurable, 0, 0,
                        amqpTable(arguments));
     if (auto declared = connection.checkLastCall(); !declared)
@@ -42,6 +47,8 @@ Result<void> declareDeadLetters(AmqpConnection& connection)
 Result<void> declareTopology(AmqpConnection& connection)
 {
     if (auto declared = declareDeadLetters(connection); !declared)
+        return declared;
+    if (auto declared = declare(connection, {kDeadExchange, "fanout", "", kRetryQueue, "", true}); !declared)
         return declared;
     return declare(connection, {kEventExchange, "topic", kPaymentRequested, kWorkerQueue, kDeadExchange});
 }

@@ -7,6 +7,9 @@ namespace tekil::messages {
 
 inline constexpr std::string_view kEventExchange = "tekil.events";
 inline constexpr std::string_view kWorkerQueue = "tekil.worker";
+// Gets a copy of each dead letter, so that workers still receive a message that passed RabbitMQ's delivery limit.
+// Raising that limit instead would not help an existing queue, whose arguments cannot be changed.
+inline constexpr std::string_view kRetryQueue = "tekil.worker.retry";
 
 // Idempotent.
 Result<void> declareTopology(AmqpConnection& connection);

@@ -94,6 +94,37 @@ private Q_SLOTS:
         QCOMPARE(again[0].body, "b");
     }
 
+    void aMessageOutlivesTheDeliveryLimit()
+    {
+        // RabbitMQ 4 has this limit by default.
+        const bool needsPolicy = qEnvironmentVariableIsEmpty("TEKIL_RABBITMQ_BIN");
+        QVERIFY(!needsPolicy
+                || rabbit().control({"set_policy", "limit", "^tekil[.]worker$", R"({"delivery-limit":20})"}));
+        const auto clear = qScopeGuard([&] { QVERIFY(!needsPolicy || rabbit().control({"clear_policy", "limit"})); });
+        QCOMPARE(publish({"a"}), "");
+        for (int lost = 0; lost < 45; ++lost)
+            QVERIFY2(receive(*brokerAt(rabbit().url())->consumer(), 1).size() == 1, std::to_string(lost).c_str());
+        const auto consumer = brokerAt(rabbit().url())->consumer();
+        QCOMPARE(receive(*consumer, 1).at(0).body, "a");
+    }
+
+    void aRejectedMessageDoesNotReturn()
+    {
+        QCOMPARE(publish({"bad"}), "");
+        auto consumer = brokerAt(rabbit().url())->consumer();
+        QCOMPARE(errorOf(consumer->reject(m_database, receive(*consumer, 1))), "");
+        RabbitClient client(rabbit().port());
+        QVERIFY(eventually([&] { return client.readyIn("tekil.worker.dead") == 1; }));
+        consumer.reset();
+        QVERIFY(eventually([&] { return client.readyIn("tekil.worker.retry") == 1; }));
+        QCOMPARE(publish({"good"}), "");
+        consumer = brokerAt(rabbit().url())->consumer();
+        QCOMPARE(receive(*consumer, 1).at(0).body, "good");
+        QVERIFY(eventually([&] { return client.readyIn("tekil.worker.retry") == 0; }));
+        client.publish("payment.requested", "later");
+        QCOMPARE(receive(*consumer, 2).at(1).body, "later");
+    }
+
     void prefetchAndBodySizeAreBounded()
     {
         Texts bodies(600, "small");

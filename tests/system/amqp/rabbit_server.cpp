@@ -10,7 +10,12 @@ namespace tekil::test {
 namespace {
 
 // The programs on PATH are wrappers that switch to the system account and its directories.
-constexpr std::string_view kPrograms = "/usr/lib/rabbitmq/bin/";
+std::string program(const std::string& name)
+{
+    return qEnvironmentVariable("TEKIL_RABBITMQ_BIN", QStringLiteral("/usr/lib/rabbitmq/bin")).toStdString() + "/"
+           + name;
+}
+
 constexpr std::string_view kErlangOptions = "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1} "
                                             "+sbwt none +sbwtdcpu none +sbwtdio none";
 
@@ -66,7 +71,7 @@ ProcessOptions RabbitServer::processOptions() const
 
 void RabbitServer::start()
 {
-    m_server = std::make_unique<Process>(Texts{std::string(kPrograms) + "rabbitmq-server"}, processOptions());
+    m_server = std::make_unique<Process>(Texts{program("rabbitmq-server")}, processOptions());
     const auto listens = [this] { return RawClient(m_port).isConnected() && RawClient(m_tlsPort).isConnected(); };
     if (!eventually([&] { return !m_server->isRunning() || listens(); }, std::chrono::minutes(5)) || !listens())
         qFatal("RabbitMQ did not start; packaging/setup --check installs it. %s",
@@ -81,11 +86,12 @@ void RabbitServer::reset()
     RabbitClient client(m_port);
     client.deleteQueue("tekil.worker");
     client.deleteQueue("tekil.worker.dead");
+    client.deleteQueue("tekil.worker.retry");
 }
 
 bool RabbitServer::control(const Texts& arguments) const
 {
-    Texts command{std::string(kPrograms) + "rabbitmqctl"};
+    Texts command{program("rabbitmqctl")};
     command.insert(command.end(), arguments.begin(), arguments.end());
     return runToEnd(command, processOptions()).exitCode == 0;
 }
