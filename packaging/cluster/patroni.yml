@@ -23,6 +23,8 @@ bootstrap:
     ttl: 20
     loop_wait: 2
     retry_timeout: 8
+    # If only PostgreSQL crashes, Patroni keeps the lock and restarts it. It fails over after this many seconds, by default 300.
+    primary_start_timeout: 10
     postgresql:
       use_pg_rewind: true
       parameters:

@@ -20,6 +20,12 @@ def children_of(pid):
     return [int(child) for child in subprocess.run(["pgrep", "-P", str(pid)], capture_output=True).stdout.split()]
 
 
+def kill(*pids):
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+
+
 class Example:
     def __enter__(self):
         self.process = subprocess.Popen([COMMAND, "--json", "--keep"], stdout=subprocess.PIPE, start_new_session=True)
@@ -58,12 +64,31 @@ class Example:
     def pid_of(self, name):
         return int((self.folder / f"{name}.pid").read_text())
 
+    def postgres_pids(self, node):
+        postmaster = int((self.folder / node / "data/postmaster.pid").read_text().split()[0])
+        return postmaster, *children_of(postmaster)
+
     def kill_machine(self, node):
         """SIGKILL for the node's Patroni, its etcd member and every PostgreSQL process."""
-        postmaster = int((self.folder / node / "data/postmaster.pid").read_text().split()[0])
-        for pid in (self.pid_of(node), self.pid_of(node.replace("node", "etcd")), postmaster, *children_of(postmaster)):
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGKILL)
+        kill(self.pid_of(node), self.pid_of(node.replace("node", "etcd")), *self.postgres_pids(node))
+
+    @contextlib.contextmanager
+    def stalled_recovery(self, node):
+        """A start of the node's PostgreSQL waits to read a pipe, which looks like a long crash recovery."""
+        label = self.folder / node / "data/backup_label"
+        os.mkfifo(label, 0o644)
+        try:
+            yield
+        finally:
+            pipe = os.open(label, os.O_RDWR)
+            label.unlink()
+            os.close(pipe)
+
+    def crash_postgres(self, node):
+        """SIGKILL for the node's PostgreSQL alone. Patroni keeps the leader lock until it gives up on a restart."""
+        with self.stalled_recovery(node):
+            kill(*self.postgres_pids(node))
+            wait_for("a failover", lambda: set(self.nodes("primary")) - {node})
 
     def kill_engine(self, engine):
         os.kill(self.pid_of(engine), signal.SIGKILL)
