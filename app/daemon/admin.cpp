@@ -283,9 +283,19 @@ int addMerchant(const TargetOptions& target, const AdminOptions& options, bool j
     return audited(target, "merchant.add", "merchant " + options.name, json, add);
 }
 
-int grantAccount(const TargetOptions& target, const AdminOptions& options, bool json)
+int grant(const TargetOptions& target, const AdminOptions& options, bool json)
 {
-    const auto grant = [&](db::Connection& connection) -> Result<Done> {
+    if (!options.provider.empty()) {
+        JsonWriter fields;
+        fields.member("change", "grant_provider").member("grantedProvider", options.provider);
+        return applyChange(target, {"change_merchant", options.name, fields.take()}, [&](std::int64_t) {
+            return tell(json, JsonWriter().member("name", options.name).member("provider", options.provider).take(),
+                        options.name + " may use provider " + options.provider);
+        });
+    }
+    if (options.account == 0)
+        return usage("choose --account or --provider");
+    const auto grantAccount = [&](db::Connection& connection) -> Result<Done> {
         const auto id = payments::grantAccount(connection, options.name, options.account);
         if (!id)
             return id.error();
@@ -293,7 +303,7 @@ int grantAccount(const TargetOptions& target, const AdminOptions& options, bool 
                     options.name + " may debit account " + std::to_string(options.account),
                     JsonWriter().number("merchantId", *id).number("accountId", options.account).take()};
     };
-    return audited(target, "merchant.grant", "merchant " + options.name, json, grant);
+    return audited(target, "merchant.grant", "merchant " + options.name, json, grantAccount);
 }
 
 int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool json)

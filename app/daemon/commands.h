@@ -95,7 +95,7 @@ int setPostingMode(const TargetOptions& target, const AdminOptions& options, boo
 int closeAccount(const TargetOptions& target, const AdminOptions& options, bool json);
 int addProvider(const TargetOptions& target, const AdminOptions& options, bool json);
 int addMerchant(const TargetOptions& target, const AdminOptions& options, bool json);
-int grantAccount(const TargetOptions& target, const AdminOptions& options, bool json);
+int grant(const TargetOptions& target, const AdminOptions& options, bool json);
 int allowRefunds(const TargetOptions& target, const AdminOptions& options, bool json);
 int setWebhook(const TargetOptions& target, const AdminOptions& options, bool json);
 int setSettlement(const TargetOptions& target, const AdminOptions& options, bool json);

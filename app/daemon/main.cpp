@@ -360,10 +360,11 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     addM->add_option("--limit", o.limit, "The largest payment, in major units");
     addM->add_option("--rate", o.rate, "The most requests per second")->check(checkNumber);
     choose(addM, daemon::addMerchant, options, chosen);
-    CLI::App* grant = merchant->add_subcommand("grant", "Lets a merchant debit one more account.");
+    CLI::App* grant = merchant->add_subcommand("grant", "Lets a merchant debit an account or use a provider.");
     grant->add_option("--name", o.name, "The merchant")->required();
-    grant->add_option("--account", o.account, "The account's number")->required()->check(checkNumber);
-    choose(grant, daemon::grantAccount, options, chosen);
+    CLI::Option* account = grant->add_option("--account", o.account, "The account's number")->check(checkNumber);
+    grant->add_option("--provider", o.provider, "The provider's name")->excludes(account);
+    choose(grant, daemon::grant, options, chosen);
     CLI::App* refunds = merchant->add_subcommand("refunds", "Allows or forbids refunds through the API.");
     refunds->add_option("--name", o.name, "The merchant")->required();
     refunds->add_flag("--on,!--off", o.on, "Allows or forbids them")->required();

@@ -118,6 +118,8 @@ private:
         }
         if (m_change == "set" && !hasField && m_access.isEmpty())
             return usage("name at least one setting to change; see --help");
+        if (m_change == "revoke_grant" && !hasField)
+            return usage("choose --account or --provider");
         setup::Change change{"change_" + m_noun, m_name, fields.take()};
         const auto report = m_prepare ? m_prepare(change) : Report();
         if (!report)
@@ -192,8 +194,12 @@ void addMerchantCommands(const Noun& merchant)
         "--all", [command = revoke.get()] { command->setChange("revoke_all_keys"); },
         "Also revokes the current key; rotate-key then creates a new one");
     revoke->finish();
-    const auto revokeGrant = merchant.add("revoke-grant", "revoke_grant", "Stops a merchant from debiting an account.");
-    revokeGrant->field("--account", "accountId", Type::Number, "The account's number")->required();
+    const auto revokeGrant
+        = merchant.add("revoke-grant", "revoke_grant", "Stops a merchant from debiting an account or using a provider.");
+    CLI::Option* account = revokeGrant->field("--account", "accountId", Type::Number, "The account's number");
+    revokeGrant->field("--provider", "grantedProvider", Type::Text, "The provider's name")
+        ->excludes(account)
+        ->each([command = revokeGrant.get()](const std::string&) { command->setChange("revoke_provider"); });
     revokeGrant->finish();
 }
 

@@ -15,6 +15,8 @@ std::string optionOf(std::string field)
 {
     if (field == "apiSecret")
         return "--secret-file";
+    if (field == "grantedProvider")
+        return "--provider";
     if (field.ends_with("Ms") || field.ends_with("Id"))
         field.resize(field.size() - 2);
     std::string option = "--";
@@ -40,6 +42,8 @@ std::string cellOf(const JsonValue* value)
     if (value->isBool())
         return value->boolean ? "yes" : "no";
     std::string text = value->text;
+    for (const JsonValue& item : value->items)
+        text += (text.empty() ? "" : ",") + item.text;
     std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, ' ');
     return text;
 }
@@ -53,7 +57,7 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
 {
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
-         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt"}},
+         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt", "providers"}},
         {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},

@@ -175,7 +175,8 @@ Result<db::Rows> Pipeline::readRecords(db::Connection& connection, const Batch& 
 // Columns of payments.read_back: ord, operation, hash, status, response status and body, expired, hash version, lease
 // left in ms, merchant known, account usable, provider known, account's currency, above the limit, provider id, age in
 // ms, held, shrunk to a tombstone, provider disabled, provider's kind, the account is a wallet, why the storage profile
-// refuses the key, and a refused key's payment, its invoice and whether it has this amount.
+// refuses the key, a refused key's payment, its invoice and whether it has this amount, and whether the provider
+// belongs to other merchants.
 void Pipeline::answerLoser(const OperationPtr& operation, const db::Rows& rows, int row)
 {
     const auto first = rows.optionalUuid(row, 1);
@@ -222,6 +223,8 @@ std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::
     }
     if (!rows.boolean(row, 11))
         return refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name");
+    if (rows.boolean(row, 25))
+        return refused(ErrorCode::NotFound, "provider: this merchant has no such provider");
     if (!isToken && rows.boolean(row, 20) && rows.text(row, 19) != providers::kInternal.name)
         return refused(ErrorCode::RequestInvalid, "provider: a wallet pays only through an internal provider");
     if (const auto taken = providers::checkSubject(rows.text(row, 19), operation.subject()); !taken)

@@ -62,7 +62,7 @@ SetupNoun merchants()
         Texts::tr("Add a provider and open an account first, then add a merchant."),
         merchantColumns,
         merchantCells,
-        ids("provider defaultAccountId accountIds limit rate refunds keyCreatedAt oldKeyExpiresAt"),
+        ids("provider providers defaultAccountId accountIds limit rate refunds keyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
           ids("name provider defaultAccountId limit rate refunds"), SecretKind::ApiKey},
@@ -91,6 +91,11 @@ SetupNoun merchants()
           Texts::tr("The merchant will be able to debit this account."), ids("accountId")},
          {u"revokeGrant"_s, kind, u"revoke_grant"_s, Immediate, Texts::tr("Revoke account access…"),
           Texts::tr("The merchant will no longer be able to debit this account."), ids("accountId")},
+         {u"grantProvider"_s, kind, u"grant_provider"_s, Approval, Texts::tr("Grant provider access…"),
+          Texts::tr("The merchant will be able to charge through this provider's account."), ids("grantedProvider")},
+         {u"revokeProvider"_s, kind, u"revoke_provider"_s, Immediate, Texts::tr("Revoke provider access…"),
+          Texts::tr("The merchant's new payments at this provider are refused. Open payments and refunds continue."),
+          ids("grantedProvider")},
          {u"disable"_s,
           kind,
           u"disable"_s,
@@ -113,7 +118,7 @@ SetupNoun providers()
         Texts::tr("Add the bank or payment service that charges your customers."),
         providerColumns,
         providerCells,
-        ids("providerKind url connection connectionDetail connectionTestedAt apiSecret clientCertificate ca proxy "
+        ids("providerKind shared merchants url connection connectionDetail connectionTestedAt apiSecret clientCertificate ca proxy "
             "proxyLogin "
             "rate ratePerMinute simulated capability timeoutMs keyWindowMs inquiryGraceMs notFoundFinal maxConcurrency "
             "definiteRefusals profile cutOff zone folder feePercent feeFixed eventSecret secretCreatedAt "

@@ -37,6 +37,8 @@ select i.merchant_id, i.idempotency_key, i.operation_id, $14::smallint, i.reques
             else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
  where (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
    and v.provider_id <> all ($17::bigint[])
+   and case when v.provider_id = m.default_provider_id or v.kind = 'internal' then true
+            else tekil.may_use_provider(i.merchant_id, v.provider_id) end
    and case when (select s.key_profile = 'time' or isfinite(s.keys_dropped_before) from tekil.storage s)
             then tekil.key_refusal(i.idempotency_key) is null else true end
    and a.account_id is not distinct from w.account_id

@@ -7,6 +7,7 @@ declare
     known tekil.merchant;
     action text := change ->> 'change';
     provider bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'provider');
+    granted bigint := (select v.provider_id from tekil.provider v where v.name = change ->> 'grantedProvider');
     account bigint := coalesce(change ->> 'accountId', change ->> 'defaultAccountId')::bigint;
     moment timestamptz := clock_timestamp();
     old_until timestamptz := moment + interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0);
@@ -35,6 +36,16 @@ begin
         end if;
         -- Expired hashes stay, so that a revoked key cannot be set again.
         update tekil.merchant_old_key k set expires_at = old_until where k.merchant_id = known.merchant_id and k.expires_at > old_until;
+    end if;
+    -- A previous default provider stays the merchant's. Otherwise it would be nobody's, and open to all.
+    if provider <> known.default_provider_id then
+        granted := (select v.provider_id from tekil.provider v where v.provider_id = known.default_provider_id and v.kind <> 'internal');
+    end if;
+    if action = 'revoke_provider' then
+        update tekil.merchant_provider g set revoked_at = moment where g.provider_id = granted and g.merchant_id = known.merchant_id;
+    elsif granted is not null then
+        insert into tekil.merchant_provider as g (provider_id, merchant_id, granted_at) values (granted, known.merchant_id, moment)
+        on conflict (provider_id, merchant_id) do update set granted_at = moment, revoked_at = null where g.revoked_at is not null;
     end if;
     if action = 'revoke_grant' then
         delete from tekil.merchant_account g where g.merchant_id = known.merchant_id and g.account_id = account;

@@ -1,4 +1,4 @@
--- needs: setup/setup_problem
+-- needs: setup/setup_problem setup/provider_is_shared
 -- Checks a change of a merchant against its rows. `after` holds the settings that the change sets.
 create or replace function tekil.merchant_change(change text, fields jsonb, known jsonb,
     out problem jsonb, out before jsonb, out after jsonb)
@@ -10,15 +10,21 @@ declare
     account bigint := (fields ->> account_field)::bigint;
     is_granted boolean := exists (select from tekil.merchant_account g
                                    where g.merchant_id = (known ->> 'merchantId')::bigint and g.account_id = account);
+    provider tekil.provider := (select v from tekil.provider v where v.name = fields ->> 'grantedProvider');
 begin
     problem := case
         when change = 'revoke_grant' then
             case when account = (known ->> 'defaultAccountId')::bigint then tekil.setup_problem('accountId', 'default_account') end
+        when provider.kind = 'internal' then tekil.setup_problem('grantedProvider', 'internal_provider')
+        when change = 'revoke_provider' then tekil.setup_problem('grantedProvider',
+            case when provider.name = known ->> 'provider' then 'default_provider'
+                 when tekil.provider_is_shared(provider.provider_id) then 'shared_provider' end)
         when change = 'revoke_old_keys' and known ->> 'oldKeyExpiresAt' is null then tekil.setup_problem(null, 'no_old_key')
         when account is not null and not exists (select from tekil.account a
                                                   where a.account_id = account and a.kind <> 'system' and a.status = 'open')
             then tekil.setup_problem(account_field, 'no_account') end;
     before := known || jsonb_build_object('accountId', case when is_granted then account end,
+        'grantedProvider', case when known -> 'providers' ? provider.name then provider.name end,
         'apiKey', case when known ->> 'keyCreatedAt' is null then 'revoked' else 'active' end,
         'oldKeys', case when known ->> 'oldKeyExpiresAt' is null then 'revoked' else 'active' end);
     after := case change
@@ -27,6 +33,7 @@ begin
         when 'revoke_old_keys' then '{"oldKeys":"revoked"}'
         when 'revoke_all_keys' then '{"apiKey":"revoked","oldKeys":"revoked"}'
         when 'revoke_grant' then '{"accountId":null}'
+        when 'revoke_provider' then '{"grantedProvider":null}'
         else fields end;
     if after ->> 'limit' is not null then
         after := after || jsonb_build_object('limit', trim_scale((after ->> 'limit')::numeric)::text);

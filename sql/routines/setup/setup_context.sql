@@ -1,3 +1,4 @@
+-- needs: setup/may_use_provider
 -- What an approver needs besides the changed settings: the account's holder or the operator's role, and warnings.
 -- `details` has full customer names, so it stays out of the audit log and is hidden from roles that see them masked.
 -- `version` changes whenever the key, secret or password that the change replaces does, which makes an older request stale.
@@ -25,7 +26,14 @@ begin
             case role when 'finance' then 'requester_knows_approver_password' else 'requester_knows_password' end end,
         case when change = 'close' and account.collection_of is not null then 'closes_collection_account'
              when object_kind = 'merchant' and account.collection_of <> coalesce((known ->> 'merchantId')::bigint, 0)
-                 then 'other_merchants_account' end], null));
+                 then 'other_merchants_account' end,
+        (select case when tekil.provider_is_shared(v.provider_id) then 'ends_shared_use'
+                     when exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint
+                                     and tekil.may_use_provider(m.merchant_id, v.provider_id)) then 'other_merchants_provider' end
+           from tekil.provider v
+          where object_kind = 'merchant' and v.kind <> 'internal' and (known -> 'providers' ? v.name) is not true
+            and v.name = case change when 'grant_provider' then fields ->> 'grantedProvider' else fields ->> 'provider' end
+            and exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint))], null));
     version := coalesce((extract(epoch from case change
         when 'rotate_key' then (select m.api_key_set_at from tekil.merchant m where m.merchant_id = (known ->> 'merchantId')::bigint)
         when 'set' then (select max(c.set_at) from tekil.provider_credential c

@@ -1,12 +1,20 @@
--- needs: people/bound_operator payments/utc_text setup/secret_status
+-- needs: people/bound_operator payments/utc_text setup/secret_status setup/provider_is_shared
 -- Merchants, providers, webhooks, operators and limits, each with its settings under the field names of setup changes.
 -- The command line and the console list these. It holds no secret, and no query of a webhook URL.
 create or replace view tekil.setup_entry as
+with access as (
+    select m.name as merchant, v.name as provider
+      from (select x.default_provider_id as provider_id, x.merchant_id from tekil.merchant x
+            union
+            select g.provider_id, g.merchant_id from tekil.merchant_provider g where g.revoked_at is null) a
+      join tekil.merchant m on m.merchant_id = a.merchant_id
+      join tekil.provider v on v.provider_id = a.provider_id)
 select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merchant_id, 'name', m.name, 'disabled', m.disabled,
            'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
            'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
            'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
+           'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),
            -- A merchant may have an account for each customer, so only the first 101 are listed.
            'accountIds', array(select g.account_id from tekil.merchant_account g where g.merchant_id = m.merchant_id
                                 order by g.account_id limit 101)) as settings
@@ -24,6 +32,8 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'secretCreatedAt', tekil.utc_text(s.set_at),
            'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end,
            'providerKind', v.kind, 'version', v.version, 'proxy', v.proxy_url, 'rate', v.rate_per_second, 'ratePerMinute', v.rate_per_minute,
+           'shared', tekil.provider_is_shared(v.provider_id),
+           'merchants', array(select a.merchant from access a where a.provider = v.name order by a.merchant collate "C"),
            'eventSecret', tekil.secret_status(s.events_secret),
            'connection', case when t.provider_id is not null then coalesce(t.result, 'waiting') end, 'connectionDetail', t.detail,
            'connectionTestedAt', tekil.utc_text(t.requested_at))

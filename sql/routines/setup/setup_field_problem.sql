@@ -47,7 +47,8 @@ begin
         when field = 'accountKind' then case when given not in ('customer', 'merchant') then 'choice' end
         when field = 'role' then case when not exists (select from tekil.operator_role r where r.role = given) then 'choice' end
         when field = 'currency' then case when not exists (select from tekil.currency c where c.code = given) then 'currency' end
-        when field = 'provider' then case when not exists (select from tekil.provider v where v.name = given) then 'no_provider' end
+        when field in ('provider', 'grantedProvider') then
+            case when not exists (select from tekil.provider v where v.name = given) then 'no_provider' end
         when field = 'profile' then case when not exists (select from tekil.settlement_profile p where p.name = given) then 'no_profile' end
         when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end
         when field = 'cutOff' then case when given !~ '^([01][0-9]|2[0-3]):[0-5][0-9]$' then 'time' end

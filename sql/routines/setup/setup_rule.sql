@@ -16,6 +16,8 @@ as $$
         ('change_merchant', 'revoke_all_keys', '{}', '{}', null, false),
         ('change_merchant', 'grant',           '{accountId}', '{}', null, true),
         ('change_merchant', 'revoke_grant',    '{accountId}', '{}', null, false),
+        ('change_merchant', 'grant_provider',  '{grantedProvider}', '{}', null, true),
+        ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
         ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
             'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'

@@ -380,6 +380,10 @@ QString warningWords(const QString& code)
                          "this currency go to the suspense account.");
     if (code == u"other_merchants_account"_s)
         return Words::tr("This is another merchant's collection account.");
+    if (code == u"other_merchants_provider"_s)
+        return Words::tr("Another merchant uses this provider. Both will charge through the same provider account.");
+    if (code == u"ends_shared_use"_s)
+        return Words::tr("Every merchant may use this provider now. Afterwards, the others need a grant.");
     if (code == u"few_deciders"_s)
         return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)

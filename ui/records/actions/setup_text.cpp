@@ -46,6 +46,8 @@ QString setupChangeTitle(const QString& kind, const QString& change)
                                          {u"merchant revoke_all_keys"_s, Texts::tr("Revoke all keys")},
                                          {u"merchant grant"_s, Texts::tr("Grant account access")},
                                          {u"merchant revoke_grant"_s, Texts::tr("Revoke account access")},
+                                         {u"merchant grant_provider"_s, Texts::tr("Grant provider access")},
+                                         {u"merchant revoke_provider"_s, Texts::tr("Revoke provider access")},
                                          {u"provider add"_s, Texts::tr("Add provider")},
                                          {u"provider set"_s, Texts::tr("Edit provider")},
                                          {u"provider test"_s, Texts::tr("Test connection")},

@@ -35,6 +35,8 @@ Fields merchantFields()
             {u"refunds"_s, {Flag, Texts::tr("May refund through the API")}},
             {u"accountId"_s, {Whole, Texts::tr("Account number")}},
             {u"accountIds"_s, {Statuses, Texts::tr("May debit accounts")}},
+            {u"grantedProvider"_s, {Choice, Texts::tr("Provider")}},
+            {u"providers"_s, {Statuses, Texts::tr("Own providers")}},
             {u"apiKey"_s, {Choice, Texts::tr("API key")}},
             {u"oldKeys"_s, {Choice, Texts::tr("Previous API keys")}},
             {u"keyCreatedAt"_s, {Time, Texts::tr("API key created")}},
@@ -56,6 +58,8 @@ Fields providerFields()
     return {
         {u"bank"_s, {Choice, Texts::tr("Provider type")}},
         {u"simulated"_s, {Flag, Texts::tr("Simulated bank")}},
+        {u"shared"_s, {Flag, Texts::tr("Open to all merchants")}},
+        {u"merchants"_s, {Statuses, Texts::tr("Belongs to")}},
         {u"url"_s, {Text, Texts::tr("Base URL"), Texts::tr("For example https://api.example.com/v1")}},
         {u"sameAccount"_s,
          {Flag, Texts::tr("Same provider account"),
@@ -207,7 +211,7 @@ QString choiceText(const QString& id, const QString& code)
 {
     if (id == u"role"_s)
         return roleWord(code);
-    if (id == u"provider"_s || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s))
+    if (id.endsWith(u"rovider"_s) || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s))
         return code;
     const QHash<QString, QString> texts{{u"none"_s, Texts::tr("Neither idempotency nor status inquiry")},
                                         {u"inquiry"_s, Texts::tr("Status inquiry")},
@@ -291,6 +295,11 @@ QString setupProblemText(const QJsonObject& facts)
              "This is an active merchant's default or collection account. Change or disable the merchant first.")},
         {u"not_empty"_s, Texts::tr("The account still has a balance, a reservation or an open refund.")},
         {u"no_provider"_s, Texts::tr("There is no provider with this name.")},
+        {u"default_provider"_s,
+         Texts::tr("This is the merchant's default provider. Choose another default provider first.")},
+        {u"internal_provider"_s, Texts::tr("Every merchant may use an internal provider, so it needs no grant.")},
+        {u"shared_provider"_s,
+         Texts::tr("Every merchant may use this provider until it is granted to one. Grant it to its owner instead.")},
         {u"no_profile"_s, Texts::tr("There is no settlement profile with this name.")},
         {u"no_old_key"_s, Texts::tr("No previous API key is still valid.")},
         {u"no_webhook"_s, Texts::tr("This merchant has no webhook.")},
