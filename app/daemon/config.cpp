@@ -149,6 +149,8 @@ Result<void> readConfig(const std::string& file, const std::function<bool(const 
             fits = readText(node, run.auditKey, false);
         else if (name == "secrets_key_file")
             fits = readText(node, target.secretsKeyFile, !target.secretsKeyFile.empty());
+        else if (name == "old_secrets_key_file")
+            fits = readText(node, target.oldSecretsKeyFile, !target.oldSecretsKeyFile.empty());
         else if (name == "broker")
             fits = readText(node, run.broker, given("--broker"));
         else if (name == "cache")

@@ -418,7 +418,10 @@ int main(int argc, char** argv)
         ->type_name("CONNINFO")
         ->excludes(workspace);
     app.add_option("--secrets-key-file", options.target.secretsKeyFile,
-                   "The key that provider secrets are encrypted with; a workspace has its own")
+                   "The key that secrets and card tokens are encrypted with; a workspace has its own")
+        ->type_name("FILE");
+    app.add_option("--old-secrets-key-file", options.target.oldSecretsKeyFile,
+                   "During a rotation: the previous key, which only decrypts")
         ->type_name("FILE");
     app.add_flag("--json", options.json, "Prints results as JSON");
     app.add_flag("--log-json", options.logJson, "Logs JSON lines");
@@ -438,6 +441,7 @@ int main(int argc, char** argv)
     addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
+    addSecretsKeyCommands(*admin, {options.target, options.json, chosen});
     const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
         command->fallthrough();
         for (CLI::App* child : command->get_subcommands({}))

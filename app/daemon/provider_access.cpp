@@ -1,11 +1,11 @@
 #include "app/daemon/provider_access.h"
 
 #include "app/daemon/admin_support.h"
+#include "app/daemon/setup_support.h"
 #include "core/http/client_tls.h"
 #include "core/providers/adapters.h"
 #include "core/providers/provider_registry.h"
 #include "core/providers/provider_store.h"
-#include "core/providers/secret_store.h"
 
 #include <CLI/CLI.hpp>
 #include <spdlog/spdlog.h>
@@ -19,22 +19,6 @@ namespace {
 
 constexpr std::size_t kLargestCredential = 64 * 1'024;
 constexpr const char* kNone = "none";
-
-// Empty if there is no key. A running engine's key wins over a workspace's own, which may not be the one in use.
-Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& target)
-{
-    const auto published = providers::publishedKey(owner);
-    if (!published)
-        return published.error();
-    if (target.secretsKeyFile.empty() && (published->hasEngine || !target.dsn.empty()))
-        return published->publicKey;
-    const auto key = secretsKeyOf(target);
-    if (!key)
-        return key.error();
-    if (published->hasEngine && published->publicKey != (*key)->publicKey())
-        spdlog::warn("the running engines have another secrets key; restart them with this one");
-    return (*key)->publicKey();
-}
 
 Result<std::string> contentOf(const std::string& file)
 {

@@ -194,8 +194,8 @@ void addMerchantCommands(const Noun& merchant)
         "--all", [command = revoke.get()] { command->setChange("revoke_all_keys"); },
         "Also revokes the current key; rotate-key then creates a new one");
     revoke->finish();
-    const auto revokeGrant
-        = merchant.add("revoke-grant", "revoke_grant", "Stops a merchant from debiting an account or using a provider.");
+    const auto revokeGrant = merchant.add("revoke-grant", "revoke_grant",
+                                          "Stops a merchant from debiting an account or using a provider.");
     CLI::Option* account = revokeGrant->field("--account", "accountId", Type::Number, "The account's number");
     revokeGrant->field("--provider", "grantedProvider", Type::Text, "The provider's name")
         ->excludes(account)

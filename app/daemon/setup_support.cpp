@@ -1,6 +1,9 @@
 #include "app/daemon/setup_support.h"
 
 #include "app/daemon/admin_support.h"
+#include "core/secrets/secret_store.h"
+
+#include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <fstream>
@@ -57,7 +60,8 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
 {
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
-         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt", "providers"}},
+         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt",
+          "providers"}},
         {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
@@ -106,6 +110,21 @@ int applyChange(const TargetOptions& target, setup::Change change, const std::fu
         const auto id = completed ? applyChange(connection, change) : completed.error();
         return id ? report(*id) : fail(id.error());
     });
+}
+
+Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& target)
+{
+    const auto published = secrets::publishedKey(owner);
+    if (!published)
+        return published.error();
+    if (target.secretsKeyFile.empty() && (published->hasEngine || !target.dsn.empty()))
+        return published->publicKey;
+    const auto key = secretsKeyOf(target);
+    if (!key)
+        return key.error();
+    if (published->hasEngine && published->publicKey != (*key)->publicKey())
+        spdlog::warn("the running engines have another secrets key; restart them with this one");
+    return (*key)->publicKey();
 }
 
 Result<std::string> firstLineOf(const std::string& file)

@@ -17,6 +17,10 @@ int applyChange(const TargetOptions& target, setup::Change change, const std::fu
 // The same on an open connection. Returns the object's number.
 Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change);
 
+// The key to encrypt a new secret with; empty if there is none. A running engine's key wins over a workspace's own,
+// which may not be the one in use.
+Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& target);
+
 // The first line of a secret's file, without its line ending. Empty if no file is named.
 Result<std::string> firstLineOf(const std::string& file);
 

@@ -13,10 +13,19 @@ std::string workspaceDirectory(const TargetOptions& options)
 
 Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options)
 {
-    if (options.secretsKeyFile.empty() && !options.dsn.empty())
+    if (options.secretsKeyFile.empty() && !options.dsn.empty()) {
+        if (!options.oldSecretsKeyFile.empty())
+            return Error{ErrorCode::InvalidArgument, "--old-secrets-key-file needs --secrets-key-file"};
         return std::optional<SecretsKey>();
-    const auto key = options.secretsKeyFile.empty() ? workspace::openSecretsKey(workspaceDirectory(options))
-                                                    : workspace::readSecretsKey(options.secretsKeyFile);
+    }
+    auto key = options.secretsKeyFile.empty() ? workspace::openSecretsKey(workspaceDirectory(options))
+                                              : workspace::readSecretsKey(options.secretsKeyFile);
+    if (key && !options.oldSecretsKeyFile.empty()) {
+        const auto old = workspace::readSecretsKey(options.oldSecretsKeyFile);
+        if (!old)
+            return old.error();
+        key->addOld(*old);
+    }
     return key ? Result<std::optional<SecretsKey>>(*key) : key.error();
 }
 

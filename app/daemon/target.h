@@ -13,7 +13,7 @@ namespace tekil::daemon {
 struct TargetOptions {
     std::string workspace; // a directory; empty: the default one
     std::string dsn;       // a conninfo; wins over no workspace
-    std::string secretsKeyFile = {};
+    std::string secretsKeyFile = {}, oldSecretsKeyFile = {};
 };
 
 class Target {
@@ -38,7 +38,7 @@ private:
 };
 
 std::string workspaceDirectory(const TargetOptions& options);
-// The named key, else the open workspace's own. Nothing for a server without one.
+// The named key, else the open workspace's own, with the old one. Nothing for a server without one.
 Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options);
 
 } // namespace tekil::daemon

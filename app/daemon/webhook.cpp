@@ -1,6 +1,6 @@
 // tekild admin merchant webhook.
 #include "app/daemon/admin_support.h"
-
+#include "app/daemon/setup_support.h"
 #include "core/base/duration.h"
 #include "core/base/json.h"
 #include "core/messages/webhook_client.h"
@@ -39,12 +39,16 @@ int setWebhook(const TargetOptions& target, const AdminOptions& options, bool js
     if (!overlap)
         return usage("--overlap: " + overlap.error().detail);
     return withOwner(target, [&](db::Connection& connection) {
+        const auto key = publicKeyOf(connection, target);
+        if (!key)
+            return fail(key.error());
         const auto secret = messages::setWebhook(connection,
                                                  {.merchant = options.name,
                                                   .url = webhook.url,
                                                   .allowPrivate = webhook.allowPrivate,
                                                   .keepSecret = webhook.keepSecret || webhook.enable,
-                                                  .overlap = *overlap},
+                                                  .overlap = *overlap,
+                                                  .publicKey = *key},
                                                  runBy());
         if (!secret)
             return fail(secret.error());

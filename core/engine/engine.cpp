@@ -12,13 +12,14 @@
 #include "core/engine/upkeep.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
+#include "core/jobs/database_task.h"
 #include "core/messages/brokers.h"
 #include "core/metrics/sampler.h"
 #include "core/providers/provider_store.h"
-#include "core/providers/secret_store.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
 #include "core/refunds/refund_worker.h"
+#include "core/secrets/secret_store.h"
 #include "sql_queries.h"
 #include "tekil_version.h"
 
@@ -106,6 +107,13 @@ struct Engine::Impl {
             [this] { return tellRefusals(); }));
         ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer)));
         ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
+        if (options.secretsKey)
+            ownTasks.add(std::make_unique<jobs::DatabaseTask>(
+                jobs::DatabaseTask::Options{
+                    .name = "secrets", .period = 1min, .niceness = niceness, .shared = &background},
+                [key = *options.secretsKey](db::Connection& connection) {
+                    return secrets::keepEncrypted(connection, key);
+                }));
     }
 
     payments::PipelineOptions pipelineOptions();
@@ -170,6 +178,7 @@ payments::PipelineOptions Engine::Impl::pipelineOptions()
         return !discards || bootTime() < relayPausedUntil.load();
     };
     made.stepWorkers = options.stepWorkers;
+    made.secretsKey = options.secretsKey;
     made.checkServer = [this](db::Connection& connection) {
         const auto durable = db::asUnavailable(db::checkDurability(connection));
         return durable ? restores.check(connection) : durable;
@@ -189,9 +198,12 @@ Result<void> Engine::Impl::loadProviders()
         return connection.error();
     if (auto added = providers::registerKinds(*connection); !added)
         return added;
-    if (options.secretsKey)
-        if (auto adopted = providers::adoptSecretsKey(*connection, *options.secretsKey); !adopted)
-            return adopted;
+    if (options.secretsKey) {
+        const auto published = secrets::publishKey(*connection, *options.secretsKey);
+        if (const auto next = published ? secrets::keepEncrypted(*connection, *options.secretsKey) : published.error();
+            !next)
+            return next.error();
+    }
     return providers.refresh(*connection);
 }
 
@@ -239,6 +251,7 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
     params.add(activeRoles(options));
     params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
     params.add(options.broker == messages::kPostgresBroker ? messages::kPostgresBroker : "amqp");
+    params.add(options.secretsKey ? options.secretsKey->ids() : std::vector<std::string>());
     const auto done = connection.run(sql::engine::registerInstance, params);
     registered = done.ok();
     if (!done)

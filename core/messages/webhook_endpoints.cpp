@@ -1,5 +1,6 @@
 #include "core/messages/webhook_endpoints.h"
 
+#include "core/base/sealed_box.h"
 #include "core/messages/webhook_client.h"
 #include "core/messages/webhook_signature.h"
 #include "core/payments/batch.h"
@@ -22,12 +23,15 @@ Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& 
         if (const auto checked = checkWebhookUrl(*change.url, change.allowPrivate); !checked)
             return checked.error();
     const std::string secret = newWebhookSecret();
+    const auto stored = change.publicKey.empty() ? secret : sealSecret(secret, change.publicKey);
+    if (!stored)
+        return stored.error();
     db::Params params;
     params.add(change.merchant).add(change.url).add(change.allowPrivate);
     if (change.keepSecret)
         params.addNull();
     else
-        params.add(std::vector<std::uint8_t>(secret.begin(), secret.end()));
+        params.add(std::vector<std::uint8_t>(stored->begin(), stored->end()));
     const auto rows = connection.run(sql::messages::setWebhook,
                                      params.add(payments::milliseconds(change.overlap)).add(by));
     if (!rows)

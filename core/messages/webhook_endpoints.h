@@ -13,6 +13,7 @@ struct WebhookChange {
     bool allowPrivate = false;
     bool keepSecret = false;
     std::chrono::milliseconds overlap = std::chrono::hours(24); // how long earlier secrets still sign
+    std::string publicKey = {}; // of the secrets key; without it, an engine that has one encrypts the secret later
 };
 
 // Any change but a new secret alone also enables an endpoint that a 410 disabled.

@@ -27,8 +27,8 @@ constexpr std::int64_t kGone = 410;
 // Of messages.take_webhooks.
 enum Column : std::uint8_t { Payment, Sequence, Number, Merchant, Revision, Id, Body, Url, AllowPrivate, Secrets };
 
-// Hexadecimal, separated by spaces.
-std::vector<std::string> readSecrets(std::string_view text)
+// Hexadecimal, separated by spaces. Those that the key cannot decrypt are left out.
+std::vector<std::string> readSecrets(std::string_view text, const std::optional<SecretsKey>& key)
 {
     std::vector<std::string> secrets(1);
     for (std::size_t at = 0; at + 1 < text.size(); at += 2) {
@@ -40,10 +40,14 @@ std::vector<std::string> readSecrets(std::string_view text)
         std::from_chars(&text[at], &text[at] + 2, byte, 16);
         secrets.back() += static_cast<char>(byte);
     }
-    return secrets;
+    std::vector<std::string> usable;
+    for (const std::string& stored : secrets)
+        if (auto secret = openSecret(stored, key))
+            usable.push_back(*std::move(secret));
+    return usable;
 }
 
-WebhookRequest requestOf(const db::Rows& rows, int row)
+WebhookRequest requestOf(const db::Rows& rows, int row, const std::optional<SecretsKey>& key)
 {
     const std::string id(rows.text(row, Id));
     const std::string_view body = rows.text(row, Body);
@@ -52,14 +56,14 @@ WebhookRequest requestOf(const db::Rows& rows, int row)
             .allowPrivate = rows.boolean(row, AllowPrivate),
             .headers = {"Content-Type: application/json", "User-Agent: Tekil", "webhook-id: " + id,
                         "webhook-timestamp: " + std::to_string(now),
-                        "webhook-signature: " + signWebhook(id, now, body, readSecrets(rows.text(row, Secrets)))},
+                        "webhook-signature: " + signWebhook(id, now, body, readSecrets(rows.text(row, Secrets), key))},
             .body = std::string(body)};
 }
 
 } // namespace
 
-WebhookSender::WebhookSender(Uuid instance, std::chrono::milliseconds timeout)
-    : m_instance(instance), m_lease(2 * timeout), m_client(timeout)
+WebhookSender::WebhookSender(Uuid instance, std::chrono::milliseconds timeout, std::optional<SecretsKey> key)
+    : m_instance(instance), m_lease(2 * timeout), m_key(std::move(key)), m_client(timeout)
 {
 }
 
@@ -93,11 +97,12 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
     }
     db::Params params;
     params.add(merchants).add(counts).add(m_attempts.size() < kCrowded ? kPlacesPerEndpoint : kPlacesWhenCrowded);
-    const auto rows = connection.run(sql::messages::takeWebhooks, params.add(payments::milliseconds(m_lease)));
+    params.add(payments::milliseconds(m_lease)).add(m_key ? m_key->ids() : std::vector<std::string>());
+    const auto rows = connection.run(sql::messages::takeWebhooks, params);
     if (!rows)
         return rows.error();
     for (int row = 0; row < rows->count(); ++row)
-        m_attempts[m_client.post(requestOf(*rows, row))] = {
+        m_attempts[m_client.post(requestOf(*rows, row, m_key))] = {
             .payment = rows->uuid(row, Payment),
             .sequence = static_cast<std::int32_t>(rows->int64(row, Sequence)),
             .number = static_cast<std::int32_t>(rows->int64(row, Number)),

@@ -1,6 +1,7 @@
 // Delivers queued webhooks. Each endpoint has its own places in flight, so a slow one delays no other.
 #pragma once
 
+#include "core/base/sealed_box.h"
 #include "core/db/connection.h"
 #include "core/jobs/periodic_task.h"
 #include "core/messages/webhook_client.h"
@@ -13,7 +14,9 @@ class WebhookSender {
 public:
     static constexpr std::chrono::milliseconds kTimeout{15'000};
 
-    explicit WebhookSender(Uuid instance, std::chrono::milliseconds timeout = kTimeout);
+    // The events of an endpoint whose secret the key cannot decrypt stay queued.
+    explicit WebhookSender(Uuid instance, std::chrono::milliseconds timeout = kTimeout,
+                           std::optional<SecretsKey> key = {});
 
     // Starts the due deliveries, works on those in flight for a moment, and records the finished ones.
     // No transaction is open during a request: a lease brings a delivery back after a crash.
@@ -34,6 +37,7 @@ private:
 
     const Uuid m_instance;
     const std::chrono::milliseconds m_lease;
+    const std::optional<SecretsKey> m_key;
     WebhookClient m_client;
     std::unordered_map<std::uint64_t, Attempt> m_attempts; // by ticket, until they are recorded
     std::vector<WebhookResult> m_finished;

@@ -123,8 +123,8 @@ void Worker::start(const db::Rows& rows, int row) const
                               .invoiceIsNumber = rows.boolean(row, IsNumber),
                               .amount = Money(rows.int64(row, Amount), *currency),
                               .chargeBody = {}};
-    resumed.method = providers::TextFields::fromJson(rows.optionalText(row, Method).value_or(""));
-    resumed.buyer = providers::TextFields::fromJson(rows.optionalText(row, Buyer).value_or(""));
+    resumed.method = rows.optionalText(row, Method).value_or("");
+    resumed.buyer = rows.optionalText(row, Buyer).value_or("");
     m_options.start(std::move(resumed),
                     rows.boolean(row, IsLate) ? payments::ResumeAt::Send : payments::ResumeAt::SendQueued);
 }

@@ -102,6 +102,7 @@ public:
     std::atomic<bool> lost = false; // another engine has gone on with it: no side effect any more
 
     bool asksFirst = false; // taken over without a recorded attempt, which an undetected restore may have lost
+    bool lacksToken = false; // taken over with a token that this engine cannot decrypt, so it must not send
     std::int64_t providerId = 0;
     std::int32_t leastProviderVersion = 0; // older settings are loaded again before they are used
     std::int32_t providerVersion = 0; // of the settings that it was last prepared or sent with

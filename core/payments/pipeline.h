@@ -37,6 +37,7 @@ struct PipelineOptions {
     // Runs on every new connection before any work, and with every heartbeat: the server may have been restored or
     // reconfigured.
     std::function<Result<void>(db::Connection&)> checkServer = {};
+    std::optional<SecretsKey> secretsKey = {}; // without it, card tokens are stored in clear text
 };
 
 // A payment's current state, as its merchant is told.
@@ -71,7 +72,7 @@ struct Resumed {
     bool graceOver = false; // "not found" counts from here on: no attempt can still arrive
     std::string proof = {}; // of ResumeAt::Book, with its outcome
     providers::ChargeOutcome outcome = {};
-    providers::TextFields method = {}, buyer = {};
+    std::string method = {}, buyer = {}; // as stored: JSON, which may be encrypted
     std::string reference = {}; // the provider's, where the charge may have been sent
     std::int64_t sent = 0; // attempts that may have reached the provider
     std::int32_t providerVersion = 0; // the current one when it was taken over

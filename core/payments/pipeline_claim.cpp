@@ -13,6 +13,16 @@
 
 namespace tekil::payments {
 
+namespace {
+
+std::optional<std::string> storedForm(const providers::TextFields& fields, const std::optional<SecretsKey>& key)
+{
+    const auto json = fields.json();
+    return json && key ? key->encryptToken(*json) : json;
+}
+
+} // namespace
+
 db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& options,
                                  const std::vector<std::int64_t>& closed)
 {
@@ -36,8 +46,8 @@ db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& opti
         amounts.push_back(request.amount.minor());
         currencies.emplace_back(request.amount.currency().code());
         descriptions.push_back(request.description);
-        methods.push_back(request.method.json());
-        buyers.push_back(request.buyer.json());
+        methods.push_back(storedForm(request.method, options.secretsKey));
+        buyers.push_back(storedForm(request.buyer, options.secretsKey));
         credited.push_back(request.creditAccountId);
         refusingKinds.push_back(providers::refusingKinds(operation->subject()));
     }

@@ -14,6 +14,25 @@ namespace {
 
 constexpr std::chrono::seconds kFinishPause{1};
 
+// A provider's response may repeat the token. A short one could be a part of other values, so it counts only as a whole
+// string.
+std::optional<std::string> withoutToken(std::optional<std::string> json, const providers::TextFields& method)
+{
+    constexpr std::size_t kUnmistakable = 12;
+    for (const char* name : {"token", "customer"}) {
+        if (!json || method[name].empty())
+            continue;
+        std::string token = quoteJson(method[name]), mask = R"("***")";
+        if (method[name].size() >= kUnmistakable) {
+            token = token.substr(1, token.size() - 2);
+            mask = "***";
+        }
+        for (std::size_t at = json->find(token); at != std::string::npos; at = json->find(token, at + mask.size()))
+            json->replace(at, token.size(), mask);
+    }
+    return json;
+}
+
 } // namespace
 
 void Pipeline::toFinish(const OperationPtr& operation, std::string proof, providers::ChargeOutcome outcome)
@@ -43,7 +62,7 @@ Result<void> Pipeline::finish(db::Connection& connection, Batch& batch)
         references.push_back(operation->outcome.reference);
         codes.push_back(operation->outcome.code);
         statuses.push_back(operation->outcome.httpStatus);
-        answers.push_back(operation->outcome.answer);
+        answers.push_back(withoutToken(operation->outcome.answer, operation->request().method));
         const auto sentAt = operation->outcome.sentAt;
         const bool sent = sentAt.count() > 0 && operation->attempt > 0;
         sentLate.push_back(sent && sentAt >= operation->sendBefore);

@@ -100,8 +100,8 @@ void Pipeline::goOnAfterLoss(const Operation& operation, std::int64_t epoch, int
                     .openAttempt = attempt,
                     .proof = operation.proof,
                     .outcome = operation.outcome,
-                    .method = operation.request().method,
-                    .buyer = operation.request().buyer};
+                    .method = operation.request().method.json().value_or(""),
+                    .buyer = operation.request().buyer.json().value_or("")};
     resumed.outcome.sentAt = {}; // of the lost attempt, so it cannot be compared with the new one's deadline
     const bool isProven = resumed.proof == "captured" || resumed.proof == "declined" || resumed.proof == "refused";
     resume(std::move(resumed), isProven ? ResumeAt::Book : attempt > 0 ? ResumeAt::CloseAttempt : ResumeAt::Send);

@@ -89,6 +89,10 @@ void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& 
         ask(operation);
         return;
     }
+    if (operation->lacksToken) {
+        notReached(operation, "this engine's secrets key cannot decrypt its card token");
+        return;
+    }
     // New settings may lead to another provider account, which does not know the prepared charge.
     if (std::exchange(operation->providerVersion, sender.row().version) != sender.row().version && operation->sent == 0)
         operation->reference.clear();
@@ -343,9 +347,11 @@ void Pipeline::answered(const OperationPtr& operation, providers::InquiryOutcome
 
 void Pipeline::resume(Resumed resumed, ResumeAt step)
 {
+    const auto method = openToken(resumed.method, m_options.secretsKey);
+    const auto buyer = openToken(resumed.buyer, m_options.secretsKey);
     // A slow provider must not fill the worker. Recovery, which is fair over providers, takes these when the lease
     // ends.
-    if (step == ResumeAt::SendQueued && isCrowded(resumed.providerId))
+    if (step == ResumeAt::SendQueued && (isCrowded(resumed.providerId) || !method || !buyer))
         return;
     PaymentRequest request{.invoiceId = std::move(resumed.invoiceId),
                            .invoiceIsNumber = resumed.invoiceIsNumber,
@@ -355,8 +361,8 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
                            .paymentType = {},
                            .description = {},
                            .provider = {},
-                           .method = std::move(resumed.method),
-                           .buyer = std::move(resumed.buyer)};
+                           .method = providers::TextFields::fromJson(method.value_or("")),
+                           .buyer = providers::TextFields::fromJson(buyer.value_or(""))};
     const auto operation = std::make_shared<Operation>(resumed.operationId,
                                                        Submission{.merchantId = resumed.merchantId,
                                                                   .key = std::move(resumed.key),
@@ -370,6 +376,7 @@ void Pipeline::resume(Resumed resumed, ResumeAt step)
     operation->afterEnd = step == ResumeAt::AskEnded;
     operation->accepted = step != ResumeAt::Accept;
     operation->asksFirst = step == ResumeAt::Accept || step == ResumeAt::Send;
+    operation->lacksToken = !method || !buyer;
     operation->epoch = resumed.epoch;
     operation->providerId = resumed.providerId;
     operation->chargeBody = std::move(resumed.chargeBody);

@@ -93,7 +93,7 @@ public:
     virtual std::optional<http::OutRequest> cancellation(const Subject& /*subject*/) const { return std::nullopt; }
     // Adds the credentials, just before sending. `nonce` is random.
     virtual void authorize(http::OutRequest& request, std::string_view secret, std::string_view nonce) const = 0;
-    // A request's body as it is stored with the attempt, without personal data. A masked body cannot be re-sent.
+    // A request's body as it is stored with the attempt, without tokens or personal data. A re-send builds it again.
     virtual std::string mask(const Subject& /*subject*/, std::string body) const { return body; }
 
     // Reads the response to prepare(), request() or cancellation(). The body is null if it was not JSON.

@@ -150,8 +150,8 @@ void Recovery::goOn(const db::Rows& rows, int row)
                               .chargeBody = std::string(rows.optionalText(row, RequestBody).value_or("")),
                               .openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0)),
                               .graceOver = rows.boolean(row, GraceOver),
-                              .method = providers::TextFields::fromJson(rows.optionalText(row, Method).value_or("")),
-                              .buyer = providers::TextFields::fromJson(rows.optionalText(row, Buyer).value_or("")),
+                              .method = std::string(rows.optionalText(row, Method).value_or("")),
+                              .buyer = std::string(rows.optionalText(row, Buyer).value_or("")),
                               .reference = std::string(rows.optionalText(row, Reference).value_or("")),
                               .sent = rows.int64(row, Sent),
                               .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion))};

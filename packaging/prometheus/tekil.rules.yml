@@ -118,6 +118,12 @@ groups:
         annotations:
           summary: An engine's clock differs from the database's.
           next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
+      - alert: TekilSecretsKey
+        expr: job:alarm_firing:max{alarm="secrets_key"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An engine's secrets key is missing or wrong.
+          next_step: Read the secret in the console's alarm, and restart the engine with the right key.
       - alert: TekilUnknownRefunds
         expr: job:alarm_firing:max{alarm="refund"} == 1
         labels: {severity: warning}

@@ -99,3 +99,17 @@ tests:
               summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
               next_step: Contact the merchant, then enable the webhook or set a new URL.
       - {eval_time: 1m, alertname: TekilWebhookDisabled}
+  - name: a wrong secrets key raises its alert
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="secrets_key"}', values: 1 0}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilSecretsKey
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: secrets_key, severity: warning}
+            exp_annotations:
+              summary: An engine's secrets key is missing or wrong.
+              next_step: Read the secret in the console's alarm, and restart the engine with the right key.
+      - {eval_time: 1m, alertname: TekilSecretsKey}

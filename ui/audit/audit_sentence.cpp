@@ -69,6 +69,7 @@ const char* patternOf(const QString& action)
         {u"profile.save"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 saved the settlement profile %2")},
         {u"provider.events_secret"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the event secret of %2")},
         {u"provider.settlement"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 changed the settlement settings of %2")},
+        {u"secrets.rotate_key"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the secrets key")},
         {u"server.restore_detected"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 detected a database restore")},
         {u"server.restored"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 reported a database restore")},
         {u"session.open"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 signed in")},

@@ -35,10 +35,8 @@ ProviderFields::ProviderFields(SetupForm* form, QJsonObject settings) : m_form(f
 
 void ProviderFields::setKinds(const Rows& kinds)
 {
-    for (const Row& row : kinds) {
+    for (const Row& row : kinds)
         m_kinds[row.text(0)] = {row.boolean(1), row.boolean(3), row.text(2)};
-        m_publicKey = QByteArray::fromHex(row.text(4).toLatin1());
-    }
     showFieldsOfKind();
 }
 
@@ -79,7 +77,8 @@ void ProviderFields::showFieldsOfKind()
     }
 }
 
-std::optional<QByteArray> ProviderFields::valueOf(const QString& field, const QString& typed) const
+std::optional<QByteArray> ProviderFields::valueOf(const QString& field, const QString& typed,
+                                                  const std::string& publicKey) const
 {
     const auto wrong = [this, &field](const QString& problem) {
         m_form->markWrong(field, problem);
@@ -102,13 +101,13 @@ std::optional<QByteArray> ProviderFields::valueOf(const QString& field, const QS
                && (value.isEmpty() || std::ranges::any_of(value, [](char c) { return c <= ' ' || c > '~'; }))) {
         return wrong(tr("A secret has only ASCII characters, and no spaces."));
     }
-    const auto sealed = sealSecret(value.toStdString(), m_publicKey.toStdString());
+    const auto sealed = sealSecret(value.toStdString(), publicKey);
     if (!sealed)
         return wrong(tr("Secrets cannot be stored until an engine is started with --secrets-key-file."));
     return QByteArray::fromStdString(*sealed);
 }
 
-std::optional<QByteArray> ProviderFields::takeCredentials(QJsonObject& values) const
+std::optional<QByteArray> ProviderFields::takeCredentials(QJsonObject& values, const std::string& publicKey) const
 {
     QJsonObject taken;
     for (const Credential& credential : credentials()) {
@@ -117,7 +116,7 @@ std::optional<QByteArray> ProviderFields::takeCredentials(QJsonObject& values) c
             values[credential.name] = QJsonValue::Null;
         if (typed.isEmpty())
             continue;
-        const auto value = valueOf(credential.field, typed);
+        const auto value = valueOf(credential.field, typed, publicKey);
         if (!value)
             return std::nullopt;
         values[credential.name] = u"new"_s;
@@ -126,12 +125,6 @@ std::optional<QByteArray> ProviderFields::takeCredentials(QJsonObject& values) c
     if (m_settings.isEmpty() && values.value(u"url"_s).isNull())
         values.remove(u"url"_s);
     return taken.isEmpty() ? QByteArray() : QJsonDocument(taken).toJson(QJsonDocument::Compact);
-}
-
-QByteArray ProviderFields::sealEventSecret(const QByteArray& secret) const
-{
-    const auto sealed = sealSecret(secret.toStdString(), m_publicKey.toStdString());
-    return sealed ? QByteArray::fromStdString(*sealed) : secret;
 }
 
 } // namespace tekil::ui::setup

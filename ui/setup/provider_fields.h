@@ -18,21 +18,18 @@ public:
     void showFieldsOfKind();
     // Replaces the typed credentials in `values` by their marks, and returns them encrypted. Nothing, and the field is
     // marked, if one cannot be used.
-    std::optional<QByteArray> takeCredentials(QJsonObject& values) const;
-    // As it is if no engine has a key, because a server may run without one.
-    QByteArray sealEventSecret(const QByteArray& secret) const;
+    std::optional<QByteArray> takeCredentials(QJsonObject& values, const std::string& publicKey) const;
 
 private:
     struct Kind {
         bool statesCapability = true, needsSecret = false;
         QString defaultUrl = {};
     };
-    std::optional<QByteArray> valueOf(const QString& field, const QString& typed) const;
+    std::optional<QByteArray> valueOf(const QString& field, const QString& typed, const std::string& publicKey) const;
 
     SetupForm* m_form;
     const QJsonObject m_settings;
     QHash<QString, Kind> m_kinds;
-    QByteArray m_publicKey;
 };
 
 } // namespace tekil::ui::setup

@@ -1,5 +1,6 @@
 #include "ui/setup/setup_dialog.h"
 
+#include "core/base/sealed_box.h"
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/records/actions/setup_text.h"
@@ -107,6 +108,7 @@ void SetupDialog::readChoices()
                            names[row.text(0)] << row.text(1);
                        for (auto field = names.cbegin(); field != names.cend(); ++field)
                            m_form->setChoices(field.key(), *field);
+                       m_publicKey = QByteArray::fromHex(answer.rows.back().front().text(4).toLatin1()).toStdString();
                        if (m_provider)
                            m_provider->setKinds(answer.rows.back());
                    });
@@ -135,10 +137,12 @@ std::optional<Act> SetupDialog::actOf(QJsonObject values)
         m_form->markWrong(given, secret.problem);
         return std::nullopt;
     }
-    if (m_action.secret == SecretKind::EventSecret) {
-        secret.stored = m_provider->sealEventSecret(secret.stored);
+    if (m_action.secret == SecretKind::EventSecret || m_action.secret == SecretKind::WebhookSecret) {
+        // A server may run without a secrets key.
+        if (const auto sealed = sealSecret(secret.stored.toStdString(), m_publicKey))
+            secret.stored = QByteArray::fromStdString(*sealed);
     } else if (m_provider) {
-        const std::optional<QByteArray> credentials = m_provider->takeCredentials(values);
+        const std::optional<QByteArray> credentials = m_provider->takeCredentials(values, m_publicKey);
         if (!credentials)
             return std::nullopt;
         secret.stored = *credentials;

@@ -32,6 +32,7 @@ private:
     const SetupAction m_action;
     const SetupEntry m_entry;
     SetupForm* m_form;
+    std::string m_publicKey; // of the secrets key; empty if no engine has one
     std::optional<ProviderFields> m_provider;
     QString m_actId;
     QString m_shownSecret;

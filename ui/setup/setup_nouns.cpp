@@ -118,7 +118,8 @@ SetupNoun providers()
         Texts::tr("Add the bank or payment service that charges your customers."),
         providerColumns,
         providerCells,
-        ids("providerKind shared merchants url connection connectionDetail connectionTestedAt apiSecret clientCertificate ca proxy "
+        ids("providerKind shared merchants url connection connectionDetail connectionTestedAt apiSecret "
+            "clientCertificate ca proxy "
             "proxyLogin "
             "rate ratePerMinute simulated capability timeoutMs keyWindowMs inquiryGraceMs notFoundFinal maxConcurrency "
             "definiteRefusals profile cutOff zone folder feePercent feeFixed eventSecret secretCreatedAt "
@@ -255,7 +256,7 @@ SetupNoun webhooks()
             Texts::tr("Add one to notify a merchant of its payments and refunds."),
             webhookColumns,
             webhookCells,
-            ids("webhookUrl allowPrivate secretCreatedAt oldSecretExpiresAt"),
+            ids("webhookUrl allowPrivate signingSecret secretCreatedAt oldSecretExpiresAt"),
             {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"), Texts::tr("The signing secret is shown once."),
               ids("merchant webhookUrl allowPrivate"), SecretKind::WebhookSecret},
              {u"edit"_s, kind, u"set"_s, Approval, Texts::tr("Edit…"), {}, ids("webhookUrl allowPrivate")},

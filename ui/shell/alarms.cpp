@@ -80,6 +80,17 @@ QString refusalNextStep(const QString& cause)
                               : Words::tr("Check the network and contact the provider.");
 }
 
+QString keyAlarmTitle(const QString& subject)
+{
+    const QString name = subject.section(u' ', 1);
+    if (subject.startsWith(u"provider "_s))
+        return Words::tr("An engine cannot decrypt the secrets of provider %1").arg(name);
+    if (subject.startsWith(u"webhook "_s))
+        return Words::tr("An engine cannot decrypt the webhook secret of %1").arg(name);
+    return subject == u"unencrypted"_s ? Words::tr("Secrets or card tokens are stored unencrypted")
+                                       : Words::tr("An engine cannot decrypt the card tokens of open payments");
+}
+
 QString clockAlarmTitle(const Alarm& alarm)
 {
     return (alarm.cause == u"fast"_s ? Words::tr("The clock of engine %1 is %2 fast", "host:pid, a duration")
@@ -167,6 +178,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Payments through %1 are being refused").arg(alarm.subject);
     if (alarm.kind == u"clock"_s)
         return clockAlarmTitle(alarm);
+    if (alarm.kind == u"secrets_key"_s)
+        return keyAlarmTitle(alarm.subject);
     if (alarm.kind == u"engine"_s)
         return Words::tr("No heartbeat from the engine on %1", "a computer").arg(alarm.subject);
     if (alarm.kind == u"parked_messages"_s)
@@ -225,6 +238,11 @@ QString alarmNextStep(const Alarm& alarm)
         return refusalNextStep(alarm.cause);
     if (alarm.kind == u"clock"_s)
         return Words::tr("Check time synchronization on the engine's host and on the database's host.");
+    if (alarm.kind == u"secrets_key"_s)
+        return alarm.subject == u"unencrypted"_s
+                   ? Words::tr("Create a secrets key, and start every engine with --secrets-key-file.")
+                   : Words::tr("Restart the engine with the right secrets key. If that key is lost, set the secrets "
+                               "again in Setup.");
     if (alarm.kind == u"engine"_s)
         return Words::tr("Check the engine's log and restart it.");
     if (alarm.kind == u"parked_messages"_s)
@@ -272,7 +290,7 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
     if (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s)
         return {u"setup"_s, {}};
-    if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s)
+    if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s || alarm.kind == u"secrets_key"_s)
         return {u"engines"_s, {}};
     if (alarm.kind == u"parked_messages"_s)
         return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};

@@ -82,6 +82,17 @@ public:
         request.headers.add("Authorization", "Bearer " + std::string(secret));
     }
 
+    // A re-send builds its body again, so the text of request() for a token payment must never change.
+    std::string mask(const Subject& subject, std::string body) const override
+    {
+        if (subject.method.empty())
+            return body;
+        Subject masked = subject;
+        masked.method = {};
+        masked.method.add("token", "***");
+        return request(masked, {})->body;
+    }
+
     Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
     {
         return status == 200 || status == 201 ? readObject(body, subject.call) : readError(status, body, subject.call);

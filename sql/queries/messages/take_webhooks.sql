@@ -1,5 +1,6 @@
 -- Leases due webhooks for $4, each the first undelivered one of its payment. An endpoint gets $3 places, less the deliveries
 -- that this engine has in flight there ($1, $2). At most 512 rows are taken, the first of every endpoint before any second.
+-- An endpoint waits while its current secret is encrypted with none of the engine's keys ($5).
 with due as (
     select d.ctid, e.url, e.allow_private, e.revision,
            row_number() over (partition by e.merchant_id order by d.next_at) as place
@@ -13,6 +14,8 @@ with due as (
             order by case x.state when 'pending' then x.next_at end
             limit greatest($3::int - coalesce(h.in_flight, 0), 0) for no key update skip locked) d
      where e.disabled_at is null
+       and (select tekil.secret_key_id(s.secret) is null or tekil.secret_key_id(s.secret) = any ($5::text[])
+              from tekil.webhook_secret s where s.merchant_id = e.merchant_id and s.expires_at is null)
      order by place limit 512)
 update tekil.webhook_delivery w
    set tries = w.tries + 1, next_at = clock_timestamp() + $4::interval,

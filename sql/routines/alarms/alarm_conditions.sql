@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers
+-- needs: refusals/refusing_providers secrets/key_problems
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -62,6 +62,8 @@ begin
     select 'clock', i.host || ':' || i.pid, 2, max(abs(i.clock_offset_seconds)), min(i.clock_wrong_since), min(i.clock_wrong_since), null
       from live l join tekil.engine_instance i using (instance_id)
      where i.clock_wrong_since is not null group by i.host, i.pid
+    union all
+    select 'secrets_key', k.subject, k.priority, k.engines, k.first_at, k.last_at, null from tekil.key_problems(moment) k
     union all
     select 'engine', e.host, 2, count(*), min(e.heartbeat_at), max(e.heartbeat_at), null
       from tekil.engine_instance e

@@ -22,8 +22,8 @@ begin
     closed as (
         update tekil.idempotency_record r
            set status = c.becomes, completed_at = c.completed_at, response_status = case c.becomes when 'Completed' then 201 else 402 end,
-               lease_holder = null, locked_until = null, lease_epoch = r.lease_epoch + 1, buyer = null, claim_event = null,
-               claimed_by = null
+               lease_holder = null, locked_until = null, lease_epoch = r.lease_epoch + 1, payment_method = null, buyer = null,
+               claim_event = null, claimed_by = null
           from changed c
          where r.merchant_id = c.merchant_id and r.idempotency_key = c.idempotency_key and c.completed_at is not null)
     update tekil.payment p

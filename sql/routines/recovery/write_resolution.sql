@@ -33,8 +33,8 @@ begin
                 'chargedMinor', charged_minor)), moment);
     update tekil.idempotency_record r
        set status = becomes, completed_at = moment, response_status = case becomes when 'Completed' then 201 else 402 end,
-           response_body = body, buyer = null, lease_holder = null, locked_until = null, lease_epoch = r.lease_epoch + 1,
-           claim_event = null, claimed_by = null
+           response_body = body, payment_method = null, buyer = null, lease_holder = null, locked_until = null,
+           lease_epoch = r.lease_epoch + 1, claim_event = null, claimed_by = null
      where r.operation_id = held.operation_id;
     insert into tekil.late_inquiry (operation_id, provider_id, due_at)
     select held.operation_id, v.provider_id, moment + interval '10 seconds'

@@ -40,7 +40,7 @@ begin
     update tekil.refund_attempt a
        set state = case when proof in ('not_sent', 'expired') then 'not_sent'
                         when finish_refund.http_status is null then 'no_answer' else 'answered' end,
-           http_status = finish_refund.http_status, answer_body = left(finish_refund.answer, 65536),
+           http_status = finish_refund.http_status, answer_body = left(tekil.mask_payment_method(finish_refund.answer), 65536),
            why = finish_refund.code, ended_at = moment
      where a.refund_id = held.refund_id and a.attempt = finish_refund.attempt
        and (a.state = 'open' or a.state = 'no_answer' and finish_refund.http_status is not null and (proof <> 'not_sent' or a.why = 'sender_lost'));

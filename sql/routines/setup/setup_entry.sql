@@ -46,6 +46,8 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
 union all
 select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regexp_replace(e.url, '[?].*', '?…'),
            'allowPrivate', e.allow_private, 'disabled', e.disabled_at is not null,
+           'signingSecret', (select tekil.secret_status(s.secret) from tekil.webhook_secret s
+                              where s.merchant_id = e.merchant_id and s.expires_at is null),
            'secretCreatedAt', (select tekil.utc_text(s.created_at) from tekil.webhook_secret s
                                 where s.merchant_id = e.merchant_id and s.expires_at is null),
            'oldSecretExpiresAt', (select tekil.utc_text(max(s.expires_at)) from tekil.webhook_secret s

@@ -19,7 +19,8 @@ as $$
                       using (name)
                 where c.value is null or f.name is null or length(c.value) not between 1 and 66000
                    or c.name <> 'ca' and tekil.sealed_for(c.value) is null)
-           when 'webhook_secret' then length(setup_secret_problem.secret) between 24 and 64
+           when 'webhook_secret' then length(setup_secret_problem.secret)
+               - case when tekil.sealed_for(setup_secret_problem.secret) is null then 0 else 88 end between 24 and 64
            when 'verifier' then encode(setup_secret_problem.secret, 'escape')
                ~ '^SCRAM-SHA-256\$[0-9]{4,7}:[A-Za-z0-9+/]{22}==\$[A-Za-z0-9+/]{43}=:[A-Za-z0-9+/]{43}=$'
            else setup_secret_problem.secret is null end is not true

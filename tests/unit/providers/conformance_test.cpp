@@ -202,8 +202,9 @@ private Q_SLOTS:
             http::OutRequest request = *m_adapter->request(subjectOf(call), "2026-01-01T00:00:00Z");
             const std::string stored = m_adapter->mask(subjectOf(call), request.body);
             QVERIFY(stored.find("PRIVATE") == std::string::npos);
-            // A masked body cannot be sent again.
-            QVERIFY(stored == request.body || m_adapter->kind().capability.find("idempotent") == std::string::npos);
+            QVERIFY(stored.find("tok&") == std::string::npos && stored.find("cus_1") == std::string::npos);
+            // A re-send builds a masked body again.
+            QCOMPARE(m_adapter->request(subjectOf(call), "2026-01-02T00:00:00Z")->body, request.body);
             const http::OutRequest before = request;
             m_adapter->authorize(request, secret(), "123");
             QVERIFY(request.body == before.body && request.path == before.path);

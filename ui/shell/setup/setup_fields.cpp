@@ -49,6 +49,7 @@ Fields merchantFields()
              {Text, Texts::tr("Endpoint URL"), Texts::tr("Receives the events that are created from now on.")}},
             {u"allowPrivate"_s, {Flag, Texts::tr("Allow private addresses")}},
             {u"secret"_s, {Choice, Texts::tr("Signing secret")}},
+            {u"signingSecret"_s, {Choice, Texts::tr("Signing secret")}},
             {u"secretCreatedAt"_s, {Time, Texts::tr("Signing secret created")}},
             {u"oldSecretExpiresAt"_s, {Time, Texts::tr("Previous secret expires")}}};
 }

@@ -1,0 +1,33 @@
+-- needs: secrets/stored_secret
+-- What running engines cannot decrypt: "provider NAME", "webhook NAME" or "card tokens". The subject "unencrypted" means that
+-- an engine has no key, while secrets are stored in clear text or token payments arrive.
+-- Only the first 1,000 open payments of each state, and the newest 1,000 payments, are read.
+create or replace function tekil.key_problems(moment timestamptz)
+    returns table (subject text, priority int, engines bigint, first_at timestamptz, last_at timestamptz)
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+#variable_conflict use_column
+begin
+    return query
+    with engine as (
+        select i.instance_id, i.started_at, i.secrets_keys from tekil.engine_instance i
+         where i.ended_at is null and i.heartbeat_at >= moment - interval '5 seconds' and i.secrets_keys is not null),
+    stored as (
+        select s.kind || ' ' || s.name as subject, s.key_id from tekil.stored_secret s where s.kind in ('provider', 'webhook') and s.is_needed
+        union
+        select 'card tokens', tekil.secret_key_id(convert_to(r.payment_method, 'UTF8'))
+          from ((select x.payment_method from tekil.idempotency_record x where x.status = 'Processing' limit 1000)
+                union all
+                (select x.payment_method from tekil.idempotency_record x where x.status = 'Unknown' limit 1000)) r
+         where r.payment_method is not null)
+    select s.subject, 2, count(distinct e.instance_id), min(e.started_at), max(e.started_at)
+      from engine e join stored s on s.key_id is not null and s.key_id <> all (e.secrets_keys) group by s.subject
+    union all
+    select 'unencrypted', 3, count(*), min(e.started_at), max(e.started_at) from engine e where e.secrets_keys = '{}'
+    having count(*) > 0
+       and (exists (select from stored s where s.key_id is null)
+            or exists (select from (select p.source from tekil.payment p order by p.created_at desc limit 1000) p where p.source <> 'account'));
+end
+$$;
+revoke all on function tekil.key_problems(timestamptz) from public;
