@@ -441,6 +441,7 @@ int main(int argc, char** argv)
     addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
+    addCustomerCommands(*admin, {options.target, options.json, chosen});
     addSecretsKeyCommands(*admin, {options.target, options.json, chosen});
     const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
         command->fallthrough();

@@ -92,14 +92,18 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
 
 } // namespace
 
+Result<setup::Outcome> outcomeOf(db::Connection& owner, const setup::Change& change)
+{
+    auto outcome = setup::apply(owner, change, runBy());
+    if (outcome && outcome->code != "done" && outcome->code != "no_change")
+        return refusalOf(change, *outcome);
+    return outcome;
+}
+
 Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change)
 {
-    const auto outcome = setup::apply(owner, change, runBy());
-    if (!outcome)
-        return outcome.error();
-    if (outcome->code != "done" && outcome->code != "no_change")
-        return refusalOf(change, *outcome);
-    return outcome->id.value_or(0);
+    const auto outcome = outcomeOf(owner, change);
+    return outcome ? Result<std::int64_t>(outcome->id.value_or(0)) : outcome.error();
 }
 
 int applyChange(const TargetOptions& target, setup::Change change, const std::function<int(std::int64_t id)>& report,

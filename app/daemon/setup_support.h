@@ -16,6 +16,8 @@ int applyChange(const TargetOptions& target, setup::Change change, const std::fu
                 const CompleteChange& complete = {});
 // The same on an open connection. Returns the object's number.
 Result<std::int64_t> applyChange(db::Connection& owner, const setup::Change& change);
+// The same with all that the change reports. A refusal is an error.
+Result<setup::Outcome> outcomeOf(db::Connection& owner, const setup::Change& change);
 
 // The key to encrypt a new secret with; empty if there is none. A running engine's key wins over a workspace's own,
 // which may not be the one in use.

@@ -260,7 +260,7 @@ void Pipeline::answerByRecord(const OperationPtr& operation, const db::Rows& row
     const bool same = rows.int64(row, 7) == kHashVersion
                       && std::equal(hash.begin(), hash.end(), operation->hash().begin(), operation->hash().end(),
                                     [](char a, std::uint8_t b) { return static_cast<std::uint8_t>(a) == b; });
-    if (!same) {
+    if (!same && rows.int64(row, 7) != kErasedHash) {
         m_events.note(submission.merchantId, submission.key, first, "mismatch");
         operation->answer({.kind = Answer::Kind::Mismatch});
     } else if (rows.boolean(row, 17) || (!rows.isNull(row, 5) && rows.boolean(row, 6))) {

@@ -36,12 +36,14 @@ Result<Outcome> apply(db::Connection& owner, const Change& change, std::string_v
     if (!answer)
         return answer.error();
     const JsonValue& facts = *answer->find("facts");
-    Outcome outcome{textOf(*answer, "code"), textOf(facts, "field"), textOf(facts, "message"), {}};
+    Outcome outcome{textOf(*answer, "code"), textOf(facts, "field"), textOf(facts, "message"), {}, facts};
     if (outcome.message.empty())
         outcome.message = textOf(*answer, "message");
     if (facts.find("atMost"))
         outcome.message = fmt::format("the value must be from {} to {}{}", textOf(facts, "atLeast"),
                                       textOf(facts, "atMost"), outcome.field.ends_with("Ms") ? " ms" : "");
+    if (facts.find("id"))
+        outcome.message += ": " + textOf(facts, "id");
     for (const char* name : {"merchantId", "providerId", "accountId"})
         if (facts.find(name))
             outcome.id = std::stoll(textOf(facts, name));

@@ -17,6 +17,7 @@ struct Outcome {
     std::string code; // "done", or why it was refused
     std::string field, message; // of a refusal; the field may be empty
     std::optional<std::int64_t> id; // of the merchant, provider or new account
+    JsonValue facts;
 };
 
 // Validates, applies and audits the change in one transaction.

@@ -96,6 +96,10 @@ SetupNoun merchants()
          {u"revokeProvider"_s, kind, u"revoke_provider"_s, Immediate, Texts::tr("Revoke provider access…"),
           Texts::tr("The merchant's new payments at this provider are refused. Open payments and refunds continue."),
           ids("grantedProvider")},
+         {u"erase"_s, kind, u"erase_customer"_s, Approval, Texts::tr("Erase customer…"),
+          Texts::tr("Removes the customer's ID, descriptions and provider data for good. Amounts stay. The reason is "
+                    "kept, so do not name the customer in it."),
+          ids("customerId")},
          {u"disable"_s,
           kind,
           u"disable"_s,

@@ -15,6 +15,9 @@ begin
            facts = r.facts || coalesce(move_request.facts, '{}'), updated_at = moment, locked_until = null, lease_holder = null,
            ended_at = case when (select s.is_end from tekil.action_state s where s.state = becomes) then moment end
      where r.request_id = was.request_id;
+    -- A request to erase a customer keeps that customer's id only while it is open.
+    update tekil.action_request r set evidence = r.evidence - 'customerId', effect = r.effect || '{"details":null}'
+     where r.request_id = was.request_id and r.ended_at is not null and r.evidence ? 'customerId';
     delete from tekil.request_secret s where s.request_id = was.request_id and becomes <> 'approved';
     insert into tekil.action_state_change (request_id, version, from_state, to_state, cause, at)
     values (was.request_id, was.version + 1, was.state, becomes, cause, moment);

@@ -1,4 +1,4 @@
--- needs: setup/apply_merchant_change setup/apply_provider_change setup/open_account actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
+-- needs: setup/apply_merchant_change setup/apply_provider_change setup/open_account customers/erase_customer actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
 -- Applies a change that tekil.preview_setup has accepted under tekil.lock_setup. `id` is the request's or the command's,
 -- and becomes the id of a funding transaction. The caller writes the audit row.
 create or replace function tekil.apply_setup(kind text, look tekil.action_look, change jsonb, secret bytea, id uuid, made_by text)
@@ -13,7 +13,9 @@ declare
     endpoint tekil.webhook_endpoint;
     limit_change tekil.action_request;
 begin
-    if kind = 'change_merchant' then
+    if kind = 'change_merchant' and action = 'erase_customer' then
+        facts := tekil.erase_customer((select m.merchant_id from tekil.merchant m where m.name = look.object_id), change ->> 'customerId');
+    elsif kind = 'change_merchant' then
         facts := jsonb_build_object('merchantId', tekil.apply_merchant_change(look.object_id, change, secret));
     elsif kind = 'change_provider' then
         facts := jsonb_build_object('providerId', tekil.apply_provider_change(look.object_id, change, secret));

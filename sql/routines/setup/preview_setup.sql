@@ -1,4 +1,4 @@
--- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/account_change setup/operator_change setup/setup_context setup/preview_funding actions/look_at_operator actions/look_at_limit
+-- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/account_change setup/operator_change setup/setup_context setup/preview_funding customers/customer_erasure actions/look_at_operator actions/look_at_limit
 -- Validates a setup change and returns the settings that it changes, before and after. The effect's hash covers both, so a
 -- request is stale once somebody else changes one of them. The members kind, text and files are the request's evidence.
 create or replace function tekil.preview_setup(kind text, object_id text, amount_minor bigint, evidence jsonb)
@@ -58,11 +58,12 @@ begin
     if change in ('enable', 'disable') then
         fields := jsonb_build_object('disabled', change = 'disable');
     end if;
-    case object_kind
-        when 'merchant' then result := tekil.merchant_change(change, fields, known);
-        when 'provider' then result := tekil.provider_change(change, fields, known);
-        when 'webhook' then result := tekil.webhook_change(change, fields, known);
-        when 'account' then result := tekil.account_change(change, fields, account);
+    case
+        when change = 'erase_customer' then result := tekil.customer_erasure((known ->> 'merchantId')::bigint, fields ->> 'customerId');
+        when object_kind = 'merchant' then result := tekil.merchant_change(change, fields, known);
+        when object_kind = 'provider' then result := tekil.provider_change(change, fields, known);
+        when object_kind = 'webhook' then result := tekil.webhook_change(change, fields, known);
+        when object_kind = 'account' then result := tekil.account_change(change, fields, account);
         else result := tekil.operator_change(object_id, change, fields, known);
     end case;
     if result.problem is not null then

@@ -1,4 +1,4 @@
--- needs: setup/may_use_provider
+-- needs: setup/may_use_provider customers/customer_data ledger/account_balance
 -- What an approver needs besides the changed settings: the account's holder or the operator's role, and warnings.
 -- `details` has full customer names, so it stays out of the audit log and is hidden from roles that see them masked.
 -- `version` changes whenever the key, secret or password that the change replaces does, which makes an older request stale.
@@ -21,7 +21,13 @@ begin
     details := case when shown is not null then jsonb_build_object(
         'before', case object_kind when 'merchant' then '{}' else shown end,
         'after', shown || case object_kind when 'account' then fields else '{}' end) end;
+    if change = 'erase_customer' then
+        details := jsonb_build_object('before', fields, 'after', '{"customerId":null}'::jsonb);
+    end if;
     warnings := to_jsonb(array_remove(array[
+        case when change = 'erase_customer' then
+            (select 'wallet_has_balance' from tekil.customer_data((known ->> 'merchantId')::bigint, fields ->> 'customerId') d
+               join tekil.account_balance b on b.account_id = any (d.wallets) and b.available_minor <> 0 limit 1) end,
         case when object_kind = 'operator' and change <> 'adopt' then
             case role when 'finance' then 'requester_knows_approver_password' else 'requester_knows_password' end end,
         case when change = 'close' and account.collection_of is not null then 'closes_collection_account'

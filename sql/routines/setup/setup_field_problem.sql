@@ -51,6 +51,7 @@ begin
             case when not exists (select from tekil.provider v where v.name = given) then 'no_provider' end
         when field = 'profile' then case when not exists (select from tekil.settlement_profile p where p.name = given) then 'no_profile' end
         when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end
+        when field = 'customerId' then case when length(given) not between 1 and 128 then 'no_customer' end
         when field = 'cutOff' then case when given !~ '^([01][0-9]|2[0-3]):[0-5][0-9]$' then 'time' end
         when field = 'zone' then case when not exists (select from pg_timezone_names z where z.name = given) then 'zone' end
         when field = 'folder' then case when given !~ '^/[^[:cntrl:]]*$' or length(given) > 4000 then 'folder' end

@@ -18,6 +18,7 @@ as $$
         ('change_merchant', 'revoke_grant',    '{accountId}', '{}', null, false),
         ('change_merchant', 'grant_provider',  '{grantedProvider}', '{}', null, true),
         ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
+        ('change_merchant', 'erase_customer',  '{customerId}', '{}', null, true),
         ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
             'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'

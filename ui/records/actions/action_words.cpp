@@ -384,6 +384,8 @@ QString warningWords(const QString& code)
         return Words::tr("Another merchant uses this provider. Both will charge through the same provider account.");
     if (code == u"ends_shared_use"_s)
         return Words::tr("Every merchant may use this provider now. Afterwards, the others need a grant.");
+    if (code == u"wallet_has_balance"_s)
+        return Words::tr("This customer's wallet has a balance. Afterwards, only its account number identifies it.");
     if (code == u"few_deciders"_s)
         return Words::tr("Fewer than two finance approvers will remain.");
     if (code == u"unproved"_s)

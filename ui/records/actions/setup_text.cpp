@@ -48,6 +48,7 @@ QString setupChangeTitle(const QString& kind, const QString& change)
                                          {u"merchant revoke_grant"_s, Texts::tr("Revoke account access")},
                                          {u"merchant grant_provider"_s, Texts::tr("Grant provider access")},
                                          {u"merchant revoke_provider"_s, Texts::tr("Revoke provider access")},
+                                         {u"merchant erase_customer"_s, Texts::tr("Erase customer")},
                                          {u"provider add"_s, Texts::tr("Add provider")},
                                          {u"provider set"_s, Texts::tr("Edit provider")},
                                          {u"provider test"_s, Texts::tr("Test connection")},
@@ -120,6 +121,8 @@ QStringList setupNotes(const QJsonObject& effect)
     for (const QString& id : {u"url"_s, u"proxy"_s, u"webhookUrl"_s, u"folder"_s})
         if (after[id].isString())
             notes << Texts::tr("Check this value: %1").arg(after[id].toString());
+    if (effect[u"setup"_s][u"change"_s] == u"erase_customer"_s)
+        notes << Texts::tr("An erasure cannot be undone.");
     if (after.contains(u"sameAccount"_s))
         notes << (after[u"sameAccount"_s].toBool()
                       ? Texts::tr("Open payments may be sent again. If the provider does not know them, customers are "

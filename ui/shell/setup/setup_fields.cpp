@@ -37,6 +37,9 @@ Fields merchantFields()
             {u"accountIds"_s, {Statuses, Texts::tr("May debit accounts")}},
             {u"grantedProvider"_s, {Choice, Texts::tr("Provider")}},
             {u"providers"_s, {Statuses, Texts::tr("Own providers")}},
+            {u"customerId"_s, {Text, Texts::tr("Customer ID"), Texts::tr("Exactly as the merchant sent it.")}},
+            {u"customerPayments"_s, {Whole, Texts::tr("Payments linked to the customer")}},
+            {u"customerWallets"_s, {Whole, Texts::tr("Wallets linked to the customer")}},
             {u"apiKey"_s, {Choice, Texts::tr("API key")}},
             {u"oldKeys"_s, {Choice, Texts::tr("Previous API keys")}},
             {u"keyCreatedAt"_s, {Time, Texts::tr("API key created")}},
@@ -266,6 +269,7 @@ QString setupValueText(const QString& id, const QJsonValue& value)
 
 QString setupProblemText(const QJsonObject& facts)
 {
+    const QString id = facts[u"id"_s].toString();
     const QHash<QString, QString> texts{
         {u"required"_s, Texts::tr("Enter a value.")},
         {u"unknown_field"_s,
@@ -301,6 +305,10 @@ QString setupProblemText(const QJsonObject& facts)
         {u"internal_provider"_s, Texts::tr("Every merchant may use an internal provider, so it needs no grant.")},
         {u"shared_provider"_s,
          Texts::tr("Every merchant may use this provider until it is granted to one. Grant it to its owner instead.")},
+        {u"no_customer"_s, Texts::tr("This merchant has no payment or wallet with exactly this customer ID.")},
+        {u"open_payment"_s, Texts::tr("This customer's payment %1 is still Processing or Unknown.").arg(id)},
+        {u"open_refund"_s, Texts::tr("This customer's refund %1 is still Processing or Unknown.").arg(id)},
+        {u"open_request"_s, Texts::tr("An approval request about this customer's payment or wallet is still open.")},
         {u"no_profile"_s, Texts::tr("There is no settlement profile with this name.")},
         {u"no_old_key"_s, Texts::tr("No previous API key is still valid.")},
         {u"no_webhook"_s, Texts::tr("This merchant has no webhook.")},

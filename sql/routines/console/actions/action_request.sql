@@ -15,7 +15,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.reason end as reason,
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
-            then r.evidence else r.evidence - 'text' - 'files' - 'owner' end
+            then r.evidence else r.evidence - 'text' - 'files' - 'owner' - 'customerId' end
            - case when (select pg_has_role(session_user, 'tekil_finance', 'member') or pg_has_role(session_user, 'tekil_admin', 'member'))
                   then '' else 'webhookUrl' end as evidence,
        q.login as requested_by, q.disabled as requester_disabled,

@@ -1,0 +1,31 @@
+-- needs: customers/customer_data setup/setup_problem
+-- Checks the erasure of a customer, like tekil.merchant_change does for other changes. `before` and `after` go to the audit log,
+-- so they hold only counts. The problem of an open operation has that operation's `id`.
+create or replace function tekil.customer_erasure(merchant bigint, customer text, out problem jsonb, out before jsonb, out after jsonb)
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    data constant record := tekil.customer_data(merchant, customer);
+begin
+    select tekil.setup_problem('customerId', o.problem) || jsonb_build_object('id', o.id) into problem
+      from (select 1, 'open_payment', r.operation_id from tekil.idempotency_record r
+             where r.status in ('Processing', 'Unknown') and r.kind = 'payment' and r.merchant_id = merchant
+               and (r.customer_id = customer or r.account_id = any (data.wallets) or r.credit_account_id = any (data.wallets))
+            union all
+            select 2, 'open_refund', f.refund_id from tekil.refund f
+             where f.operation_id = any (data.payments) and f.status in ('Processing', 'Unknown')
+            union all
+            select 3, 'open_request', q.request_id from tekil.action_request q
+             where q.state in ('pending', 'approved', 'executing', 'unknown')
+               and (q.operation_id = any (data.payments)
+                    or q.kind in ('change_account', 'fund_account') and q.object_id = any (data.wallets::text[]))) o (rank, problem, id)
+     order by o.rank, o.id limit 1;
+    if problem is null and data.payments = '{}' and data.wallets = '{}' then
+        problem := tekil.setup_problem('customerId', 'no_customer');
+    end if;
+    before := jsonb_build_object('customerPayments', cardinality(data.payments), 'customerWallets', cardinality(data.wallets));
+    after := '{"customerPayments":0,"customerWallets":0}';
+end
+$$;
+revoke all on function tekil.customer_erasure(bigint, text) from public;

@@ -1,0 +1,57 @@
+-- needs: customers/customer_data customers/without_reason
+-- Erases a customer's id, the merchant's free texts and the provider's bodies, after tekil.customer_erasure found nothing open.
+-- An operation that has begun since is new data, and is left alone. Amounts, references and the audit log stay.
+-- The keys become tombstones that never expire. Their hashes go, because a guessed customer id could be checked against them.
+create or replace function tekil.erase_customer(merchant bigint, customer text) returns jsonb
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    data constant record := tekil.customer_data(merchant, customer);
+    moment constant timestamptz := clock_timestamp();
+    payments constant uuid[] := array(select p.operation_id from tekil.payment p
+                                       where p.operation_id = any (data.payments) and p.completed_at is not null);
+    refunds constant uuid[] := array(select f.refund_id from tekil.refund f
+                                      where f.operation_id = any (payments) and f.status in ('Completed', 'Failed'));
+    operations uuid[] := payments || refunds;
+begin
+    if data.wallets <> '{}' then
+        operations := operations || array(select r.operation_id from tekil.idempotency_record r
+                                           where r.merchant_id = merchant and r.kind = 'account' and r.account_id = any (data.wallets));
+    end if;
+    perform from tekil.idempotency_record r where r.operation_id = any (operations) order by r.merchant_id, r.idempotency_key for no key update;
+    update tekil.idempotency_record r
+       set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = '9999-01-01 00:00+00', response_status = null, response_body = null,
+           description = null, customer_id = null, payment_method = null, hash_version = 0, request_hash = decode(repeat('00', 32), 'hex')
+     where r.operation_id = any (operations);
+    update tekil.payment p set customer_id = null, description = null where p.operation_id = any (payments);
+    -- The reason of an operator's refund is a code.
+    update tekil.refund f set reason = null where f.refund_id = any (refunds) and f.merchant_key is not null;
+    update tekil.account a set owner_name = null where a.account_id = any (data.wallets);
+
+    update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
+     where a.operation_id = any (payments);
+    update tekil.refund_attempt a set request_body = '', answer_body = null where a.refund_id = any (refunds);
+    delete from tekil.provider_event e
+     where e.ended_at is not null and e.provider_id in (select p.provider_id from tekil.payment p where p.operation_id = any (payments))
+       and e.received_at >= (select min(p.created_at) from tekil.payment p where p.operation_id = any (payments))
+       and lower(substring(e.body from '"operationId"\s*:\s*"([0-9A-Fa-f-]{36})"')) in (select unnest(operations)::text);
+
+    update tekil.outbox_message m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
+    update tekil.webhook_delivery m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
+    update tekil.queue_message m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
+
+    -- The effect of a request names the holder of each account, and a wallet's holder is the customer id.
+    update tekil.action_request q
+       set effect = regexp_replace(q.effect::text,
+                        '("(?:accountName|owner)": )' || regexp_replace(to_json(customer)::text, '([^[:alnum:]])', '\\\1', 'g'), '\1null', 'g')::jsonb,
+           evidence = case when q.evidence ->> 'owner' = customer then q.evidence - 'owner' else q.evidence end
+     where data.wallets <> '{}' and q.ended_at is not null
+       and (q.kind in ('change_account', 'fund_account') and q.object_id = any (data.wallets::text[])
+            or jsonb_path_query_array(q.effect, 'strict $.**.accountId', '{}', true) @> any (select to_jsonb(w) from unnest(data.wallets) w)
+            or coalesce(q.evidence ->> 'accountId', q.evidence ->> 'defaultAccountId') = any (data.wallets::text[]));
+    update tekil.server_state set erased_at = moment;
+    return jsonb_build_object('payments', cardinality(payments), 'refunds', cardinality(refunds), 'wallets', cardinality(data.wallets));
+end
+$$;
+revoke all on function tekil.erase_customer(bigint, text) from public;
