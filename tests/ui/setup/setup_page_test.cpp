@@ -91,6 +91,16 @@ private Q_SLOTS:
         QCOMPARE(ownerOf(change(u"merchant"_s, u"kiosk"_s, u"rotate"_s)), "kiosk");
         change(u"merchant"_s, u"kiosk"_s, u"grant"_s, {{u"accountId"_s, account}});
         change(u"merchant"_s, u"kiosk"_s, u"revokeGrant"_s, {{u"accountId"_s, account}});
+        change(u"provider"_s, {}, u"add"_s,
+               {{u"name"_s, u"second"_s}, {u"url"_s, u"https://pos.example"_s}, {u"capability"_s, u"inquiry"_s}});
+        change(u"merchant"_s, u"kiosk"_s, u"grantProvider"_s, {{u"grantedProvider"_s, u"second"_s}});
+        QCOMPARE(setting("kiosk", "providers"), R"(["bank", "second"])");
+        change(u"merchant"_s, u"kiosk"_s, u"revokeProvider"_s, {{u"grantedProvider"_s, u"second"_s}});
+        QCOMPARE(setting("kiosk", "providers"), R"(["bank"])");
+        m_console->sql("select tekil.open_wallet(merchant_id, 'K', gen_random_uuid(), 1::smallint, sha256(''), 'TRY', "
+                       "'C-7', null) from tekil.merchant where name = 'kiosk'");
+        change(u"merchant"_s, u"kiosk"_s, u"erase"_s, {{u"customerId"_s, u"C-7"_s}});
+        QCOMPARE(m_console->sql("select count(*) from tekil.account where is_wallet and owner_name is null"), "1");
         for (const QString& action : {u"revokeOld"_s, u"revokeAll"_s, u"disable"_s, u"enable"_s})
             change(u"merchant"_s, u"kiosk"_s, action);
         const QString secret = change(
@@ -158,6 +168,13 @@ private Q_SLOTS:
                 "select max(encode(value, 'hex')) from tekil.provider_credential where name = '" + name + "'");
             return key.decrypt(QByteArray::fromHex(value.c_str()).toStdString()).value_or("none");
         };
+        const QString signing = change(
+            u"webhook"_s, {}, u"add"_s,
+            {{u"webhookUrl"_s, u"https://shop.example/h"_s},
+             {u"merchant"_s, QString::fromStdString(m_console->sql("select min(name) from tekil.merchant"))}});
+        const std::string sealed = m_console->sql("select encode(secret, 'hex') from tekil.webhook_secret");
+        QCOMPARE("whsec_" + base64(key.decrypt(QByteArray::fromHex(sealed.c_str()).toStdString()).value_or("")),
+                 signing.toStdString());
         change(u"provider"_s, {}, u"add"_s, card);
         QCOMPARE(setting("cards", "url") + " " + stored("apiSecret"), "https://api.stripe.com sk_first");
         change(u"provider"_s, u"cards"_s, u"credentials"_s,
