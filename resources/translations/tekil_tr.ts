@@ -1629,6 +1629,18 @@
         <source>This provider&apos;s refund call names the payment, not the charge. Confirm that it holds both charges.</source>
         <translation>Bu sağlayıcının iade çağrısı tahsilatı değil, ödemeyi belirtir. Sağlayıcıda iki tahsilatın da bulunduğunu doğrulayın.</translation>
     </message>
+    <message>
+        <source>Another merchant uses this provider. Both will charge through the same provider account.</source>
+        <translation>Bu sağlayıcıyı başka bir işyeri kullanıyor. İkisi de aynı sağlayıcı hesabından tahsilat yapacak.</translation>
+    </message>
+    <message>
+        <source>Every merchant may use this provider now. Afterwards, the others need a grant.</source>
+        <translation>Bu sağlayıcıyı şu anda her işyeri kullanabiliyor. Bundan sonra diğerlerine yetki verilmesi gerekir.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s wallet has a balance. Afterwards, only its account number identifies it.</source>
+        <translation>Bu müşterinin cüzdanında bakiye var. Bundan sonra cüzdan yalnızca hesap numarasıyla tanınır.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -1907,6 +1919,30 @@
     <message>
         <source>Its events are kept. Contact the merchant, then retry one on the Messages page or set a new URL in Setup.</source>
         <translation>Olayları saklanıyor. İşyeriyle görüşün, ardından Mesajlar sayfasında birini yeniden deneyin veya Tanımlar sayfasında yeni bir URL belirleyin.</translation>
+    </message>
+    <message>
+        <source>An engine cannot decrypt the secrets of provider %1</source>
+        <translation>Bir motor %1 sağlayıcısının gizli anahtarlarını çözemiyor</translation>
+    </message>
+    <message>
+        <source>An engine cannot decrypt the webhook secret of %1</source>
+        <translation>Bir motor %1 işyerinin webhook gizli anahtarını çözemiyor</translation>
+    </message>
+    <message>
+        <source>Secrets or card tokens are stored unencrypted</source>
+        <translation>Gizli anahtarlar veya kart token&apos;ları şifresiz saklanıyor</translation>
+    </message>
+    <message>
+        <source>An engine cannot decrypt the card tokens of open payments</source>
+        <translation>Bir motor açık ödemelerin kart token&apos;larını çözemiyor</translation>
+    </message>
+    <message>
+        <source>Create a secrets key, and start every engine with --secrets-key-file.</source>
+        <translation>Bir şifreleme anahtarı oluşturun ve her motoru --secrets-key-file ile başlatın.</translation>
+    </message>
+    <message>
+        <source>Restart the engine with the right secrets key. If that key is lost, set the secrets again in Setup.</source>
+        <translation>Motoru doğru şifreleme anahtarıyla yeniden başlatın. Anahtar kaybolduysa gizli anahtarları Tanımlar&apos;da yeniden girin.</translation>
     </message>
 </context>
 <context>
@@ -2204,6 +2240,10 @@
     <message>
         <source>%1 marked %2 as failed, based on the provider&apos;s stored responses</source>
         <translation>%1, sağlayıcının saklanan yanıtlarına dayanarak başarısız olarak işaretledi: %2</translation>
+    </message>
+    <message>
+        <source>%1 rotated the secrets key</source>
+        <translation>%1 şifreleme anahtarını yeniledi</translation>
     </message>
 </context>
 <context>
@@ -7898,6 +7938,22 @@
         <source>Test connection</source>
         <translation>Bağlantıyı sına</translation>
     </message>
+    <message>
+        <source>Grant provider access</source>
+        <translation>Sağlayıcı yetkisi ver</translation>
+    </message>
+    <message>
+        <source>Revoke provider access</source>
+        <translation>Sağlayıcı yetkisini kaldır</translation>
+    </message>
+    <message>
+        <source>Erase customer</source>
+        <translation>Müşteriyi sil</translation>
+    </message>
+    <message>
+        <source>An erasure cannot be undone.</source>
+        <translation>Silme işlemi geri alınamaz.</translation>
+    </message>
 </context>
 <context>
     <name>SetupColumns</name>
@@ -8573,6 +8629,66 @@
         <source>Wallets (internal)</source>
         <translation>Cüzdanlar (dahili)</translation>
     </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Own providers</source>
+        <translation>Kendi sağlayıcıları</translation>
+    </message>
+    <message>
+        <source>Customer ID</source>
+        <translation>Müşteri kimliği</translation>
+    </message>
+    <message>
+        <source>Exactly as the merchant sent it.</source>
+        <translation>İşyerinin gönderdiğiyle birebir aynı olmalıdır.</translation>
+    </message>
+    <message>
+        <source>Payments linked to the customer</source>
+        <translation>Müşteriye bağlı ödemeler</translation>
+    </message>
+    <message>
+        <source>Wallets linked to the customer</source>
+        <translation>Müşteriye bağlı cüzdanlar</translation>
+    </message>
+    <message>
+        <source>Open to all merchants</source>
+        <translation>Tüm işyerlerine açık</translation>
+    </message>
+    <message>
+        <source>Belongs to</source>
+        <translation>Ait olduğu işyerleri</translation>
+    </message>
+    <message>
+        <source>This is the merchant&apos;s default provider. Choose another default provider first.</source>
+        <translation>Bu, işyerinin varsayılan sağlayıcısı. Önce başka bir varsayılan sağlayıcı seçin.</translation>
+    </message>
+    <message>
+        <source>Every merchant may use an internal provider, so it needs no grant.</source>
+        <translation>Dahili sağlayıcıyı her işyeri kullanabilir; yetki gerekmez.</translation>
+    </message>
+    <message>
+        <source>Every merchant may use this provider until it is granted to one. Grant it to its owner instead.</source>
+        <translation>Bir işyerine yetki verilene kadar bu sağlayıcıyı her işyeri kullanabilir. Bunun yerine sahibine yetki verin.</translation>
+    </message>
+    <message>
+        <source>This merchant has no payment or wallet with exactly this customer ID.</source>
+        <translation>Bu işyerinde tam olarak bu müşteri kimliğine sahip bir ödeme veya cüzdan yok.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s payment %1 is still Processing or Unknown.</source>
+        <translation>Bu müşterinin %1 ödemesi hâlâ İşleniyor veya Belirsiz durumunda.</translation>
+    </message>
+    <message>
+        <source>This customer&apos;s refund %1 is still Processing or Unknown.</source>
+        <translation>Bu müşterinin %1 iadesi hâlâ İşleniyor veya Belirsiz durumunda.</translation>
+    </message>
+    <message>
+        <source>An approval request about this customer&apos;s payment or wallet is still open.</source>
+        <translation>Bu müşterinin ödemesi veya cüzdanıyla ilgili bir onay talebi hâlâ açık.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -8843,6 +8959,30 @@
     <message>
         <source>Event secret…</source>
         <translation>Bildirim anahtarı…</translation>
+    </message>
+    <message>
+        <source>Grant provider access…</source>
+        <translation>Sağlayıcı yetkisi ver…</translation>
+    </message>
+    <message>
+        <source>The merchant will be able to charge through this provider&apos;s account.</source>
+        <translation>İşyeri bu sağlayıcı hesabından tahsilat yapabilecek.</translation>
+    </message>
+    <message>
+        <source>Revoke provider access…</source>
+        <translation>Sağlayıcı yetkisini kaldır…</translation>
+    </message>
+    <message>
+        <source>The merchant&apos;s new payments at this provider are refused. Open payments and refunds continue.</source>
+        <translation>İşyerinin bu sağlayıcıdaki yeni ödemeleri reddedilir. Açık ödemeler ve iadeler sürer.</translation>
+    </message>
+    <message>
+        <source>Erase customer…</source>
+        <translation>Müşteriyi sil…</translation>
+    </message>
+    <message>
+        <source>Removes the customer&apos;s ID, descriptions and provider data for good. Amounts stay. The reason is kept, so do not name the customer in it.</source>
+        <translation>Müşterinin kimliğini, açıklamaları ve sağlayıcı verilerini kalıcı olarak siler. Tutarlar kalır. Gerekçe saklanır; içinde müşteriyi belirtmeyin.</translation>
     </message>
 </context>
 <context>
