@@ -7,12 +7,16 @@ create or replace function tekil.retry_message(stage text, message_id text, oper
 as $$
 declare
     moment constant timestamptz := clock_timestamp();
-    was_disabled constant boolean := (select tekil.enable_webhook(w.merchant_id) from tekil.webhook_delivery w
-                                       where stage = 'webhook' and w.operation_id = retry_message.operation_id
-                                         and w.sequence = retry_message.sequence) is true;
-    locked record := tekil.lock_message(stage, message_id, operation_id, sequence);
-    is_parked constant boolean := locked.state = 'parked';
+    was_disabled boolean := false;
+    locked record;
+    is_parked boolean;
 begin
+    if stage = 'webhook' then
+        was_disabled := (select tekil.enable_webhook(w.merchant_id) from tekil.webhook_delivery w
+                          where w.operation_id = retry_message.operation_id and w.sequence = retry_message.sequence) is true;
+    end if;
+    locked := tekil.lock_message(stage, message_id, operation_id, sequence);
+    is_parked := locked.state = 'parked';
     if (is_parked or locked.next_at > moment) is not true then
         return was_disabled;
     end if;
