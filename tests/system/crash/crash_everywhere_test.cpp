@@ -26,6 +26,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::size_t kWorkers = 16;
+constexpr std::size_t kStride = 11; // a prime, so that a sample has every provider and behaviour
 constexpr int kTries = 4; // where a machine is so slow that a lease ends before its payment comes to the place
 constexpr const char* kNotReached = "the place was never reached";
 constexpr auto kPatience = 120s; // for one scenario's end, on a machine that does other work
@@ -34,24 +35,32 @@ struct Behaviour {
     const char* name;
     const char* amount; // by which the bank knows what to do
 };
-constexpr std::array<Behaviour, 8> kBehaviours{{{"answered", "11.00"},
-                                                {"dropped", "12.00"},
-                                                {"slow", "13.00"},
-                                                {"declined", "14.00"},
-                                                {"5xx", "15.00"},
-                                                {"reset", "16.00"},
-                                                {"stuck", "18.00"},
-                                                {"held", "17.00"}}};
-constexpr std::size_t kStuck = 6; // only for Stripe, where it leads to a cancellation
+constexpr std::array<Behaviour, 11> kBehaviours{{{"answered", "11.00"},
+                                                 {"dropped", "12.00"},
+                                                 {"slow", "13.00"},
+                                                 {"declined", "14.00"},
+                                                 {"5xx", "15.00"},
+                                                 {"reset", "16.00"},
+                                                 {"throttled", "19.00"},
+                                                 {"throttled, refused", "20.00"},
+                                                 {"reset, throttled", "21.00"},
+                                                 {"stuck", "18.00"},
+                                                 {"held", "17.00"}}};
+constexpr std::size_t kStuck = 9; // only for Stripe, where it leads to a cancellation
 constexpr const char* kRules = R"(
     {"when":{"amount":"12.00","attempt":1},"do":"drop"},
     {"when":{"amount":"13.00","attempt":1},"do":"delay","ms":2600},
     {"when":{"amount":"14.00"},"do":"decline"},
     {"when":{"amount":"15.00","attempt":1},"do":"error","status":503},
     {"when":{"amount":"16.00","attempt":1},"do":"close","how":"rst"},
+    {"when":{"amount":"19.00","attempt":1},"do":"error","status":429,"errorCode":"lock_timeout"},
+    {"when":{"amount":"20.00","attempt":1},"do":"error","status":429,"errorCode":"lock_timeout"},
+    {"when":{"amount":"20.00","attempt":2},"do":"error","status":400,"errorCode":"3005"},
+    {"when":{"amount":"21.00","attempt":1},"do":"close"},
+    {"when":{"amount":"21.00","attempt":2},"do":"error","status":429,"errorCode":"lock_timeout"},
     {"when":{"amount":"18.00"},"do":"error","status":500},
     {"when":{"amount":"17.00","attempt":1},"do":"capture","hold":"after"})";
-constexpr std::size_t kNeverAnswered = 7; // the hold is not released
+constexpr std::size_t kNeverAnswered = 10; // the hold is not released
 
 struct Scenario {
     std::size_t provider;
@@ -191,6 +200,14 @@ Outcome outcomeOf(const Site& site, const std::string& key)
         outcome.beginsWithItsClaim = begins == 't';
     }
     return outcome;
+}
+
+// A throttled provider is paused only briefly, and a generic one refuses with 400.
+std::unique_ptr<Site> makeSite(const Banks& banks)
+{
+    auto site = std::make_unique<Site>(banks, SiteOptions{.hasAdapters = true});
+    site->sql("update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}'");
+    return site;
 }
 
 class Run {
@@ -411,7 +428,7 @@ private Q_SLOTS:
     {
         makeClusterDurable();
         m_banks = std::make_unique<Banks>(kRules);
-        m_front = std::make_unique<Site>(*m_banks, SiteOptions{.hasAdapters = true});
+        m_front = makeSite(*m_banks);
     }
     void cleanupTestCase()
     {
@@ -457,7 +474,7 @@ QStringList CrashEverywhereTest::doubled(const std::vector<BankCharge>& charges,
 void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shared)
 {
     const bool withSurvivor = shared != nullptr;
-    scenarios = crashSample(scenarios, 7);
+    scenarios = crashSample(scenarios, kStride);
     m_played += scenarios.size();
     const auto began = std::chrono::steady_clock::now();
     const std::unique_ptr<Engine> survivor = withSurvivor ? shared->start() : nullptr;
@@ -465,7 +482,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shar
     // Where the one that takes over is killed, it must find its own payment only: a database for each worker.
     std::vector<std::unique_ptr<Site>> sites;
     for (std::size_t i = 0; i < (withSurvivor ? 0 : std::min(kWorkers, scenarios.size())); ++i)
-        sites.push_back(std::make_unique<Site>(*m_banks, SiteOptions{.hasAdapters = true}));
+        sites.push_back(makeSite(*m_banks));
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
     QStringList wrong;

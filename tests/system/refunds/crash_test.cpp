@@ -1,6 +1,6 @@
 // An engine is killed at every named place of a refund, before providers of every class and banks of every behaviour;
 // another one is started, the merchant retries with its key, and the bookkeeper judges. A database has one open refund
-// at a time, so that exactly this refund is at exactly that place. One scenario in five is played, or all with
+// at a time, so that exactly this refund is at exactly that place. One scenario in eight is played, or all with
 // TEKIL_CRASH_ALL.
 #include "tests/support/crash_sample.h"
 #include "tests/support/site.h"
@@ -23,23 +23,31 @@ namespace {
 
 constexpr std::size_t kWorkers = 6;
 constexpr auto kPatience = 120s;
-constexpr int kStride = 5;
+constexpr int kStride = 8;
 
 struct Behaviour {
     const char* name;
     const char* amount; // by which the bank knows what to do
 };
-constexpr std::array<Behaviour, 6> kBehaviours{{{"answered", "1.00"},
+constexpr std::array<Behaviour, 9> kBehaviours{{{"answered", "1.00"},
                                                 {"dropped", "2.00"},
                                                 {"slow", "3.00"},
                                                 {"declined", "4.00"},
                                                 {"5xx", "5.00"},
-                                                {"reset", "6.00"}}};
+                                                {"reset", "6.00"},
+                                                {"throttled", "7.00"},
+                                                {"throttled, refused", "8.00"},
+                                                {"reset, throttled", "9.00"}}};
 constexpr const char* kRules = R"(
     {"when":{"kind":"refund","amount":"2.00","attempt":1},"do":"drop"},
     {"when":{"kind":"refund","amount":"3.00","attempt":1},"do":"delay","ms":2600},
     {"when":{"kind":"refund","amount":"4.00"},"do":"decline"},
     {"when":{"kind":"refund","amount":"5.00","attempt":1},"do":"error","status":503},
+    {"when":{"kind":"refund","amount":"7.00","attempt":1},"do":"error","status":429,"errorCode":"lock_timeout"},
+    {"when":{"kind":"refund","amount":"8.00","attempt":1},"do":"error","status":429,"errorCode":"lock_timeout"},
+    {"when":{"kind":"refund","amount":"8.00","attempt":2},"do":"error","status":400,"errorCode":"3005"},
+    {"when":{"kind":"refund","amount":"9.00","attempt":1},"do":"close"},
+    {"when":{"kind":"refund","amount":"9.00","attempt":2},"do":"error","status":429,"errorCode":"lock_timeout"},
     {"when":{"kind":"refund","amount":"6.00","attempt":1},"do":"close","how":"rst"})";
 constexpr std::size_t kDropped = 1;
 
@@ -183,6 +191,7 @@ void RefundCrashTest::whereverItIsKilledARefundIsGivenBackOnce()
     const auto work = [&] {
         const Site site(*m_banks, {.hasAdapters = true});
         site.sql("update tekil.merchant set refunds_allowed = true");
+        site.sql("update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}'");
         const auto shop = site.startWithLongLease("api");
         for (std::size_t i = next++; i < scenarios.size(); i = next++) {
             const std::string complaint = shop ? play(site, shop->port(), scenarios[i]) : "no engine starts";
