@@ -72,6 +72,11 @@ private Q_SLOTS:
                      + R"(","status":"Completed","invoiceId":1,"amount":"100.00","currency":"TRY",)"
                        R"("providerReference":"BNK-0000000001","createdAt":"2026-12-28T04:10:37.119056Z",)"
                        R"("completedAt":"2026-12-28T04:10:37.179619Z"})");
+        // Unlike the payments' keys, the refund's was stored with the usual 24 hours.
+        QCOMPARE(
+            lab.owner("with kept as (update tekil.idempotency_record set expires_at = '2100-01-01' where "
+                      "expires_at < '2099-01-01' returning idempotency_key) select min(idempotency_key) from kept"),
+            "refund-1");
         const Reply refund = post(lab, "/payments/" + payment + "/refunds", "refund-1", R"({"amount":"30.00"})");
         QCOMPARE(refund.header("Idempotent-Replayed"), "true");
         QCOMPARE(refund.body, R"({"refundId":"01a2bad8-1618-712e-ae79-ba89fe3b3fd2","operationId":")" + payment
