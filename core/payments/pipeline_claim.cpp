@@ -21,6 +21,12 @@ std::optional<std::string> storedForm(const providers::TextFields& fields, const
     return json && key ? key->encryptToken(*json) : json;
 }
 
+// Where the key's hash is gone, its payment's invoice and amount decide. The row is one of payments.read_back.
+bool repeatsPayment(const PaymentRequest& request, const db::Rows& rows, int row)
+{
+    return rows.text(row, 23) == request.invoiceId && rows.boolean(row, 24);
+}
+
 } // namespace
 
 db::Params Pipeline::claimParams(const Batch& batch, const PipelineOptions& options,
@@ -217,10 +223,9 @@ std::optional<Answer> Pipeline::refusalOf(const Operation& operation, const db::
     const bool isToken = !request.method.empty();
     if (!rows.boolean(row, 9))
         return refused(ErrorCode::Forbidden, "this merchant is disabled");
-    if (const auto earlier = rows.optionalUuid(row, 22)) {
-        const bool same = rows.text(row, 23) == request.invoiceId && rows.boolean(row, 24);
-        return Answer{.kind = same ? Answer::Kind::Expired : Answer::Kind::Mismatch, .operationId = *earlier};
-    }
+    if (const auto earlier = rows.optionalUuid(row, 22))
+        return Answer{.kind = repeatsPayment(request, rows, row) ? Answer::Kind::Expired : Answer::Kind::Mismatch,
+                      .operationId = *earlier};
     if (const auto refusal = rows.optionalText(row, 21))
         return refused(ErrorCode::KeyInvalid, std::string(*refusal));
     if (!isToken || request.creditAccountId) {
@@ -260,7 +265,8 @@ void Pipeline::answerByRecord(const OperationPtr& operation, const db::Rows& row
     const bool same = rows.int64(row, 7) == kHashVersion
                       && std::equal(hash.begin(), hash.end(), operation->hash().begin(), operation->hash().end(),
                                     [](char a, std::uint8_t b) { return static_cast<std::uint8_t>(a) == b; });
-    if (!same && rows.int64(row, 7) != kErasedHash) {
+    const bool repeatsErased = rows.optionalUuid(row, 22) == first && repeatsPayment(operation->request(), rows, row);
+    if (!same && !repeatsErased) {
         m_events.note(submission.merchantId, submission.key, first, "mismatch");
         operation->answer({.kind = Answer::Kind::Mismatch});
     } else if (rows.boolean(row, 17) || (!rows.isNull(row, 5) && rows.boolean(row, 6))) {

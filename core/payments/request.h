@@ -31,7 +31,6 @@ inline constexpr std::string_view kDefaultPaymentType = "sale";
 
 // The version of the encoding below; a stored hash is compared with the encoding of its own version only.
 inline constexpr std::int16_t kHashVersion = 1;
-inline constexpr std::int16_t kErasedHash = 0; // the version of a key whose customer was erased
 
 // RequestInvalid, AmountInvalid, AmountOverflow, CurrencyInvalid; the detail names the member and says what to do.
 Result<PaymentRequest> readPaymentRequest(std::string_view body);

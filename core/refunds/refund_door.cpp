@@ -186,8 +186,7 @@ Result<void> RefundDoor::answerKnown(db::Connection& connection, const AskedPtr&
     const Uuid first = rows->uuid(0, 0);
     const bool own = first == asked->id; // ours, just declined, or started by a try whose answer was lost
     const std::string_view state = rows->text(0, 3);
-    const bool same = rows->int64(0, 2) == kHashVersion && isSame(rows->bytes(0, 1), asked->hash);
-    if (!same && rows->int64(0, 2) != payments::kErasedHash) {
+    if (rows->int64(0, 2) != kHashVersion || !isSame(rows->bytes(0, 1), asked->hash)) {
         m_pipeline.note(submission.merchantId, submission.key, first, "mismatch");
         finish(asked, {.kind = Answer::Kind::Mismatch});
     } else if (rows->boolean(0, 6)) {

@@ -1,8 +1,8 @@
 -- Says, for each claim that did not come back, what stands in its way: the key's record, or why it may not be executed.
 -- It is a statement of its own, since a claim's snapshot does not see the record it waited for.
 -- $3 is the payer or the credited account. It is 0 for a token payment that credits none.
--- The last columns: why the storage profile refuses the key; such a key's payment, its invoice, and whether it has this amount;
--- whether the provider belongs to other merchants.
+-- The last columns: why the storage profile refuses the key; the payment of such a key or of an erased one, its invoice, and
+-- whether it has this amount; whether the provider belongs to other merchants.
 select i.ord, r.operation_id, r.request_hash, r.status, r.response_status, r.response_body, r.expires_at < clock_timestamp(),
        coalesce(r.hash_version, 0), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        m.merchant_id is not null, a.account_id is not null, v.provider_id is not null, a.currency,
@@ -16,7 +16,7 @@ select i.ord, r.operation_id, r.request_hash, r.status, r.response_status, r.res
   left join tekil.key_response r on r.merchant_id = i.merchant_id and r.idempotency_key = i.idempotency_key
   cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
   left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency from tekil.payment x
-                      where k.refusal is not null and x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
+                      where (k.refusal is not null or r.hash_version = 0) and x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
                       order by x.created_at desc limit 1) p on true
   left join tekil.merchant m on m.merchant_id = i.merchant_id and not m.disabled
   left join tekil.merchant_account g on g.merchant_id = i.merchant_id

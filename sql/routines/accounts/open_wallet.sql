@@ -36,7 +36,7 @@ begin
         elsif not found then
             raise exception 'the key was released meanwhile' using errcode = '40001';
         end if;
-        outcome := case when known.hash_version <> 0 and (known.hash_version, known.request_hash) <> (version, hash) then 'mismatch'
+        outcome := case when (known.hash_version, known.request_hash) <> (version, hash) then 'mismatch'
                         when known.shrunk_at is not null or known.expires_at < moment then 'expired'
                         when known.operation_id = id then 'opened' else 'replayed' end;
         body := known.response_body;

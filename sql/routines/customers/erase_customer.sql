@@ -1,7 +1,7 @@
--- needs: customers/customer_data customers/without_reason
+-- needs: customers/customer_data customers/without_reason storage/key_refusal
 -- Erases a customer's id, the merchant's free texts and the provider's bodies, after tekil.customer_erasure found nothing open.
 -- An operation that has begun since is new data, and is left alone. Amounts, references and the audit log stay.
--- The keys become tombstones that never expire. Their hashes go, because a guessed customer id could be checked against them.
+-- The keys become tombstones that never expire. A hash that covers the customer id goes, because a guess could be checked against it.
 create or replace function tekil.erase_customer(merchant bigint, customer text) returns jsonb
     language plpgsql
     set search_path = pg_catalog
@@ -9,6 +9,8 @@ as $$
 declare
     data constant record := tekil.customer_data(merchant, customer);
     moment constant timestamptz := clock_timestamp();
+    never constant timestamptz := '9999-01-01 00:00+00';
+    no_hash constant bytea := decode(repeat('00', 32), 'hex');
     payments constant uuid[] := array(select p.operation_id from tekil.payment p
                                        where p.operation_id = any (data.payments) and p.completed_at is not null);
     refunds constant uuid[] := array(select f.refund_id from tekil.refund f
@@ -21,9 +23,22 @@ begin
     end if;
     perform from tekil.idempotency_record r where r.operation_id = any (operations) order by r.merchant_id, r.idempotency_key for no key update;
     update tekil.idempotency_record r
-       set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = '9999-01-01 00:00+00', response_status = null, response_body = null,
-           description = null, customer_id = null, payment_method = null, hash_version = 0, request_hash = decode(repeat('00', 32), 'hex')
+       set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = never, response_status = null, response_body = null,
+           description = null, customer_id = null, payment_method = null,
+           hash_version = case r.kind when 'refund' then r.hash_version else 0 end,
+           request_hash = case r.kind when 'refund' then r.request_hash else no_hash end
      where r.operation_id = any (operations);
+    -- A payment's key that retention has freed gets its tombstone back, unless a later payment has used it.
+    insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
+        payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, completed_at, shrunk_at, expires_at)
+    select p.merchant_id, p.idempotency_key, p.operation_id, 0, no_hash, p.status, p.provider_id, p.payment_type, p.invoice_id,
+           p.invoice_is_number, p.amount_minor, p.currency, 1, p.created_at, p.completed_at, moment, never
+      from tekil.payment p
+     where p.operation_id = any (payments) and tekil.key_refusal(p.idempotency_key) is null
+       and not exists (select from tekil.payment o
+                        where o.idempotency_key = p.idempotency_key and o.merchant_id = merchant and o.created_at > p.created_at)
+     order by p.idempotency_key
+    on conflict do nothing;
     update tekil.payment p set customer_id = null, description = null where p.operation_id = any (payments);
     -- The reason of an operator's refund is a code.
     update tekil.refund f set reason = null where f.refund_id = any (refunds) and f.merchant_key is not null;

@@ -65,12 +65,18 @@ private Q_SLOTS:
     void anErasedKeyOutlivesRetention()
     {
         ErasureDesk desk("outlives");
+        const Wanted old = desk.pay("2", 100);
+        desk.name(old, kCustomer);
+        desk.sql("delete from tekil.idempotency_record where idempotency_key = '" + old.key + "'");
         QCOMPARE(desk.asOwner(kErase), "done"s);
         QCOMPARE(
             desk.sql("select count(*) from tekil.idempotency_record where expires_at < now() + interval '100 years'"),
             "0"s);
-        QCOMPARE(desk.claim({{.key = desk.paid.key, .invoice = "other", .amountMinor = 1}}), 0);
-        QVERIFY(must(desk.as("fin1").exec("select * from console.idempotency_record")).count() == 1);
+        QCOMPARE(desk.claim({{.key = desk.paid.key, .invoice = "other", .amountMinor = 1},
+                             {.key = old.key, .invoice = "another", .amountMinor = 1}}),
+                 0);
+        QCOMPARE(desk.judge(), ""s);
+        QVERIFY(must(desk.as("fin1").exec("select * from console.idempotency_record")).count() == 2);
     }
 
     void anOpenOperationIsTheReasonForARefusal()

@@ -143,8 +143,12 @@ private Q_SLOTS:
         QCOMPARE(lab.get(path).body, before);
         QCOMPARE(lab.get("/payments?idempotencyKey=" + requests[2].key).body, before);
         QCOMPARE(lab.available(wallet), "9.00"s);
-        for (const Request& request : requests)
-            QCOMPARE(lab.postTo(request.path, request.body, request.key).problem(), "key-expired"s);
+        for (const Request& request : requests) {
+            QCOMPARE(lab.postTo(request.path, request.body, request.key).status,
+                     request.path == "/accounts" ? 422 : 409);
+            // Another request must not be sent to the old payment for its result.
+            QCOMPARE(lab.post(payment("5.00"), request.key).status, 422);
+        }
         QCOMPARE(lab.refund(paid, "1.00").status, 201);
         QCOMPARE(lab.charges().size(), 2U);
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
