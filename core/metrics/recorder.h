@@ -40,6 +40,10 @@ public:
     void responded(std::int64_t merchantId, std::chrono::nanoseconds duration);
     void providerResponded(std::int64_t providerId, const std::string& name, std::chrono::nanoseconds duration);
     void refused(const Refusal& refusal);
+    void providerVerdict(std::int64_t providerId, ProviderVerdict verdict)
+    {
+        m_refusals.addVerdict(providerId, verdict, nowUs());
+    }
 
     RefusalBatch takeRefusals() { return m_refusals.take(); }
     // Removes and returns the seconds before `untilSecond`. Idle seconds are included, so that they are not gaps.

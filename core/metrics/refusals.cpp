@@ -24,10 +24,8 @@ void Refusals::add(const Refusal& refusal, std::int64_t nowUs)
     m_batch.counts[{second, std::string(refusal.cause), refusal.merchantId}] += 1;
     if (m_batch.counts.size() > kMaxRows)
         m_batch.counts.erase(m_batch.counts.begin());
-    if (refusal.providerId != 0) {
-        RefusalBatch::OfProvider& provider = m_batch.providers[refusal.providerId];
-        provider = {std::string(refusal.providerCause), nowUs, provider.requests + 1};
-    }
+    if (refusal.providerId != 0)
+        addOfProvider(refusal.providerId, refusal.providerCause, nowUs);
     if (refusal.key.empty())
         return;
     if (std::exchange(m_second, second) != second)
@@ -38,6 +36,23 @@ void Refusals::add(const Refusal& refusal, std::int64_t nowUs)
     else if (m_batch.requests.size() < kMaxRows && m_keysThisSecond[refusal.merchantId]++ < kKeysPerSecond)
         m_batch.requests.emplace(std::move(name),
                                  RefusalBatch::Request{refusal.httpStatus, printable(refusal.detail), nowUs, 1});
+}
+
+void Refusals::addVerdict(std::int64_t providerId, ProviderVerdict verdict, std::int64_t nowUs)
+{
+    const std::lock_guard lock(m_mutex);
+    if (verdict == ProviderVerdict::Processed)
+        m_rejectionsInARow.erase(providerId);
+    else if (verdict == ProviderVerdict::Forbidden)
+        addOfProvider(providerId, "forbidden", nowUs);
+    else if (++m_rejectionsInARow[providerId] >= kRejectionsInARow)
+        addOfProvider(providerId, "rejected", nowUs);
+}
+
+void Refusals::addOfProvider(std::int64_t providerId, std::string_view cause, std::int64_t nowUs)
+{
+    RefusalBatch::OfProvider& provider = m_batch.providers[providerId];
+    provider = {std::string(cause), nowUs, provider.requests + 1};
 }
 
 RefusalBatch Refusals::take()

@@ -39,20 +39,28 @@ struct RefusalBatch {
     std::map<std::int64_t, OfProvider> providers; // by id
 };
 
+// What a provider's response says about the account's access.
+enum class ProviderVerdict : std::uint8_t { Processed, Rejected, Forbidden };
+
 class Refusals {
 public:
     static constexpr std::int64_t kKeysPerSecond = 100; // of one merchant
     static constexpr std::size_t kMaxRows = 5'000;      // of each kind in a batch
     static constexpr std::size_t kMaxDetail = 200;
+    static constexpr std::int64_t kRejectionsInARow = 5; // fewer may be the merchant's own mistakes
 
     void add(const Refusal& refusal, std::int64_t nowUs);
+    void addVerdict(std::int64_t providerId, ProviderVerdict verdict, std::int64_t nowUs);
     RefusalBatch take();
 
 private:
+    void addOfProvider(std::int64_t providerId, std::string_view cause, std::int64_t nowUs);
+
     std::mutex m_mutex;
     RefusalBatch m_batch;
     std::int64_t m_second = 0;
     std::map<std::int64_t, std::int64_t> m_keysThisSecond; // by merchant
+    std::map<std::int64_t, std::int64_t> m_rejectionsInARow; // by provider
 };
 
 } // namespace tekil::metrics

@@ -111,6 +111,7 @@ public:
     int spentKeys = 0; // see providers::Subject
     bool isDeferred = false; // the provider has responded that it did not execute a request
     std::chrono::nanoseconds retryAt{}; // bootTime() at which that response's Retry-After ends
+    bool deadlineChecked = false; // since it was taken over
     std::int64_t epoch = 1;
     int tries = 0; // of the present step
     std::chrono::nanoseconds started{}; // bootTime() when it came or was taken over

@@ -24,8 +24,13 @@ constexpr std::int64_t kMostConfirmations = 2;
 // A preparation that fails under so many keys in a row fails the payment.
 constexpr int kMostPreparationKeys = 6;
 
-void noteDeferral(Operation& operation, const providers::ChargeOutcome& outcome)
+void noteResponse(Operation& operation, const providers::ChargeOutcome& outcome, metrics::Recorder& recorder)
 {
+    using enum metrics::ProviderVerdict;
+    if (outcome.isForbidden())
+        recorder.providerVerdict(operation.providerId, Forbidden);
+    else if (outcome.proof != Proof::Unknown && outcome.proof != Proof::NotSent)
+        recorder.providerVerdict(operation.providerId, outcome.proof == Proof::Refused ? Rejected : Processed);
     if (outcome.proof != Proof::NotSent || !outcome.httpStatus)
         return;
     operation.isDeferred = true;
@@ -122,7 +127,7 @@ void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& 
 void Pipeline::prepare(const OperationPtr& operation, const providers::Sender& sender)
 {
     sender.prepare(operation->subject(), [this, operation](providers::ChargeOutcome outcome) {
-        noteDeferral(*operation, outcome);
+        noteResponse(*operation, outcome, m_recorder);
         if (outcome.reference) {
             operation->reference = *outcome.reference;
             toSend(operation);
@@ -224,7 +229,7 @@ void Pipeline::send(const OperationPtr& operation, const OpenAttempt& attempt)
         return;
     }
     sender.send(std::move(slot), std::move(charge), [this, operation, sender](providers::ChargeOutcome outcome) {
-        noteDeferral(*operation, outcome);
+        noteResponse(*operation, outcome, m_recorder);
         if (outcome.reachedProvider())
             m_recorder.providerResponded(operation->providerId, sender.row().name, bootTime() - outcome.sentAt);
         std::string proof(nameOf(outcome.proof));
@@ -253,7 +258,7 @@ void Pipeline::sendAgainLater(const OperationPtr& operation)
     // A provider that deferred it is there, so it is kept for the length of one lease.
     const bool waitsForLease = operation->recovered
                                && !(operation->isDeferred && bootTime() - operation->started < m_options.lease);
-    if (waitsForLease && operation->tries++ == 0) { // its age is in its rows: they say whether it may still be sent
+    if (waitsForLease && !std::exchange(operation->deadlineChecked, true)) { // its age is only in its rows
         providers::ChargeOutcome outcome = nothingSent();
         if (const auto sender = m_providers.find(operation->providerId);
             operation->asksFirst && (!sender || sender.row().canInquiry))

@@ -83,6 +83,7 @@ struct ChargeOutcome {
     bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
 
     bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }
+    bool isForbidden() const { return proof == Proof::NotSent && httpStatus == 403; } // the key lacks a permission
 };
 
 // What asking for a charge brought. A failed inquiry is Unknown and changes nothing.

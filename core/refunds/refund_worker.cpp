@@ -246,6 +246,8 @@ Result<void> RefundWorker::openAttempt(db::Connection& connection, const HeldPtr
                              .sendBeforeBoot = sendBefore,
                              .firstAttempt = held->sent == 0};
     const auto responded = [this, held, attempt, before, sendBefore](const providers::ChargeOutcome& outcome) {
+        if (outcome.isForbidden())
+            m_pipeline.recorder().providerVerdict(held->sender.row().id, metrics::ProviderVerdict::Forbidden);
         Ending ending{.proof = proofOf(outcome.proof), .outcome = outcome, .attempt = attempt};
         if (outcome.sentAt.count() > 0) {
             ending.sentAfterUs = (outcome.sentAt - before) / 1us;

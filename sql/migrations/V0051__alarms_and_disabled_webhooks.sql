@@ -14,7 +14,7 @@ create table tekil.provider_refusal (
     last_at     timestamptz not null
 ) with (fillfactor = 50);
 comment on column tekil.provider_refusal.cause is
-    'Of the latest refusal: disabled, credentials, unreachable, unauthorized, rate_limited or busy.';
+    'Of the latest refusal: disabled, credentials, unreachable, unauthorized, forbidden, rejected, rate_limited or busy.';
 
 alter table tekil.engine_instance add column clock_offset_seconds bigint not null default 0, add column clock_wrong_since timestamptz;
 comment on column tekil.engine_instance.clock_offset_seconds is 'The engine''s clock minus the database''s.';

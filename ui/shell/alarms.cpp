@@ -61,6 +61,10 @@ QString refusalCause(const QString& cause)
         return Words::tr("an engine cannot use its credentials");
     if (cause == u"unauthorized"_s)
         return Words::tr("it rejects authentication");
+    if (cause == u"forbidden"_s)
+        return Words::tr("the API key lacks a permission");
+    if (cause == u"rejected"_s)
+        return Words::tr("it rejects every payment as invalid");
     if (cause == u"rate_limited"_s)
         return Words::tr("its rate limit is reached");
     return cause == u"busy"_s ? Words::tr("too many payments are in flight") : Words::tr("it is not responding");
@@ -72,8 +76,11 @@ QString refusalNextStep(const QString& cause)
         return Words::tr("Enable the provider in Setup, or move its merchants to another one.");
     if (cause == u"credentials"_s)
         return Words::tr("Check the engine's log and its secrets key, or replace the provider's secret in Setup.");
-    if (cause == u"unauthorized"_s)
+    if (cause == u"unauthorized"_s || cause == u"forbidden"_s)
         return Words::tr("Check your access with the provider.");
+    if (cause == u"rejected"_s)
+        return Words::tr(
+            "Read the provider's error in a Failed payment's attempts, and check your account's settings there.");
     if (cause == u"rate_limited"_s)
         return Words::tr("Request a higher limit from the provider, then raise its rate in Setup.");
     return cause == u"busy"_s ? Words::tr("Check the provider's latency in Metrics, or add an engine.")

@@ -56,7 +56,8 @@ begin
     -- The other causes can pass by themselves, so they count only if requests are still refused after 30 s.
     select 'provider_refusing', v.name, 2, r.requests, r.first_at, r.first_at + interval '30 seconds', null
       from tekil.refusing_providers(moment) r join tekil.provider v using (provider_id)
-     where case when r.cause in ('disabled', 'credentials') then moment else r.last_at end >= r.first_at + interval '30 seconds'
+     where case when r.cause in ('disabled', 'credentials', 'forbidden', 'rejected') then moment else r.last_at end
+           >= r.first_at + interval '30 seconds'
     union all
     -- The value is the offset in seconds.
     select 'clock', i.host || ':' || i.pid, 2, max(abs(i.clock_offset_seconds)), min(i.clock_wrong_since), min(i.clock_wrong_since), null

@@ -186,6 +186,22 @@ private Q_SLOTS:
         QCOMPARE(recorded(fleet, "provider_refusing"), "");
     }
 
+    void onlyRejectionsInARowRaiseAnAlarm()
+    {
+        using enum metrics::ProviderVerdict;
+        TwoEngines fleet;
+        const auto alarmAfter = [&fleet](std::initializer_list<metrics::ProviderVerdict> verdicts) {
+            for (const metrics::ProviderVerdict verdict : verdicts)
+                fleet.a.providerVerdict(fleet.books.provider, verdict);
+            fleet.tick(0);
+            fleet.second += 31;
+            fleet.tick(0);
+            return recorded(fleet, "provider_refusing");
+        };
+        QCOMPARE(alarmAfter({Rejected, Rejected, Processed, Rejected, Rejected, Rejected, Rejected}), "");
+        QCOMPARE(alarmAfter({Rejected}), "bank rejected 1");
+    }
+
     void enablingAProviderClearsItsAlarm()
     {
         TwoEngines fleet;

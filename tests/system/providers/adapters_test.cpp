@@ -143,6 +143,27 @@ private Q_SLOTS:
         QCOMPARE(keys.size(), 6U);
     }
 
+    void aForbiddenCreationIsReportedAndEndsAtItsDeadlineAfterATakeover()
+    {
+        const RawServer stripe([](RawClient& peer) {
+            const std::string body = R"({"error":{"type":"invalid_request_error"}})";
+            if (!peer.message().empty())
+                peer.send("HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: "
+                          + std::to_string(body.size()) + "\r\n\r\n" + body);
+        });
+        ProviderLab lab({.config = "lease = \"2s\"\n"});
+        lab.admin({"provider", "set", "--name", "stripe", "--url", "http://127.0.0.1:" + std::to_string(stripe.port())},
+                  "providerId");
+        const Reply paid = lab.post(ProviderLab::byToken("stripe", "1.00"), freshKey(), {"Prefer: respond-async"});
+        QVERIFY(lab.becomes("select count(*) > 0 from tekil.key_event where kind = 'not_sent'", "t"));
+        QTRY_COMPARE(lab.owner("select max(cause) from tekil.provider_refusal"), "forbidden"s);
+        lab.engine().process().kill();
+        lab.restart();
+        QVERIFY(lab.becomes("select count(*) > 0 from tekil.key_event where kind = 'takeover'", "t"));
+        lab.owner("update tekil.provider set send_deadline = '1 ms'");
+        QVERIFY(lab.reaches(paid, "Failed"));
+    }
+
     void aThinEventIsAcknowledgedOnlyWithItsObject()
     {
         m_lab->script(R"({"inquiry":false,"rules":[{"do":"drop"}]})");
