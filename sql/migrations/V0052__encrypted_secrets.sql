@@ -16,11 +16,10 @@ comment on column tekil.idempotency_record.payment_method is
     'Encrypted (core/base/sealed_box.h) if the engine has a secrets key. It is removed when the payment ends.';
 update tekil.idempotency_record set payment_method = null where payment_method is not null and completed_at is not null;
 
--- A JSON text with the value of each paymentMethod member masked.
+-- A JSON text with the strings of a payment method masked, at any depth.
 create function tekil.mask_payment_method(body text) returns text
     language sql immutable strict parallel safe
-    return regexp_replace(body, '"paymentMethod"\s*:\s*(?:\{(?:[^{}"]|"(?:[^"\\]|\\.)*")*\}|"(?:[^"\\]|\\.)*")',
-                          '"paymentMethod":{"token":"***"}', 'g');
+    return regexp_replace(body, '("(?:token|customer|paymentMethod)"\s*:\s*)"(?:[^"\\]|\\.)*"', '\1"***"', 'g');
 revoke all on function tekil.mask_payment_method(text) from public;
 grant execute on function tekil.mask_payment_method(text) to tekil_engine;
 
@@ -34,5 +33,14 @@ update tekil.provider_attempt a
        answer_body = left(replace(replace(tekil.mask_payment_method(a.answer_body), (m.method -> 'token')::text, '"***"'),
                                   coalesce((m.method -> 'customer')::text, '"***"'), '"***"'), 65536)
   from masked m where a.operation_id = m.operation_id and a.attempt = m.attempt;
-update tekil.refund_attempt set answer_body = left(tekil.mask_payment_method(answer_body), 65536) where answer_body like '%"paymentMethod"%';
-update tekil.provider_event set body = tekil.mask_payment_method(body) where body like '%"paymentMethod"%';
+update tekil.refund_attempt set answer_body = left(tekil.mask_payment_method(answer_body), 65536)
+ where answer_body <> tekil.mask_payment_method(answer_body);
+update tekil.provider_event set body = tekil.mask_payment_method(body) where body <> tekil.mask_payment_method(body);
+
+-- A case keeps a copy of the response or event that opened it.
+update tekil.reconciliation_case set facts = jsonb_set(facts, '{answer}', to_jsonb(tekil.mask_payment_method(facts ->> 'answer')))
+ where facts ->> 'answer' <> tekil.mask_payment_method(facts ->> 'answer');
+alter table tekil.reconciliation_case_fact disable trigger append_only;
+update tekil.reconciliation_case_fact set facts = jsonb_set(facts, '{answer}', to_jsonb(tekil.mask_payment_method(facts ->> 'answer')))
+ where facts ->> 'answer' <> tekil.mask_payment_method(facts ->> 'answer');
+alter table tekil.reconciliation_case_fact enable trigger append_only;

@@ -89,7 +89,9 @@ public:
             return body;
         Subject masked = subject;
         masked.method = {};
-        masked.method.add("token", "***");
+        for (const char* name : {"token", "customer"})
+            if (!subject.method[name].empty())
+                masked.method.add(name, "***");
         return request(masked, {})->body;
     }
 

@@ -50,7 +50,9 @@ const std::string kTokenRows = R"(
     select operation_id, 1, 1, 1, operation_id, '{"operationId":"x","paymentMethod":{"token":"t}1","customer":"c1"}}',
            '{"card":"t}1","of":"c1","status":"captured"}', now(), 'answered', now(), now() from tekil.payment where provider_id = 1;
     insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at)
-    values (1, sha256(''), '{"paymentMethod" : {"token": "t}1"}, "status": "captured"}', now(), now()))";
+    values (1, sha256(''), '{"paymentMethod" : {"card": {}, "token": "t}1"}}', now(), now());
+    insert into tekil.reconciliation_case_fact (case_id, kind, subject, truth, facts, at)
+    select 1, 'late_capture', gen_random_uuid(), 'R1', jsonb_build_object('answer', body), now() from tekil.provider_event)";
 
 db::Schema schemaOfRelease(int version)
 {
@@ -101,9 +103,10 @@ private Q_SLOTS:
         QCOMPARE(database.sql("select string_agg(payment_method, ' ') from tekil.idempotency_record"), "open"s);
         QCOMPARE(
             database.sql("select request_body || answer_body from tekil.provider_attempt"),
-            R"({"operationId":"x","paymentMethod":{"token":"***"}}{"card":"***","of":"***","status":"captured"})"s);
-        QCOMPARE(database.sql("select body from tekil.provider_event"),
-                 R"({"paymentMethod":{"token":"***"}, "status": "captured"})"s);
+            R"({"operationId":"x","paymentMethod":{"token":"***","customer":"***"}}{"card":"***","of":"***","status":"captured"})"s);
+        for (const char* copy :
+             {"body from tekil.provider_event", "facts ->> 'answer' from tekil.reconciliation_case_fact"})
+            QCOMPARE(database.sql("select "s + copy), R"({"paymentMethod" : {"card": {}, "token": "***"}})"s);
     }
 };
 
