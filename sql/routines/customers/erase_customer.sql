@@ -5,6 +5,7 @@
 create or replace function tekil.erase_customer(merchant bigint, customer text) returns jsonb
     language plpgsql
     set search_path = pg_catalog
+    set jit = off
 as $$
 declare
     data constant record := tekil.customer_data(merchant, customer);

@@ -6,6 +6,7 @@ create or replace function tekil.key_problems(moment timestamptz)
     returns table (subject text, priority int, engines bigint, first_at timestamptz, last_at timestamptz)
     language plpgsql stable
     set search_path = pg_catalog
+    set jit = off
 as $$
 #variable_conflict use_column
 begin

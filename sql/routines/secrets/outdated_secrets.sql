@@ -4,6 +4,7 @@
 create or replace function tekil.outdated_secrets(key_ids text[], most int) returns table (operation_id uuid, value bytea)
     language sql stable security definer
     set search_path = pg_catalog
+    set jit = off
 as $$
     select s.operation_id, s.value from tekil.stored_secret s
      where s.key_id = any (key_ids[2:])

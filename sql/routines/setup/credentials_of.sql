@@ -1,6 +1,6 @@
 -- The credentials that come with a provider change: a JSON object of hex strings. Anything else gives a row without a value.
 create or replace function tekil.credentials_of(secret bytea) returns table (name text, value bytea)
-    language plpgsql stable strict
+    language plpgsql stable strict rows 2
     set search_path = pg_catalog
 as $$
 begin

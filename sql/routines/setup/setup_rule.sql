@@ -2,7 +2,7 @@
 -- In the console, a change needs approval unless it only takes a right away or cannot affect money. No row: no such change.
 create or replace function tekil.setup_rule(wanted_kind text, wanted_change text)
     returns table (required text[], optional text[], secret text, needs_approval boolean)
-    language sql immutable
+    language sql immutable rows 1
     set search_path = pg_catalog
 as $$
     select r.required::text[], r.optional::text[], r.secret, r.needs_approval

@@ -3,6 +3,7 @@
 create function console.setup_entries(noun text) returns table (id text, settings jsonb)
     language sql stable security definer
     set search_path = pg_catalog
+    set jit = off
 as $$
     select e.id, e.settings from tekil.setup_entry e where e.noun = setup_entries.noun
 $$;
