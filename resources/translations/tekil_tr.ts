@@ -1944,6 +1944,18 @@
         <source>Restart the engine with the right secrets key. If that key is lost, set the secrets again in Setup.</source>
         <translation>Motoru doğru şifreleme anahtarıyla yeniden başlatın. Anahtar kaybolduysa gizli anahtarları Tanımlar&apos;da yeniden girin.</translation>
     </message>
+    <message>
+        <source>the API key lacks a permission</source>
+        <translation>API anahtarının bir yetkisi eksik</translation>
+    </message>
+    <message>
+        <source>it rejects every payment as invalid</source>
+        <translation>her ödemeyi geçersiz sayıp reddediyor</translation>
+    </message>
+    <message>
+        <source>Read the provider&apos;s error in a Failed payment&apos;s attempts, and check your account&apos;s settings there.</source>
+        <translation>Başarısız bir ödemenin denemelerinde sağlayıcının hatasını okuyun ve oradaki hesap ayarlarınızı kontrol edin.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>

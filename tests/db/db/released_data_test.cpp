@@ -51,8 +51,8 @@ const std::string kTokenRows = R"(
            '{"card":"t}1","of":"c1","status":"captured"}', now(), 'answered', now(), now() from tekil.payment where provider_id = 1;
     insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at)
     values (1, sha256(''), '{"paymentMethod" : {"card": {}, "token": "t}1"}}', now(), now());
-    insert into tekil.reconciliation_case_fact (case_id, kind, subject, truth, facts, at)
-    select 1, 'late_capture', gen_random_uuid(), 'R1', jsonb_build_object('answer', body), now() from tekil.provider_event)";
+    insert into tekil.reconciliation_case_fact (case_id, kind, subject, instance_id, truth, facts, at)
+    select 1, 'late_capture', gen_random_uuid(), gen_random_uuid(), 'R1', jsonb_build_object('answer', body), now() from tekil.provider_event)";
 
 db::Schema schemaOfRelease(int version)
 {

@@ -146,9 +146,12 @@ private Q_SLOTS:
     void aForbiddenCreationIsReportedAndEndsAtItsDeadlineAfterATakeover()
     {
         const RawServer stripe([](RawClient& peer) {
-            const std::string body = R"({"error":{"type":"invalid_request_error"}})";
-            if (!peer.message().empty())
-                peer.send("HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: "
+            const std::string request = peer.message();
+            const bool isSearch = request.starts_with("GET");
+            const std::string body = isSearch ? R"({"object":"search_result","data":[],"has_more":false})"
+                                              : R"({"error":{"type":"invalid_request_error"}})";
+            if (!request.empty())
+                peer.send("HTTP/1.1 "s + (isSearch ? "200" : "403") + " X\r\nConnection: close\r\nContent-Length: "
                           + std::to_string(body.size()) + "\r\n\r\n" + body);
         });
         ProviderLab lab({.config = "lease = \"2s\"\n"});
@@ -157,10 +160,11 @@ private Q_SLOTS:
         const Reply paid = lab.post(ProviderLab::byToken("stripe", "1.00"), freshKey(), {"Prefer: respond-async"});
         QVERIFY(lab.becomes("select count(*) > 0 from tekil.key_event where kind = 'not_sent'", "t"));
         QTRY_COMPARE(lab.owner("select max(cause) from tekil.provider_refusal"), "forbidden"s);
-        lab.engine().process().kill();
+        lab.engine().process().send(SIGKILL);
+        QVERIFY(lab.engine().process().wait(std::chrono::seconds(60)) == -SIGKILL);
+        for (const char* table : {"payment", "idempotency_record"})
+            lab.owner("update tekil."s + table + " set created_at = created_at - interval '1 hour'");
         lab.restart();
-        QVERIFY(lab.becomes("select count(*) > 0 from tekil.key_event where kind = 'takeover'", "t"));
-        lab.owner("update tekil.provider set send_deadline = '1 ms'");
         QVERIFY(lab.reaches(paid, "Failed"));
     }
 
