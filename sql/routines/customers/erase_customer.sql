@@ -31,9 +31,11 @@ begin
      where r.operation_id = any (operations);
     -- A payment's key that retention has freed gets its tombstone back, unless a later payment has used it.
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
-        payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, completed_at, shrunk_at, expires_at)
+        payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, completed_at, shrunk_at, expires_at,
+        account_id)
     select p.merchant_id, p.idempotency_key, p.operation_id, 0, no_hash, p.status, p.provider_id, p.payment_type, p.invoice_id,
-           p.invoice_is_number, p.amount_minor, p.currency, 1, p.created_at, p.completed_at, moment, never
+           p.invoice_is_number, p.amount_minor, p.currency, 1, p.created_at, p.completed_at, moment, never,
+           case p.source when 'account' then p.account_id end
       from tekil.payment p
      where p.operation_id = any (payments) and tekil.key_refusal(p.idempotency_key) is null
        and not exists (select from tekil.payment o
