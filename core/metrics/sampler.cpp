@@ -224,9 +224,10 @@ Result<void> Sampler::storeTraffic(std::int64_t untilSecond)
 // While a batch cannot be stored, the next one waits in the recorder, which bounds it.
 Result<void> Sampler::storeRefusals()
 {
-    if (m_unstoredRefusals.counts.empty())
+    const auto hasNone = [this] { return m_unstoredRefusals.counts.empty() && m_unstoredRefusals.providers.empty(); };
+    if (hasNone())
         m_unstoredRefusals = m_recorder.takeRefusals();
-    if (m_unstoredRefusals.counts.empty())
+    if (hasNone())
         return {};
     const auto stored = m_connection.run(sql::metrics::recordRefusals, refusalParams(m_unstoredRefusals));
     if (stored || stored.error().code == ErrorCode::CommitInDoubt
