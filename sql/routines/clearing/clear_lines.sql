@@ -27,10 +27,16 @@ begin
          cross join lateral (
              select count(*) > 0 as is_repeated, bool_or(o.fee_minor is not null) as has_fee
                from tekil.told_elsewhere(w.whole) e (file_id)
-               left join tekil.settlement_line o on o.payment_id = l.payment_id and o.file_id = e.file_id
+               left join lateral (
+                   select x.* from tekil.settlement_line x where x.payment_id = l.payment_id
+                   union all
+                   select x.* from tekil.settlement_line x
+                    where l.payment_id is null and x.payment_id is null and x.provider_id = l.provider_id and x.currency = l.currency
+                      and x.amount_minor = l.amount_minor and x.provider_ref = l.provider_ref
+                      and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')) o on o.file_id = e.file_id
                      and (o.kind, o.amount_minor) = (l.kind, l.amount_minor)
                      and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
-              where l.payment_id is not null) t
+              where l.payment_id is not null or l.provider_ref is not null) t
          where l.is_booked and m.currency is not null
            and case when takes_only_tokens then true
                     when l.payment_id is not null then (select p.source <> 'account' from tekil.payment p where p.operation_id = l.payment_id)
