@@ -4,6 +4,7 @@
 #include "core/base/digest.h"
 #include "core/base/json.h"
 #include "core/base/money.h"
+#include "core/sandbox/dialects/reports.h"
 
 namespace tekil::sandbox {
 
@@ -205,6 +206,11 @@ Routed dispatch(const BankCore& bank, const Request& request)
         return failure("1", {}, 501);
     if (call == "POST /payment/detail")
         return detail(bank.rules, bank.books, *body);
+    if (call == "GET /v2/reporting/payment/transactions") {
+        JsonWriter page = start("success", {});
+        return addIyzicoTransactions(page, bank.books, request) ? http::jsonResponse(200, page.take())
+                                                                : failure("11", {});
+    }
     return call == "GET /v2/reporting/payment/details" ? report(bank.books, request) : failure("11", {}, 404);
 }
 

@@ -2,7 +2,11 @@
 
 #include "core/base/clock.h"
 #include "core/base/money.h"
+#include "core/providers/stripe/stripe_amounts.h"
 #include "core/sandbox/dialects/iyzico_dialect.h"
+
+#include <algorithm>
+#include <map>
 
 namespace tekil::sandbox {
 
@@ -36,7 +40,174 @@ std::string payoutOf(const BankPeriod& period)
     return std::to_string(period.startUs / 1'000'000);
 }
 
+constexpr std::int64_t kSecondsPerDay = 86'400;
+
+std::string parameterOf(const http::Request& request, std::string_view name)
+{
+    const auto found = std::ranges::find(request.query, name, &http::Query::value_type::first);
+    return found == request.query.end() ? std::string() : found->second;
+}
+
+std::int64_t numberOr(const http::Request& request, std::string_view name, std::int64_t otherwise)
+{
+    const auto number = minorFromDecimal(parameterOf(request, name), 0);
+    return number ? *number : otherwise;
+}
+
+struct StripeObject {
+    std::string id, payout;
+    std::int64_t created = 0;
+    std::string json;
+};
+
+// In Stripe's units.
+struct StripeAmounts {
+    std::int64_t gross = 0, fee = 0;
+};
+
+StripeAmounts stripeAmountsOf(const BankEntry& entry)
+{
+    const auto units = providers::toStripeAmount(Money(entry.bookedMinor, entry.operation.currency));
+    const std::int64_t gross = units ? *units : entry.bookedMinor;
+    if (entry.operation.kind == BankKind::Refund)
+        return {-gross, 0};
+    return {gross, entry.bookedMinor / 50 * gross / entry.bookedMinor};
+}
+
+JsonWriter startStripeObject(const StripeObject& object, std::string_view type, std::string currency)
+{
+    for (char& letter : currency)
+        letter = static_cast<char>(letter - 'A' + 'a');
+    JsonWriter json;
+    json.member("id", object.id).member("object", type).number("created", object.created).member("currency", currency);
+    return json;
+}
+
+StripeObject transactionOf(StripeObject object, const std::string& currency, const StripeAmounts& amounts,
+                           std::string_view category, const std::string& source)
+{
+    JsonWriter json = startStripeObject(object, "balance_transaction", currency);
+    json.number("amount", amounts.gross).number("fee", amounts.fee).number("net", amounts.gross - amounts.fee);
+    json.member("type", category).member("reporting_category", category).member("status", "available");
+    object.json = json.number("available_on", object.created).raw("source", source).take();
+    return object;
+}
+
+struct StripeAccount {
+    std::vector<StripeObject> transactions, payouts;
+};
+
+// A day that has ended is one payout in each currency, unless its refunds outweigh its charges.
+StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
+{
+    StripeAccount account;
+    std::map<std::pair<std::int64_t, std::string>, std::int64_t> nets; // by day and currency
+    const auto payoutId = [](std::int64_t day, const std::string& currency) {
+        return "po_" + std::to_string(day * kSecondsPerDay) + (currency == "TRY" ? "" : currency);
+    };
+    for (const BankEntry& entry : books.entries()) {
+        if (!entry.isInBooks() || !entry.merchantReference.starts_with("pi_"))
+            continue;
+        const std::string number = std::to_string(entry.number()), currency(entry.operation.currency.code());
+        const std::int64_t created = entry.bookedAtUs / 1'000'000, day = created / kSecondsPerDay;
+        const StripeAmounts amounts = stripeAmountsOf(entry);
+        const StripeObject source{(amounts.gross < 0 ? "re_" : "ch_") + number, {}, created, {}};
+        JsonWriter json = startStripeObject(source, nameOf(entry.operation.kind), currency);
+        json.number("amount", std::abs(amounts.gross)).member("status", "succeeded");
+        json.member("payment_intent", entry.merchantReference);
+        json.raw("metadata", JsonWriter().member("operation_id", entry.operation.operationId).take());
+        account.transactions.push_back(transactionOf({"txn_" + number, payoutId(day, currency), created, {}}, currency,
+                                                     amounts, nameOf(entry.operation.kind),
+                                                     expands ? json.take() : quoteJson(source.id)));
+        nets[{day, currency}] += amounts.gross - amounts.fee;
+    }
+    for (const auto& [key, net] : nets) {
+        const auto& [day, currency] = key;
+        StripeObject payout{payoutId(day, currency), {}, (day + 1) * kSecondsPerDay, {}};
+        if (net <= 0 || payout.created > wallClockMs() / 1'000)
+            continue;
+        JsonWriter json = startStripeObject(payout, "payout", currency);
+        json.number("amount", net).number("arrival_date", payout.created - 1).member("status", "paid");
+        json.boolean("automatic", true).member("reconciliation_status", "completed");
+        payout.json = json.member("balance_transaction", "txn_" + payout.id).take();
+        account.transactions.push_back(transactionOf({"txn_" + payout.id, payout.id, payout.created, {}}, currency,
+                                                     {-net, 0}, "payout",
+                                                     expands ? payout.json : quoteJson(payout.id)));
+        account.payouts.push_back(std::move(payout));
+    }
+    return account;
+}
+
+// Newest first.
+http::Response stripePage(std::vector<StripeObject> objects, const http::Request& request)
+{
+    const std::string payout = parameterOf(request, "payout"), after = parameterOf(request, "starting_after");
+    const std::int64_t from = numberOr(request, "created[gte]", 0), to = numberOr(request, "created[lt]", INT64_MAX);
+    std::erase_if(objects, [&](const StripeObject& object) {
+        return object.created < from || object.created >= to || (!payout.empty() && object.payout != payout);
+    });
+    std::ranges::stable_sort(objects, {}, &StripeObject::created);
+    auto end = after.empty() ? objects.end() : std::ranges::find(objects, after, &StripeObject::id);
+    std::string items;
+    for (std::int64_t left = numberOr(request, "limit", 10); left > 0 && end != objects.begin(); --left)
+        items += (items.empty() ? "" : ",") + (--end)->json;
+    JsonWriter list;
+    list.member("object", "list").boolean("has_more", end != objects.begin()).raw("data", "[" + items + "]");
+    return http::jsonResponse(200, list.take());
+}
+
+const BankEntry* iyzicoChargeOf(const BankBooks& books, const BankEntry& entry)
+{
+    if (entry.merchantReference != kIyzicoMark)
+        return nullptr;
+    const BankOperation& operation = entry.operation;
+    return operation.kind == BankKind::Refund ? books.ofOperation(BankKind::Charge, operation.originalOperationId)
+                                              : &entry;
+}
+
 } // namespace
+
+http::Response stripeBalanceTransactions(const BankBooks& books, const http::Request& request)
+{
+    const bool expands = std::ranges::any_of(request.query, [](const auto& parameter) {
+        return parameter.first.starts_with("expand[") && parameter.second == "data.source";
+    });
+    return stripePage(stripeAccountOf(books, expands).transactions, request);
+}
+
+http::Response stripePayouts(const BankBooks& books, const http::Request& request)
+{
+    return stripePage(stripeAccountOf(books, false).payouts, request);
+}
+
+bool addIyzicoTransactions(JsonWriter& response, const BankBooks& books, const http::Request& request)
+{
+    constexpr std::int64_t kPageRows = 100;
+    const auto day = parseDay(parameterOf(request, "transactionDate"));
+    const std::int64_t page = numberOr(request, "page", 0);
+    if (!day || page < 1)
+        return false;
+    std::int64_t count = 0;
+    std::string rows;
+    for (const BankEntry* entry : books.bookedIn({{}, day->startUs - kIstanbulUs, day->endUs - kIstanbulUs})) {
+        const BankEntry* charge = iyzicoChargeOf(books, *entry);
+        if (!charge || count++ / kPageRows != page - 1)
+            continue;
+        const Amounts amounts = amountsOf(*entry, 1);
+        const std::string_view currency = entry->operation.currency.code();
+        JsonWriter row;
+        row.member("transactionType", charge == entry ? "PAYMENT" : "REFUND").member("paymentPhase", "AUTH");
+        row.member("transactionDate", timeOf(entry->bookedAtUs + kIstanbulUs)).number("transactionStatus", 2);
+        row.number("paymentId", charge->number()).raw("paymentTxId", iyzicoTransactionId(*entry));
+        row.member("conversationId", entry->operation.operationId).member("basketId", charge->operation.operationId);
+        row.raw("price", amounts.gross).raw("paidPrice", amounts.gross).member("transactionCurrency", currency);
+        row.number("iyzicoFee", 0).raw("iyzicoCommission", amounts.fee).raw("merchantPayoutAmount", amounts.net);
+        rows += (rows.empty() ? "" : ",") + row.member("settlementCurrency", currency).take();
+    }
+    response.number("currentPage", page).number("totalPageCount", (count + kPageRows - 1) / kPageRows);
+    response.raw("transactions", "[" + rows + "]");
+    return true;
+}
 
 std::string stripeReport(const BankBooks& books, const BankPeriod& period)
 {
@@ -70,8 +241,8 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period)
     for (const BankEntry* entry : books.bookedIn(period)) {
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
-        const BankEntry* charge = isRefund ? books.ofOperation(BankKind::Charge, operation.originalOperationId) : entry;
-        if (entry->merchantReference != kIyzicoMark || !charge)
+        const BankEntry* charge = iyzicoChargeOf(books, *entry);
+        if (!charge)
             continue;
         const Amounts amounts = amountsOf(*entry, 1);
         csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs), isRefund ? "refund" : "auth",

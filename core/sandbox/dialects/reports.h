@@ -2,11 +2,19 @@
 // and a period is one payout on its last day.
 #pragma once
 
+#include "core/base/json.h"
+#include "core/http/message.h"
 #include "core/sandbox/bank_books.h"
 
 namespace tekil::sandbox {
 
 std::string stripeReport(const BankBooks& books, const BankPeriod& period); // the profile stripe-balance
 std::string iyzicoReport(const BankBooks& books, const BankPeriod& period); // the profile iyzico-sftp
+
+// The same bookings as the providers' APIs list them. Each UTC day is paid out at its end.
+http::Response stripeBalanceTransactions(const BankBooks& books, const http::Request& request);
+http::Response stripePayouts(const BankBooks& books, const http::Request& request);
+// Adds a page to the response. False if the request has no valid day or page.
+bool addIyzicoTransactions(JsonWriter& response, const BankBooks& books, const http::Request& request);
 
 } // namespace tekil::sandbox

@@ -4,6 +4,7 @@
 #include "core/base/digest.h"
 #include "core/base/json.h"
 #include "core/providers/stripe/stripe_amounts.h"
+#include "core/sandbox/dialects/reports.h"
 
 #include <algorithm>
 
@@ -107,6 +108,10 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
     const bool isPost = request.method == "POST";
     if (!isPost && !m_bank.rules.inquiry)
         return error(501, "api_error", "no_inquiry");
+    if (!isPost && path == "/v1/balance_transactions")
+        return stripeBalanceTransactions(m_bank.books, request);
+    if (!isPost && path == "/v1/payouts")
+        return stripePayouts(m_bank.books, request);
     if (path == "/v1/refunds")
         return isPost ? refund(request) : list(request);
     if (path.starts_with(kOfRefund)) {
