@@ -131,7 +131,9 @@ private:
                 json.number(m_noun + "Id", id);
             if (!report->member.empty())
                 json.member(report->member, report->secret);
-            const std::string updated = "updated " + m_noun + " " + m_name;
+            const std::string updated = m_change.ends_with("fetch")
+                                            ? "requested; tekild admin provider fetch-status shows the result"
+                                            : "updated " + m_noun + " " + m_name;
             return tell(m_context.json, json.take(),
                         report->member.empty() ? updated : report->text + ", shown only once: " + report->secret);
         };
@@ -227,6 +229,18 @@ void addEventSecretCommand(const Noun& provider, const std::string& name, const 
     });
 }
 
+void addFetchCommands(const Noun& provider)
+{
+    provider.add("fetch", "fetch", "Has an engine fetch the provider's settlement data now.")->finish();
+    const auto again = provider.add("refetch", "refetch",
+                                    "Has an engine fetch a period again, such as one whose import was voided.");
+    again->field("--from", "from", Type::Text, "The first day, such as 2026-03-05")->required();
+    again->field("--to", "to", Type::Text, "The last day")->required();
+    again->finish();
+    provider.app->add_subcommand("fetch-status", "Lists each provider's last successful fetch and last error.")
+        ->callback([c = provider.context] { c.chosen = [c] { return printFetches(c.target, c.json); }; });
+}
+
 void addProviderCommands(const Noun& provider)
 {
     provider.addList();
@@ -245,8 +259,12 @@ void addProviderCommands(const Noun& provider)
     set->field("--max-concurrency", "maxConcurrency", Type::Number, "Simultaneous calls per engine");
     set->field("--definite-refusals", "definiteRefusals", Type::Statuses,
                "HTTP statuses that prove that a first attempt charged nothing, such as 400,422; or none");
+    set->field("--fetch-from", "fetchFrom", Type::TextOrNone,
+               "Fetches settlement data from Stripe or iyzico, starting with this day, such as 2026-03-05; or none");
+    set->field("--fetch-every", "fetchEveryMs", Type::Duration, "How often to fetch, from 1m to 24h; at first 1h");
     set->addAccess();
     set->finish();
+    addFetchCommands(provider);
     const auto name = std::make_shared<std::string>();
     CLI::App* test = provider.app->add_subcommand("test", "Tests the connection and the credentials. Moves no money.");
     test->add_option("--name", *name, "The provider")->required();

@@ -63,6 +63,7 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
          {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt",
           "providers"}},
         {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
+        {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
         {"limit", {"limitId", "value", "unit"}},
@@ -88,6 +89,14 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
             table += row[i] + std::string(i + 1 < row.size() ? widths[i] - widthOf(row[i]) + 2 : 0, ' ');
     }
     return table;
+}
+
+std::string arrayOf(const std::vector<std::string>& entries)
+{
+    std::string array;
+    for (const std::string& entry : entries)
+        array += (array.empty() ? "" : ",") + entry;
+    return "[" + array + "]";
 }
 
 } // namespace
@@ -159,15 +168,29 @@ int printList(const TargetOptions& target, const std::string& noun, bool json, s
         const auto table = tableOf(noun, *entries);
         if (!table)
             return fail(table.error());
-        std::string array;
-        for (const std::string& entry : *entries)
-            array += (array.empty() ? "" : ",") + entry;
         JsonWriter list;
-        list.raw(noun + "s", "[" + array + "]");
+        list.raw(noun + "s", arrayOf(*entries));
         if (isPaged)
             list.boolean("hasMore", hasMore);
         return tell(json, list.take(),
                     *table + (hasMore ? "\nMore accounts follow: use --after with the last ID." : ""));
+    };
+    return withOwner(target, print, Target::Use::Reads);
+}
+
+int printFetches(const TargetOptions& target, bool json)
+{
+    const auto print = [json](db::Connection& connection) {
+        auto entries = setup::listEntries(connection, "provider");
+        if (!entries)
+            return fail(entries.error());
+        std::erase_if(*entries, [](const std::string& entry) {
+            const auto settings = parseJson(entry);
+            return settings && !settings->find("fetchStatus");
+        });
+        const auto table = tableOf("fetch", *entries);
+        return table ? tell(json, JsonWriter().raw("providers", arrayOf(*entries)).take(), *table)
+                     : fail(table.error());
     };
     return withOwner(target, print, Target::Use::Reads);
 }

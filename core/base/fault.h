@@ -58,6 +58,8 @@ enum class Point : std::uint8_t {
     WebhookRecordBefore,
     PrepareAfter, // the provider has prepared a charge; its id is not yet committed
     CancelAfter,
+    FetchCommitBefore, // of the import of fetched settlement rows
+    FetchCommitAfter, // the cursor has not moved yet
 };
 using enum Point;
 
@@ -111,7 +113,9 @@ inline constexpr std::array kPoints{Named{ClaimBefore, "claim.before", true},
                                     Named{ConsumeAfter, "consume.after", true},
                                     Named{WebhookRecordBefore, "webhook.record.before", true},
                                     Named{PrepareAfter, "prepare.after", true},
-                                    Named{CancelAfter, "cancel.after", true}};
+                                    Named{CancelAfter, "cancel.after", true},
+                                    Named{FetchCommitBefore, "fetch.commit.before", true},
+                                    Named{FetchCommitAfter, "fetch.commit.after", true}};
 
 constexpr bool isInOrder()
 {

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "core/engine/connection_tests.h"
 #include "core/engine/reconciler.h"
+#include "core/engine/settlement_fetcher.h"
 #include "core/engine/settlement_folders.h"
 #include "core/engine/settlement_jobs.h"
 #include "core/messages/brokers.h"
@@ -102,6 +103,8 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
     };
     tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply), kBackgroundNiceness));
     tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
+    tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, niceness,
+                                                  [context] { return !context.pipeline.halted(); }));
     tasks.add(std::make_unique<SettlementJobs>(
         reconciliation::UploadJobs::Options{.dsn = options.dsn, .instance = context.instance, .lease = options.lease},
         niceness, [context] { return !context.pipeline.halted(); }));

@@ -116,11 +116,13 @@ Result<std::shared_ptr<Provider>> makeHttpProvider(http::Loop& loop, const Adapt
         if (const auto valid = adapter.checkSecret(credentials.apiSecret); !valid)
             return valid.error();
     constexpr std::chrono::milliseconds kShortestConnect = 2s;
+    constexpr std::size_t kLargestPage = 16 << 20; // of settlement data; only the Tekil protocol's bodies are stored
     auto client = http::Client::create(
         loop, {.baseUrl = row->baseUrl,
                .timeout = row->timeout,
                .connectTimeout = std::min(row->timeout, std::max(kShortestConnect, row->timeout / 6)),
                .maxConnections = row->maxConcurrency,
+               .maxAnswerBytes = adapter.speaksTekilProtocol() ? http::ClientOptions().maxAnswerBytes : kLargestPage,
                .ca = credentials.ca,
                .clientCertificate = credentials.clientCertificate,
                .proxy = row->proxyUrl,

@@ -147,6 +147,16 @@ void Sender::retrieve(http::OutRequest request, std::function<void(std::optional
         onObject(std::nullopt);
 }
 
+bool Sender::read(http::OutRequest request, http::OnOutcome onOutcome) const
+{
+    const auto wait = m_gate->state() == BreakerState::Open ? std::nullopt : m_gate->takeTurn();
+    if (wait)
+        m_loop->after(*wait, [provider = m_provider, request = std::move(request), onOutcome = std::move(onOutcome)] {
+            provider->call(request, onOutcome);
+        });
+    return wait.has_value();
+}
+
 void Sender::testConnection(std::function<void(std::string, std::string)> onResult) const
 {
     // With a reference, the inquiry is a plain lookup by id. Digits are a valid id for every provider.

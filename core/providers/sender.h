@@ -45,6 +45,9 @@ public:
     void inquire(Inquiry inquiry) const;
     // Sends an adapter's retrieval(). The callback gets nothing if that fails.
     void retrieve(http::OutRequest request, std::function<void(std::optional<JsonValue>)> onObject) const;
+    // Sends a background read under the rate limit. Its outcome does not count for the breaker. False, and nothing is
+    // sent, if the breaker is open or the rate limit is used up.
+    bool read(http::OutRequest request, http::OnOutcome onOutcome) const;
 
     // Inquires about an operation that cannot exist, even while the breaker is open. The result is a code of
     // tekil.provider_test.

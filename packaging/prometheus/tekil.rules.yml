@@ -76,6 +76,18 @@ groups:
         annotations:
           summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
           next_step: Contact the merchant, then enable the webhook or set a new URL.
+      - alert: TekilFetchFailing
+        expr: job:alarm_firing:max{alarm="fetch_failing"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A provider's settlement data cannot be fetched.
+          next_step: Run tekild admin provider fetch-status, which names the provider and the cause.
+      - alert: TekilFetchRejected
+        expr: job:alarm_firing:max{alarm="fetch_rejected"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Fetched settlement rows could not be read, and are not in the ledger.
+          next_step: Read the reasons in the provider's latest files on the Reconciliation page.
       - alert: TekilMixedBrokers
         expr: job:alarm_firing:max{alarm="mixed_brokers"} == 1
         labels: {severity: warning}

@@ -1956,6 +1956,30 @@
         <source>Read the provider&apos;s error in a Failed payment&apos;s attempts, and check your account&apos;s settings there.</source>
         <translation>Başarısız bir ödemenin denemelerinde sağlayıcının hatasını okuyun ve oradaki hesap ayarlarınızı kontrol edin.</translation>
     </message>
+    <message>
+        <source>Start an engine with the reconcile role.</source>
+        <translation>reconcile rolüyle bir motor başlatın.</translation>
+    </message>
+    <message>
+        <source>Check that the API key is valid and may read settlement data.</source>
+        <translation>API anahtarının geçerli olduğunu ve mutabakat verilerini okuyabildiğini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Read the provider&apos;s last fetch error in Setup. The fetch is retried automatically.</source>
+        <translation>Tanımlar sayfasında sağlayıcının son çekim hatasını okuyun. Çekim otomatik olarak yeniden denenir.</translation>
+    </message>
+    <message>
+        <source>Settlement data of %1 cannot be fetched</source>
+        <translation>%1 mutabakat verileri çekilemiyor</translation>
+    </message>
+    <message>
+        <source>Rejected rows fetched from %1: %2</source>
+        <translation>%1 sağlayıcısından çekilip reddedilen satırlar: %2</translation>
+    </message>
+    <message>
+        <source>They are not in the ledger. Read the reasons in the provider&apos;s latest files.</source>
+        <translation>Bu satırlar deftere işlenmedi. Nedenlerini sağlayıcının son dosyalarında okuyun.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>
@@ -7966,6 +7990,14 @@
         <source>An erasure cannot be undone.</source>
         <translation>Silme işlemi geri alınamaz.</translation>
     </message>
+    <message>
+        <source>Fetch settlement data</source>
+        <translation>Mutabakat verilerini çek</translation>
+    </message>
+    <message>
+        <source>Fetch a period again</source>
+        <translation>Bir dönemi yeniden çek</translation>
+    </message>
 </context>
 <context>
     <name>SetupColumns</name>
@@ -8701,6 +8733,90 @@
         <source>An approval request about this customer&apos;s payment or wallet is still open.</source>
         <translation>Bu müşterinin ödemesi veya cüzdanıyla ilgili bir onay talebi hâlâ açık.</translation>
     </message>
+    <message>
+        <source>Fetch from</source>
+        <translation>Çekim başlangıcı</translation>
+    </message>
+    <message>
+        <source>The first day, such as 2026-03-05. Leave empty to turn fetching off.</source>
+        <translation>İlk gün, örneğin 2026-03-05. Veri çekmeyi kapatmak için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Fetch interval</source>
+        <translation>Çekim aralığı</translation>
+    </message>
+    <message>
+        <source>Settlement fetch</source>
+        <translation>Mutabakat verisi çekimi</translation>
+    </message>
+    <message>
+        <source>Last successful fetch</source>
+        <translation>Son başarılı çekim</translation>
+    </message>
+    <message>
+        <source>Last failed fetch</source>
+        <translation>Son başarısız çekim</translation>
+    </message>
+    <message>
+        <source>Last fetch error</source>
+        <translation>Son çekim hatası</translation>
+    </message>
+    <message>
+        <source>Error details</source>
+        <translation>Hata ayrıntıları</translation>
+    </message>
+    <message>
+        <source>First day</source>
+        <translation>İlk gün</translation>
+    </message>
+    <message>
+        <source>For example 2026-03-05</source>
+        <translation>Örneğin 2026-03-05</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Son gün</translation>
+    </message>
+    <message>
+        <source>Off</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Scheduled</source>
+        <translation>Planlandı</translation>
+    </message>
+    <message>
+        <source>Fetching</source>
+        <translation>Çekiliyor</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Overdue</source>
+        <translation>Gecikti</translation>
+    </message>
+    <message>
+        <source>Rate limit reached</source>
+        <translation>Hız sınırına ulaşıldı</translation>
+    </message>
+    <message>
+        <source>Import failed</source>
+        <translation>Aktarım başarısız</translation>
+    </message>
+    <message>
+        <source>Enter a date such as 2026-03-05 that is not in the future.</source>
+        <translation>2026-03-05 gibi, gelecekte olmayan bir tarih girin.</translation>
+    </message>
+    <message>
+        <source>Fetching is off for this provider. Set its start date first.</source>
+        <translation>Bu sağlayıcıda veri çekme kapalı. Önce başlangıç tarihini belirleyin.</translation>
+    </message>
+    <message>
+        <source>The period must not begin before the start date of fetching, or end before it begins.</source>
+        <translation>Dönem, çekim başlangıcından önce başlayamaz; son günü ilk gününden önce olamaz.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -8995,6 +9111,30 @@
     <message>
         <source>Removes the customer&apos;s ID, descriptions and provider data for good. Amounts stay. The reason is kept, so do not name the customer in it.</source>
         <translation>Müşterinin kimliğini, açıklamaları ve sağlayıcı verilerini kalıcı olarak siler. Tutarlar kalır. Gerekçe saklanır; içinde müşteriyi belirtmeyin.</translation>
+    </message>
+    <message>
+        <source>Fetching…</source>
+        <translation>Veri çekme…</translation>
+    </message>
+    <message>
+        <source>An engine fetches the provider&apos;s settlement data, and applies it without approval.</source>
+        <translation>Bir motor, sağlayıcının mutabakat verilerini çeker ve onaysız işler.</translation>
+    </message>
+    <message>
+        <source>Fetch now…</source>
+        <translation>Şimdi çek…</translation>
+    </message>
+    <message>
+        <source>New rows appear as a file on the Reconciliation page.</source>
+        <translation>Yeni satırlar Mutabakat sayfasında dosya olarak görünür.</translation>
+    </message>
+    <message>
+        <source>Fetch again…</source>
+        <translation>Yeniden çek…</translation>
+    </message>
+    <message>
+        <source>Imports the rows of these days that are missing, including those of a voided import.</source>
+        <translation>Bu günlerin eksik satırlarını, iptal edilmiş bir aktarımınkiler dahil, içe aktarır.</translation>
     </message>
 </context>
 <context>
@@ -14703,6 +14843,10 @@
     <message>
         <source>Connection test requested.</source>
         <translation>Bağlantı sınaması istendi.</translation>
+    </message>
+    <message>
+        <source>Fetch requested.</source>
+        <translation>Veri çekme istendi.</translation>
     </message>
 </context>
 </TS>

@@ -99,6 +99,28 @@ tests:
               summary: A merchant's endpoint returned 410 and is no longer called. Its events are kept.
               next_step: Contact the merchant, then enable the webhook or set a new URL.
       - {eval_time: 1m, alertname: TekilWebhookDisabled}
+  - name: a failing fetch and rejected rows raise their alerts
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="fetch_failing"}', values: 1 0}
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="fetch_rejected"}', values: 0 1}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilFetchFailing
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: fetch_failing, severity: warning}
+            exp_annotations:
+              summary: A provider's settlement data cannot be fetched.
+              next_step: Run tekild admin provider fetch-status, which names the provider and the cause.
+      - {eval_time: 1m, alertname: TekilFetchFailing}
+      - eval_time: 1m
+        alertname: TekilFetchRejected
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: fetch_rejected, severity: warning}
+            exp_annotations:
+              summary: Fetched settlement rows could not be read, and are not in the ledger.
+              next_step: Read the reasons in the provider's latest files on the Reconciliation page.
   - name: a wrong secrets key raises its alert
     interval: 1m
     input_series:

@@ -1,6 +1,7 @@
 // Runs every suite on one engine, because creating a workspace takes longer than any of them.
 import { after, before, describe } from 'node:test';
 import { iyzicoRequests } from './suites/iyzico_requests.js';
+import { settlementFetch } from './suites/settlement_fetch.js';
 import { stripeEmulator } from './suites/stripe_emulator.js';
 import { stripeEvents } from './suites/stripe_events.js';
 import { stripeRequests } from './suites/stripe_requests.js';
@@ -20,6 +21,7 @@ describe('Tekil', () => {
     'Stripe events': stripeEvents,
     'Stripe emulator': stripeEmulator,
     'iyzico requests': iyzicoRequests,
+    'Settlement fetch': settlementFetch,
     'Provider transport': transport,
   };
   for (const [name, suite] of Object.entries(suites)) describe(name, { concurrency: true }, () => suite(engine));

@@ -96,6 +96,8 @@ void ReconciliationPage::refreshNow()
 
 void ReconciliationPage::showFiltered(const QString& filter)
 {
+    if (filter == QLatin1String("tab:files"))
+        return showTab(Tab::Files);
     showTab(Tab::Cases);
     m_cases->showFiltered(filter);
 }

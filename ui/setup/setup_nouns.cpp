@@ -36,6 +36,16 @@ bool isExternal(const QJsonObject& settings)
     return settings[u"providerKind"_s] != u"internal"_s;
 }
 
+bool canFetch(const QJsonObject& settings)
+{
+    return settings.contains(u"fetchStatus"_s);
+}
+
+bool isFetching(const QJsonObject& settings)
+{
+    return settings[u"fetchFrom"_s].isString();
+}
+
 // iyzico signs its events with the API secret.
 bool hasEventSecret(const QJsonObject& settings)
 {
@@ -122,7 +132,8 @@ SetupNoun providers()
         Texts::tr("Add the bank or payment service that charges your customers."),
         providerColumns,
         providerCells,
-        ids("providerKind shared merchants url connection connectionDetail connectionTestedAt apiSecret "
+        ids("providerKind shared merchants url connection connectionDetail connectionTestedAt "
+            "fetchStatus fetchFrom fetchEveryMs fetchedAt fetchFailedAt fetchError fetchErrorDetail apiSecret "
             "clientCertificate ca proxy "
             "proxyLogin "
             "rate ratePerMinute simulated capability timeoutMs keyWindowMs inquiryGraceMs notFoundFinal maxConcurrency "
@@ -158,6 +169,21 @@ SetupNoun providers()
          {u"settlement"_s, kind, u"set"_s, Approval, Texts::tr("Settlement…"),
           Texts::tr("How this provider's settlement files are read and checked."),
           ids("profile cutOff zone folder feePercent feeFixed"), SecretKind::None, isExternal},
+         {u"schedule"_s, kind, u"set"_s, Approval, Texts::tr("Fetching…"),
+          Texts::tr("An engine fetches the provider's settlement data, and applies it without approval."),
+          ids("fetchFrom fetchEveryMs"), SecretKind::None, canFetch},
+         {u"fetch"_s,
+          kind,
+          u"fetch"_s,
+          Immediate,
+          Texts::tr("Fetch now…"),
+          Texts::tr("New rows appear as a file on the Reconciliation page."),
+          {},
+          SecretKind::None,
+          isFetching},
+         {u"refetch"_s, kind, u"refetch"_s, Approval, Texts::tr("Fetch again…"),
+          Texts::tr("Imports the rows of these days that are missing, including those of a voided import."),
+          ids("from to"), SecretKind::None, isFetching},
          {u"rotate"_s, kind, u"rotate_secret"_s, Approval, Texts::tr("Event secret…"),
           Texts::tr("The provider signs its events with this secret."), ids("givenSecret overlapMs"),
           SecretKind::EventSecret, hasEventSecret},

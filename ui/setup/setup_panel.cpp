@@ -198,6 +198,8 @@ void SetupPanel::trigger(const QString& id)
         const QJsonValue account = answer[u"facts"_s][u"accountId"_s];
         if (answer[u"request"_s].isObject())
             showResult(MessageBand::Kind::Pending, tr("Approval requested."), tr("Follow it under Approvals."));
+        else if (id == u"fetch"_s)
+            showResult(MessageBand::Kind::Quiet, tr("Fetch requested."));
         else if (id == u"test"_s)
             showResult(MessageBand::Kind::Quiet, tr("Connection test requested."));
         else

@@ -3,6 +3,7 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
+#include "ui/shell/setup/setup_fields.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
 #include "ui/widgets/text/moment.h"
@@ -85,6 +86,15 @@ QString refusalNextStep(const QString& cause)
         return Words::tr("Request a higher limit from the provider, then raise its rate in Setup.");
     return cause == u"busy"_s ? Words::tr("Check the provider's latency in Metrics, or add an engine.")
                               : Words::tr("Check the network and contact the provider.");
+}
+
+QString fetchNextStep(const QString& cause)
+{
+    if (cause == u"overdue"_s)
+        return Words::tr("Start an engine with the reconcile role.");
+    if (cause == u"unauthorized"_s)
+        return Words::tr("Check that the API key is valid and may read settlement data.");
+    return Words::tr("Read the provider's last fetch error in Setup. The fetch is retried automatically.");
 }
 
 QString keyAlarmTitle(const QString& subject)
@@ -183,6 +193,10 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("%1 is not responding", "a provider").arg(alarm.subject);
     if (alarm.kind == u"provider_refusing"_s)
         return Words::tr("Payments through %1 are being refused").arg(alarm.subject);
+    if (alarm.kind == u"fetch_failing"_s)
+        return Words::tr("Settlement data of %1 cannot be fetched").arg(alarm.subject);
+    if (alarm.kind == u"fetch_rejected"_s)
+        return Words::tr("Rejected rows fetched from %1: %2").arg(alarm.subject).arg(items);
     if (alarm.kind == u"clock"_s)
         return clockAlarmTitle(alarm);
     if (alarm.kind == u"secrets_key"_s)
@@ -220,6 +234,8 @@ QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
         return since + u" · "_s + Words::tr("new payments are queued or rejected");
     if (alarm.kind == u"provider_refusing"_s)
         return since + u" · "_s + refusalCause(alarm.cause);
+    if (alarm.kind == u"fetch_failing"_s)
+        return since + u" · "_s + choiceText(u"fetchError"_s, alarm.cause);
     return since;
 }
 
@@ -243,6 +259,10 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Check the network and contact the provider.");
     if (alarm.kind == u"provider_refusing"_s)
         return refusalNextStep(alarm.cause);
+    if (alarm.kind == u"fetch_failing"_s)
+        return fetchNextStep(alarm.cause);
+    if (alarm.kind == u"fetch_rejected"_s)
+        return Words::tr("They are not in the ledger. Read the reasons in the provider's latest files.");
     if (alarm.kind == u"clock"_s)
         return Words::tr("Check time synchronization on the engine's host and on the database's host.");
     if (alarm.kind == u"secrets_key"_s)
@@ -295,7 +315,9 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
-    if (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s)
+    if (alarm.kind == u"fetch_rejected"_s)
+        return {u"reconciliation"_s, u"tab:files"_s};
+    if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))
         return {u"setup"_s, {}};
     if (alarm.kind == u"provider_refusing"_s || alarm.kind == u"clock"_s || alarm.kind == u"secrets_key"_s)
         return {u"engines"_s, {}};

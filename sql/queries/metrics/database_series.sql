@@ -27,6 +27,7 @@ select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
         union all select unnest(array['books', 'unknown_age', 'critical_case', 'warning_case', 'provider', 'engine',
                                       'refund', 'restore', 'override', 'parked_messages', 'outbox_overdue',
                                       'webhook_failing', 'mixed_brokers', 'long_transaction', 'holidays_ending',
+                                      'fetch_failing', 'fetch_rejected',
                                       'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key'])) n (name)
 union all
 select 'tekil_last_sample_timestamp_seconds', 'When the database-wide gauges were last sampled.', null, null,

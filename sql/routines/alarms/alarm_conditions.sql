@@ -59,6 +59,16 @@ begin
      where case when r.cause in ('disabled', 'credentials', 'forbidden', 'rejected') then moment else r.last_at end
            >= r.first_at + interval '30 seconds'
     union all
+    -- A rate limit may pass by itself, and a due fetch may wait for another provider's.
+    select 'fetch_failing', v.name, 2, 1, s.since, s.since, null
+      from tekil.settlement_fetch f join tekil.provider v using (provider_id)
+     cross join lateral (select coalesce(f.failing_since, greatest(f.next_at, f.leased_until)) as since) s
+     where f.starts_on is not null
+       and (f.failing_since is not null and f.error_cause <> 'rate_limited' or s.since < moment - interval '15 minutes')
+    union all
+    select 'fetch_rejected', v.name, 3, f.rejected_rows, f.rejected_at, f.rejected_at, null
+      from tekil.settlement_fetch f join tekil.provider v using (provider_id) where f.rejected_at > moment - interval '7 days'
+    union all
     -- The value is the offset in seconds.
     select 'clock', i.host || ':' || i.pid, 2, max(abs(i.clock_offset_seconds)), min(i.clock_wrong_since), min(i.clock_wrong_since), null
       from live l join tekil.engine_instance i using (instance_id)

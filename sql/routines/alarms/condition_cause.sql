@@ -9,6 +9,9 @@ begin
                  where v.name = alarm_subject and s.breaker <> 'closed' order by s.updated_at desc limit 1);
     elsif alarm_kind = 'provider_refusing' then
         return (select r.cause from tekil.provider_refusal r join tekil.provider v using (provider_id) where v.name = alarm_subject);
+    elsif alarm_kind = 'fetch_failing' then
+        return (select case when f.failing_since is null then 'overdue' else f.error_cause end
+                  from tekil.settlement_fetch f join tekil.provider v using (provider_id) where v.name = alarm_subject);
     elsif alarm_kind = 'clock' then
         return (select case when i.clock_offset_seconds > 0 then 'fast' else 'slow' end from tekil.engine_instance i
                  where i.ended_at is null and i.host || ':' || i.pid = alarm_subject

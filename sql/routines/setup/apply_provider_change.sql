@@ -1,4 +1,4 @@
--- needs: setup/setup_entry setup/may_change_account setup/credentials_of
+-- needs: setup/setup_entry setup/may_change_account setup/credentials_of setup/apply_fetch_change
 -- Applies a change that tekil.preview_setup has accepted. Returns the provider's number.
 create or replace function tekil.apply_provider_change(provider_name text, change jsonb, secret bytea) returns bigint
     language plpgsql
@@ -24,7 +24,10 @@ begin
     select e.settings into strict was from tekil.setup_entry e where e.noun = 'provider' and e.id = provider_name;
     id := (was ->> 'providerId')::bigint;
     wanted := was || change;
-    if action = 'rotate_secret' then
+    perform tekil.apply_fetch_change(id, change);
+    if action in ('fetch', 'refetch') then
+        return id;
+    elsif action = 'rotate_secret' then
         insert into tekil.provider_secret as s (provider_id, events_secret, set_at) values (id, secret, moment)
         on conflict (provider_id) do update
            set events_secret = excluded.events_secret, set_at = moment,

@@ -14,6 +14,7 @@ begin
     select min(f.key) into foreign_field from jsonb_each(fields) f
      where case when kind.kind = 'internal' then f.key not in ('providerKind', 'disabled') and f.value not in ('null', 'false', '[]')
                 when f.key = 'capability' then f.value #>> '{}' <> kind.capability
+                when f.key in ('fetchFrom', 'fetchEveryMs') then kind.kind not in ('stripe', 'iyzico')
                 when f.key = 'notFoundFinal' then kind.kind <> 'generic' and f.value = 'true' end;
     if change = 'add' and kind.kind <> 'internal' then
         fields := jsonb_strip_nulls(jsonb_build_object('url', kind.default_url, 'capability', kind.capability)) || fields;
@@ -22,6 +23,10 @@ begin
     problem := case
         when foreign_field is not null then tekil.setup_problem(foreign_field, 'not_for_kind')
         when kind.kind = 'internal' and change in ('test', 'rotate_secret') then tekil.setup_problem('name', 'not_for_kind')
+        when change in ('fetch', 'refetch') and known ->> 'fetchFrom' is null
+            then tekil.setup_problem('name', case when kind.kind in ('stripe', 'iyzico') then 'fetch_off' else 'not_for_kind' end)
+        when (fields ->> 'from')::date < (known ->> 'fetchFrom')::date then tekil.setup_problem('from', 'fetch_period')
+        when (fields ->> 'to')::date < (fields ->> 'from')::date then tekil.setup_problem('to', 'fetch_period')
         when kind.kind <> 'internal' and merged ->> 'url' is null then tekil.setup_problem('url', 'required')
         when kind.kind <> 'internal' and merged ->> 'capability' is null then tekil.setup_problem('capability', 'required')
         when kind.needs_secret and change in ('add', 'set') and merged ->> 'apiSecret' is null then tekil.setup_problem('apiSecret', 'required')
@@ -34,7 +39,7 @@ begin
             then tekil.setup_problem('folder', 'folder') end;
     before := known || jsonb_build_object('secret', case when known ->> 'secretCreatedAt' is not null then 'active' end);
     after := case change when 'rotate_secret' then fields || '{"secret":"new"}' when 'test' then '{"test":"requested"}'
-                         else fields - 'sameAccount' end;
+                         when 'fetch' then '{"fetch":"requested"}' else fields - 'sameAccount' end;
     -- The simulated bank has a new port after each start, which must not make a request stale.
     if known -> 'simulated' = 'true' and merged -> 'url' <> known -> 'url' then
         before := before - 'url';

@@ -37,11 +37,19 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'eventSecret', tekil.secret_status(s.events_secret),
            'connection', case when t.provider_id is not null then coalesce(t.result, 'waiting') end, 'connectionDetail', t.detail,
            'connectionTestedAt', tekil.utc_text(t.requested_at))
+       || case when v.kind not in ('stripe', 'iyzico') then '{}' else jsonb_build_object(
+           'fetchFrom', f.starts_on, 'fetchEveryMs', (extract(epoch from coalesce(f.every, '1 hour')) * 1000)::bigint,
+           'fetchStatus', case when f.starts_on is null then 'off' when f.failing_since is not null then 'failing'
+                               when f.leased_until > statement_timestamp() or f.next_day is not null then 'fetching'
+                               when f.next_at <= statement_timestamp() then 'waiting' else 'scheduled' end,
+           'fetchedAt', tekil.utc_text(f.succeeded_at), 'fetchFailedAt', tekil.utc_text(f.failed_at),
+           'fetchError', f.error_cause, 'fetchErrorDetail', f.error_detail) end
        || (select jsonb_object_agg(n.name, tekil.secret_status(c.value))
              from unnest('{apiSecret,clientCertificate,ca,proxyLogin}'::text[]) n (name)
              left join tekil.provider_credential c on c.provider_id = v.provider_id and c.name = n.name)
   from tekil.provider v
   left join tekil.provider_secret s on s.provider_id = v.provider_id
+  left join tekil.settlement_fetch f on f.provider_id = v.provider_id
   left join tekil.provider_test t on t.provider_id = v.provider_id
 union all
 select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regexp_replace(e.url, '[?].*', '?…'),

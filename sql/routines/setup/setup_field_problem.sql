@@ -1,4 +1,4 @@
--- needs: setup/setup_problem people/text_problem
+-- needs: setup/setup_problem setup/setup_date people/text_problem
 -- What is wrong with one field's value, or null. JSON null clears a field that may be empty.
 create or replace function tekil.setup_field_problem(field text, value jsonb) returns jsonb
     language plpgsql stable
@@ -11,12 +11,12 @@ declare
     bounds int8range := case field
         when 'timeoutMs' then '[100,120000]' when 'keyWindowMs' then '[1,31536000000]' when 'inquiryGraceMs' then '[0,86400000]'
         when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]'
-        when 'ratePerMinute' then '[1,1000000]' end::int8range;
+        when 'ratePerMinute' then '[1,1000000]' when 'fetchEveryMs' then '[60000,86400000]' end::int8range;
     whole bigint := case when jsonb_typeof(value) = 'number' and given ~ '^[0-9]{1,18}$' then given::bigint end;
     decimal_value numeric := case when jsonb_typeof(value) = 'string' and given ~ '^[0-9]{1,15}([.][0-9]{1,4})?$' then given::numeric end;
 begin
     if given is null then
-        return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy}')
+        return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
                          and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
@@ -53,6 +53,7 @@ begin
         when field = 'owner' then case when tekil.text_problem(given, 200, true) is not null or given ~ '[\t\r\n]' then 'text' end
         when field = 'customerId' then case when length(given) not between 1 and 128 then 'no_customer' end
         when field = 'cutOff' then case when given !~ '^([01][0-9]|2[0-3]):[0-5][0-9]$' then 'time' end
+        when field in ('fetchFrom', 'from', 'to') then case when tekil.setup_date(given) is null then 'date' end
         when field = 'zone' then case when not exists (select from pg_timezone_names z where z.name = given) then 'zone' end
         when field = 'folder' then case when given !~ '^/[^[:cntrl:]]*$' or length(given) > 4000 then 'folder' end
         else 'unknown_field' end);

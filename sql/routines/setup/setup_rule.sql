@@ -22,9 +22,11 @@ as $$
         ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
             'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
-            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,'
+            'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,'
             'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'test',            '{}', '{}', null, false),
+        ('change_provider', 'fetch',           '{}', '{}', null, false),
+        ('change_provider', 'refetch',         '{from,to}', '{}', null, true),
         ('change_provider', 'enable',          '{}', '{}', null, true),
         ('change_provider', 'disable',         '{}', '{}', null, false),
         ('change_provider', 'rotate_secret',   '{overlapMs}', '{}', 'event_secret', true),

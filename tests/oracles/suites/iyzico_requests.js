@@ -24,7 +24,7 @@ const PAYMENT = {
   buyer: BUYER,
 };
 
-function essentialsOf({ method, url, body, headers }) {
+export function essentialsOf({ method, url, body, headers }) {
   return { method, url, body, authorization: headers.authorization, contentType: headers['content-type'],
     randomKey: headers['x-iyzi-rnd'], idempotencyKey: headers['idempotency-key'] };
 }

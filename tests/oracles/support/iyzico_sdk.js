@@ -38,5 +38,7 @@ export function iyzicoSdk(recorder) {
       call(iyzipay.refundV2, 'create', refundId, { paymentId, price, currency }),
     report: (refundId, operationId) =>
       call(iyzipay.reportingTransactionDetails, 'retrieve', refundId, { paymentConversationId: operationId }),
+    transactions: (transactionDate, page) =>
+      call(iyzipay.reportingTransactions, 'retrieve', undefined, { transactionDate, page }),
   };
 }

@@ -8,7 +8,7 @@ export const SECRET = 'sk_test_oracle';
 export function stripeSdk(url) {
   const { hostname, port } = new URL(url);
   const stripe = new Stripe(SECRET, { host: hostname, port, protocol: 'http', telemetry: false, maxNetworkRetries: 0 });
-  const { charges, customers, paymentIntents, refunds, webhooks } = stripe;
+  const { balanceTransactions, charges, customers, paymentIntents, payouts, refunds, webhooks } = stripe;
   return {
     create: (operationId, { amount, currency, customer, token }) => paymentIntents.create(
       {
@@ -29,6 +29,10 @@ export function stripeSdk(url) {
       { payment_intent: intent, amount, metadata: { operation_id: refundId } }, { idempotencyKey: refundId }),
     listRefunds: (intent) => refunds.list({ payment_intent: intent, limit: 100 }),
     retrieveRefund: (refund) => refunds.retrieve(refund),
+    listPayouts: (gte, lt) => payouts.list({ created: { gte, lt }, limit: 100 }),
+    listPayoutLines: (payout) => balanceTransactions.list({ payout, expand: ['data.source'], limit: 100 }),
+    listTransactions: (gte, lt, after) =>
+      balanceTransactions.list({ created: { gte, lt }, expand: ['data.source'], limit: 100, starting_after: after }),
 
     createCustomer: () => customers.create({ description: 'Test customer' }),
     listCharges: (intent) => charges.list({ payment_intent: intent }),

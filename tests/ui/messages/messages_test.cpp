@@ -303,6 +303,9 @@ private Q_SLOTS:
         QCOMPARE(alarmTitle(refusing, 0), u"Payments through bank are being refused"_s);
         QVERIFY(alarmDetail(refusing, 0).endsWith(u"the provider is disabled"_s));
         QVERIFY(alarmNextStep(refusing).startsWith(u"Enable the provider"_s));
+        const Alarm fetch = alarm(u"fetch_failing"_s, u"stripe"_s, u"unauthorized"_s);
+        QCOMPARE(alarmTitle(fetch, 0), u"Settlement data of stripe cannot be fetched"_s);
+        QVERIFY(alarmDetail(fetch, 0).endsWith(u"Credentials rejected"_s));
     }
 
     void aParkedAlarmOpensItsStage()

@@ -185,6 +185,13 @@ private Q_SLOTS:
         QCOMPARE(stored("apiSecret") + " " + stored("proxyLogin"), "sk_second none");
         change(u"provider"_s, u"cards"_s, u"test"_s);
         QCOMPARE(m_console->sql("select count(*) from tekil.provider_test where result is null"), "1");
+        change(u"provider"_s, u"cards"_s, u"schedule"_s, {{u"fetchFrom"_s, u"2026-03-05"_s}});
+        QCOMPARE(setting("cards", "fetchStatus"), "waiting");
+        change(u"provider"_s, u"cards"_s, u"fetch"_s);
+        change(u"provider"_s, u"cards"_s, u"refetch"_s, {{u"from"_s, u"2026-03-06"_s}, {u"to"_s, u"2026-03-08"_s}});
+        QCOMPARE(m_console->sql("select refetch_to - refetch_from from tekil.settlement_fetch"), "2");
+        change(u"provider"_s, u"cards"_s, u"schedule"_s, {{u"fetchFrom"_s, {}}});
+        QCOMPARE(setting("cards", "fetchStatus"), "off");
         change(u"provider"_s, {}, u"add"_s, {{u"name"_s, u"wallets"_s}, {u"providerKind"_s, u"internal"_s}});
         QCOMPARE(setting("wallets", "providerKind"), "internal");
     }

@@ -52,6 +52,8 @@ QString setupChangeTitle(const QString& kind, const QString& change)
                                          {u"provider add"_s, Texts::tr("Add provider")},
                                          {u"provider set"_s, Texts::tr("Edit provider")},
                                          {u"provider test"_s, Texts::tr("Test connection")},
+                                         {u"provider fetch"_s, Texts::tr("Fetch settlement data")},
+                                         {u"provider refetch"_s, Texts::tr("Fetch a period again")},
                                          {u"provider enable"_s, Texts::tr("Enable provider")},
                                          {u"provider disable"_s, Texts::tr("Disable provider")},
                                          {u"provider rotate_secret"_s, Texts::tr("Rotate event secret")},

@@ -128,6 +128,22 @@ Fields accessFields()
         {u"connectionTestedAt"_s, {Time, Texts::tr("Tested")}}};
 }
 
+Fields fetchFields()
+{
+    return {{u"fetchFrom"_s,
+             {Text, Texts::tr("Fetch from"),
+              Texts::tr("The first day, such as 2026-03-05. Leave empty to turn fetching off."), true}},
+            {u"fetchEveryMs"_s, {Duration, Texts::tr("Fetch interval")}},
+            {u"fetch"_s, {Choice, Texts::tr("Settlement fetch")}},
+            {u"fetchStatus"_s, {Choice, Texts::tr("Settlement fetch")}},
+            {u"fetchedAt"_s, {Time, Texts::tr("Last successful fetch")}},
+            {u"fetchFailedAt"_s, {Time, Texts::tr("Last failed fetch")}},
+            {u"fetchError"_s, {Choice, Texts::tr("Last fetch error")}},
+            {u"fetchErrorDetail"_s, {Text, Texts::tr("Error details")}},
+            {u"from"_s, {Text, Texts::tr("First day"), Texts::tr("For example 2026-03-05")}},
+            {u"to"_s, {Text, Texts::tr("Last day")}}};
+}
+
 Fields otherFields()
 {
     return {{u"currency"_s, {Choice, Texts::tr("Currency")}},
@@ -165,6 +181,7 @@ Fields allFields()
     Fields fields = merchantFields();
     fields.insert(providerFields());
     fields.insert(accessFields());
+    fields.insert(fetchFields());
     fields.insert(otherFields());
     return fields;
 }
@@ -237,6 +254,13 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"stripe"_s, u"Stripe"_s},
                                         {u"internal"_s, Texts::tr("Wallets (internal)")},
                                         {u"waiting"_s, Texts::tr("Waiting for an engine")},
+                                        {u"off"_s, Texts::tr("Off")},
+                                        {u"scheduled"_s, Texts::tr("Scheduled")},
+                                        {u"fetching"_s, Texts::tr("Fetching")},
+                                        {u"failing"_s, Texts::tr("Failing")},
+                                        {u"overdue"_s, Texts::tr("Overdue")},
+                                        {u"rate_limited"_s, Texts::tr("Rate limit reached")},
+                                        {u"import_failed"_s, Texts::tr("Import failed")},
                                         {u"passed"_s, Texts::tr("Passed")},
                                         {u"reachable"_s, Texts::tr("Reachable")},
                                         {u"unauthorized"_s, Texts::tr("Credentials rejected")},
@@ -289,6 +313,10 @@ QString setupProblemText(const QJsonObject& facts)
         {u"private_address"_s, Texts::tr("This is a private address. Allow private addresses if that is intended.")},
         {u"statuses"_s, Texts::tr("List HTTP statuses from 400 to 499, except 408, 409, 425 and 429.")},
         {u"time"_s, Texts::tr("Enter a time such as 23:00.")},
+        {u"date"_s, Texts::tr("Enter a date such as 2026-03-05 that is not in the future.")},
+        {u"fetch_off"_s, Texts::tr("Fetching is off for this provider. Set its start date first.")},
+        {u"fetch_period"_s,
+         Texts::tr("The period must not begin before the start date of fetching, or end before it begins.")},
         {u"zone"_s, Texts::tr("Enter a time zone such as Europe/Istanbul.")},
         {u"folder"_s, Texts::tr("Enter an absolute path that no other provider uses.")},
         {u"currency"_s, Texts::tr("Select a currency.")},

@@ -1,0 +1,93 @@
+#include "core/fetch/iyzico_source.h"
+
+#include "core/base/money.h"
+
+#include <set>
+
+namespace tekil::fetch {
+
+namespace {
+
+constexpr const char* kIyzicoHeader
+    = "transactionDate,transactionType,paymentId,paymentTxId,conversationId,paidPrice,transactionCurrency,"
+      "iyziCommissionFee,iyziCommissionRateAmount,merchantPayoutAmount,settlementCurrency,installment,authCode\n";
+constexpr std::size_t kRowsPerStep = 10'000;
+constexpr int kPriceDecimals = 8;
+
+// The profile's word for a row. Nothing if no money moved; a text that the profile rejects if that is not known.
+std::optional<std::string> typeOf(const JsonValue& row)
+{
+    const std::string type(row.textOf("transactionType")), phase(row.textOf("paymentPhase"));
+    const std::string status(row.textOf("transactionStatus"));
+    if (phase == "PRE_AUTH" || status == "0" || status == "-1") // under fraud review, or refused by it
+        return std::nullopt;
+    if ((status.empty() || status == "1" || status == "2")
+        && (phase.empty() || phase == "AUTH" || phase == "POST_AUTH")) {
+        if (type == "PAYMENT")
+            return phase == "POST_AUTH" ? "postauth" : "auth";
+        if (type == "REFUND" || type == "CANCEL")
+            return type == "REFUND" ? "refund" : "cancel";
+    }
+    return "unknown: type " + type + ", phase " + phase + ", status " + status;
+}
+
+// A partial refund's row can have the refund in `price`, and the whole payment in `paidPrice`.
+std::string_view grossOf(const JsonValue& row)
+{
+    const auto price = minorFromDecimal(row.textOf("price"), kPriceDecimals);
+    const auto paid = minorFromDecimal(row.textOf("paidPrice"), kPriceDecimals);
+    const bool isPart = row.textOf("transactionType") == "REFUND" && price && paid && *price > 0 && *price < *paid;
+    return row.textOf(isPart ? "price" : "paidPrice");
+}
+
+std::string transactionRow(const JsonValue& row, const std::string& type)
+{
+    return csvRow({row.textOf("transactionDate"), type, row.textOf("paymentId"), row.textOf("paymentTxId"),
+                   row.textOf("conversationId"), grossOf(row), row.textOf("transactionCurrency"),
+                   row.textOf("iyzicoFee"), row.textOf("iyzicoCommission"), row.textOf("merchantPayoutAmount"),
+                   row.textOf("settlementCurrency"), row.textOf("installment"), row.textOf("authCode")});
+}
+
+// Like the SDK, it sends and signs an empty object.
+http::OutRequest pageRequest(const std::string& date, std::int64_t page)
+{
+    return {.method = "GET",
+            .path = "/v2/reporting/payment/transactions?locale=en&transactionDate=" + date
+                    + "&page=" + std::to_string(page),
+            .headers = {{"Content-Type", "application/json"}},
+            .body = "{}"};
+}
+
+} // namespace
+
+Result<std::string> fetchIyzico(const Session& session, const Slice& slice)
+{
+    const std::string date = dateOf(slice.day);
+    Batch batch{.profile = "iyzico-sftp", .name = "iyzico-transactions-" + date, .header = kIyzicoHeader};
+    const auto resumed = minorFromDecimal(slice.page, 0);
+    const std::int64_t first = resumed ? *resumed : 1;
+    std::int64_t page = first, pages = first;
+    std::set<std::string> earlier; // a new transaction can push a row onto the next page
+    for (; page <= pages && page < first + kPagesPerStep && batch.rows.size() < kRowsPerStep; ++page) {
+        const auto body = session.get(pageRequest(date, page));
+        if (!body)
+            return body.error();
+        const JsonValue& rows = body->at("transactions");
+        const auto count = minorFromDecimal(body->textOf("totalPageCount"), 0);
+        if (body->textOf("status") != "success"
+            || (rows.isArray() ? !count && !rows.items.empty() : !count || *count > 1))
+            return unexpectedResponse("the response is not a page of iyzico's transactions");
+        pages = count ? *count : 0;
+        const auto before = std::ssize(batch.rows);
+        for (const JsonValue& row : rows.items)
+            if (const auto type = typeOf(row))
+                if (std::string line = transactionRow(row, *type); !earlier.contains(line))
+                    batch.rows.push_back(std::move(line));
+        earlier.insert(batch.rows.begin() + before, batch.rows.end());
+    }
+    if (const auto imported = session.import(batch); !imported)
+        return imported.error();
+    return page <= pages ? std::to_string(page) : std::string();
+}
+
+} // namespace tekil::fetch

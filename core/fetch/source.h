@@ -1,0 +1,49 @@
+// A source lists one day of a provider's settlement data, as rows of a shipped profile.
+#pragma once
+
+#include "core/base/json.h"
+#include "core/http/client.h"
+
+#include <cstdint>
+#include <functional>
+#include <initializer_list>
+#include <string>
+#include <vector>
+
+namespace tekil::fetch {
+
+inline constexpr int kPagesPerStep = 20;
+inline constexpr std::int64_t kDaySeconds = 86'400;
+
+// Days are counted from 1970, in the provider's time zone.
+struct Slice {
+    std::int64_t day = 0;
+    std::int64_t firstDay = 0; // the provider's start date
+    bool isToday = false;
+    std::string page = {}; // where the previous step of this day stopped
+};
+
+struct Batch {
+    std::string profile, name, header;
+    std::vector<std::string> rows = {}; // CSV lines
+    std::string unit = {}; // if set, the rows belong together: all or none are imported, under this name
+};
+
+// A source returns ProviderUnavailable for a response that it cannot read, and passes on these functions' errors.
+struct Session {
+    std::function<Result<JsonValue>(const http::OutRequest&)> get;
+    std::function<Result<void>(const Batch&)> import; // leaves out the rows that were fetched before
+    std::function<Result<bool>(const std::string& unit)> isFetched;
+};
+
+struct Source {
+    // Returns the page to continue from, or an empty text at the end of the day.
+    Result<std::string> (*fetch)(const Session&, const Slice&);
+    std::int64_t utcOffsetSeconds;
+};
+
+std::string dateOf(std::int64_t day); // "2026-03-05"
+std::string csvRow(std::initializer_list<std::string_view> cells); // always one line
+Error unexpectedResponse(const std::string& what);
+
+} // namespace tekil::fetch

@@ -1,0 +1,11 @@
+-- Leases ($1) the fetch that has been due longest. A new pass starts two days before the end of the last one, to find late rows.
+-- Days are counted from 1970.
+update tekil.settlement_fetch f set lease = $1, leased_until = clock_timestamp() + interval '5 minutes'
+  from tekil.provider v
+ where v.provider_id = f.provider_id and f.provider_id = (
+           select d.provider_id from tekil.settlement_fetch d
+            where d.starts_on is not null and d.next_at <= clock_timestamp() and (d.leased_until > clock_timestamp()) is not true
+            order by d.next_at limit 1 for no key update skip locked)
+returning f.provider_id, v.name, v.kind,
+          coalesce(f.refetch_from, f.next_day, greatest(f.starts_on, f.fetched_through - 2)) - date '1970-01-01',
+          f.starts_on - date '1970-01-01', f.page, f.refetch_from is not null, floor(extract(epoch from clock_timestamp()))::bigint

@@ -1,0 +1,313 @@
+// Fetch steps against scripted responses: what is imported, and how the cursor, the lease and the alarms move.
+#include "core/fetch/fetch_step.h"
+#include "core/providers/adapters.h"
+#include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+using namespace tekil;
+using namespace tekil::test;
+using namespace std::string_literals;
+
+class FetchStepTest : public QObject {
+    Q_OBJECT
+    using Objects = std::vector<std::string>;
+
+    std::unique_ptr<SettlementBooks> m_books;
+    std::int64_t m_today = 0;
+    Objects m_transactions, m_payouts, m_payoutLines; // Stripe's, one on each page
+    std::vector<std::string> m_pages; // iyzico's, of the start date
+    std::vector<std::string> m_requests;
+
+    std::string sql(const std::string& text) const { return m_books->sql(text); }
+    std::string change(const std::string& fields) const
+    {
+        return sql("select coalesce(a #>> '{facts,problem}', a ->> 'code') from tekil.change_setup_as_owner("
+                   "'change_provider', 'psp', null, '{"
+                   + fields + "}', null, 'test') a");
+    }
+    void addProvider(const std::string& kind, int daysAgo = 0)
+    {
+        m_today = wallClockMs() / 1'000 / fetch::kDaySeconds;
+        sql("insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry) values ('psp', '" + kind
+            + "', 'http://127.0.0.1:1', " + (kind == "stripe" ? "true" : "false") + ", true)");
+        sql("insert into tekil.provider_credential (provider_id, name, value, set_at) select provider_id, 'apiSecret', "
+            "'unused', now() from tekil.provider where name = 'psp'");
+        QCOMPARE(change(R"("change":"fetch")"), "fetch_off"s);
+        QVERIFY(!must(fetch::takeStep(m_books->engine)));
+        QCOMPARE(change("\"change\":\"set\",\"fetchFrom\":\"" + fetch::dateOf(m_today - daysAgo) + "\""), "done"s);
+    }
+    std::string transaction(const std::string& id, const std::string& category, std::int64_t amount, std::int64_t fee,
+                            const std::string& source = "null", const std::string& currency = "eur",
+                            int daysAgo = 0) const
+    {
+        JsonWriter json;
+        json.member("id", id).member("reporting_category", category).member("currency", currency);
+        json.number("amount", amount).number("fee", fee).number("net", amount - fee).member("status", "pending");
+        return json.number("created", (m_today - daysAgo) * fetch::kDaySeconds).raw("source", source).take();
+    }
+    std::string payout(const std::string& status) const
+    {
+        JsonWriter json;
+        json.member("id", "po_1").member("status", status).member("currency", "eur").number("amount", 975);
+        json.number("created", m_today * fetch::kDaySeconds).number("arrival_date", m_today * fetch::kDaySeconds);
+        return json.member("balance_transaction", "txn_po").member("reconciliation_status", "completed").take();
+    }
+    static std::string iyzicoRow(const std::string& item, const std::string& members)
+    {
+        return R"({"transactionDate":"2026-03-05 10:00:00","transactionCurrency":"TRY","paymentId":7,"paidPrice":30.0,)"
+               R"("paymentTxId":)"
+               + item + "," + members + "}";
+    }
+
+    Result<JsonValue> respond(const http::OutRequest& request)
+    {
+        m_requests.push_back(request.path);
+        const std::string last = request.path.substr(request.path.rfind('=') + 1);
+        if (request.path.starts_with("/v2/")) {
+            const bool isListed = request.path.find(fetch::dateOf(m_today)) != std::string::npos;
+            return parseJson(R"({"status":"success","totalPageCount":)" + std::to_string(isListed ? m_pages.size() : 0)
+                             + R"(,"transactions":[)" + (isListed ? m_pages.at(std::stoul(last) - 1) : "") + "]}");
+        }
+        const Objects& objects = request.path.starts_with("/v1/payouts")             ? m_payouts
+                                 : request.path.find("payout=") != std::string::npos ? m_payoutLines
+                                                                                     : m_transactions;
+        const auto after = std::ranges::find_if(
+            objects, [&last](const std::string& object) { return object.starts_with("{\"id\":\"" + last + "\""); });
+        const auto next = after == objects.end() ? objects.begin() : after + 1;
+        return parseJson(R"({"data":[)" + (next == objects.end() ? "" : *next) + R"(],"has_more":)"
+                         + (objects.end() - next > 1 ? "true}" : "false}"));
+    }
+    Result<void> run(const fetch::Step& step)
+    {
+        return fetch::runStep(m_books->importer, step, std::bind_front(&FetchStepTest::respond, this),
+                              [] { return true; });
+    }
+    fetch::Step take() const { return must(fetch::takeStep(m_books->engine)).value_or(fetch::Step()); }
+    // Returns the number of steps.
+    int fetchNow()
+    {
+        change(R"("change":"fetch")");
+        int steps = 0;
+        for (fetch::Step step = take(); step.providerId != 0; step = take(), ++steps)
+            if (const auto done = run(step); !done)
+                qFatal("%s", done.error().detail.c_str());
+        m_books->apply();
+        return steps;
+    }
+    std::string lines() const
+    {
+        return sql("select coalesce(string_agg(concat_ws(' ', kind, amount_minor, currency, fee_minor), ', ' order by "
+                   "kind, amount_minor), '') from tekil.settlement_line");
+    }
+    std::string fees() const { return sql("select sum(available_minor) from tekil.account where purpose = 'fees'"); }
+    std::string alarms(const std::string& moment = "clock_timestamp()") const
+    {
+        return sql("select coalesce(string_agg(concat_ws(' ', kind, subject, tekil.condition_cause(kind, subject)), "
+                   "', '), '') from tekil.alarm_conditions("
+                   + moment + ") where kind like 'fetch%'");
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_books = std::make_unique<SettlementBooks>();
+        m_transactions = m_payouts = m_payoutLines = m_pages = m_requests = {};
+    }
+    void cleanup()
+    {
+        const std::string complaints = m_books->complaints();
+        m_books.reset();
+        QCOMPARE(complaints, ""s);
+    }
+
+    void stripeAmountsAreMinorUnitsOfTheirCurrency()
+    {
+        addProvider("stripe");
+        m_transactions = {
+            transaction("txn_1", "charge", 500, 18, R"("ch_1")", "jpy"),
+            transaction("txn_2", "charge", 1'230, 120, R"("ch_2")", "kwd"),
+            transaction("txn_3", "charge", 620, 30,
+                        R"({"id":"ch_3","object":"charge","status":"succeeded","amount":1000,"currency":"jpy"})"),
+            transaction("txn_4", "refund", -310, 0,
+                        R"({"id":"re_1","object":"refund","amount":400,"currency":"jpy"})")};
+        fetchNow();
+        QCOMPARE(lines(), "refund -400 JPY 0, sale 500 JPY 18, sale 1000 JPY 30, sale 1230 KWD 120"s);
+        QCOMPARE(sql("select count(*) from tekil.settlement_file where covers_to is not null"), "0"s);
+    }
+
+    void aStripeRowCountsOnceBesideAFile_data()
+    {
+        QTest::addColumn<bool>("isFileFirst");
+        QTest::newRow("file first") << true;
+        QTest::newRow("fetch first") << false;
+    }
+    void aStripeRowCountsOnceBesideAFile()
+    {
+        QFETCH(bool, isFileFirst);
+        addProvider("stripe");
+        m_payoutLines = {transaction("txn_1", "charge", 1'010, 25, R"("ch_1")"), transaction("txn_2", "fee", -10, 0)};
+        m_transactions = m_payoutLines;
+        m_transactions.push_back(transaction("txn_po", "payout", -975, 0, R"("po_1")"));
+        m_payouts = {payout("paid")};
+        if (!isFileFirst)
+            fetchNow();
+        const std::string at = fetch::dateOf(m_today) + " 00:00:00,eur,";
+        m_books->import("balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id\ntxn_1,"
+                            + at + "10.10,0.25,9.85,charge,ch_1\ntxn_2," + at + "-0.10,0.00,-0.10,fee,\ntxn_po," + at
+                            + "-9.75,0.00,-9.75,payout,po_1\n",
+                        {.provider = "psp"});
+        fetchNow();
+        QCOMPARE(m_books->count("settlement_line") + " " + fees(), "3 35"s);
+        QCOMPARE(sql("select string_agg(names[1] || ' ' || amount_minor, ', ') from tekil.payout"), "po_1 975"s);
+        QCOMPARE(m_books->count("payout_line"), "2"s);
+        QCOMPARE(m_books->cases(), "unexpected_charge"s);
+    }
+
+    void aPayoutIsNotLinkedToLinesWithAnotherSum()
+    {
+        addProvider("stripe");
+        m_payouts = {payout("paid")};
+        m_payoutLines = {transaction("txn_1", "charge", 500, 25, R"("ch_1")")};
+        fetchNow();
+        QCOMPARE(sql("select string_agg(amount_minor::text, ', ') from tekil.payout"), "975"s);
+        QCOMPARE(m_books->count("payout_line"), "0"s);
+    }
+
+    void unknownStripeRowsAreRejectedAndBlockNothing()
+    {
+        addProvider("stripe");
+        m_transactions = {transaction("txn_1", "novelty", 500, 0, R"("ch_1")"),
+                          transaction("txn_2", "charge", 500, 0,
+                                      R"({"id":"ch_2","object":"charge","status":"failed","currency":"eur"})")};
+        fetchNow();
+        QCOMPARE(lines(), ""s);
+        QCOMPARE(alarms(), "fetch_rejected psp"s);
+        m_transactions.push_back(transaction("txn_3", "fee", -10, 0));
+        m_transactions.push_back(transaction("txn_4", "novelty", -10, 0));
+        fetchNow();
+        QCOMPARE(lines(), "fee -10 EUR 0"s);
+    }
+
+    void aLongDayTakesSeveralStepsAndARepeatAddsNoFile()
+    {
+        addProvider("stripe");
+        for (int row = 0; row < fetch::kPagesPerStep + 1; ++row)
+            m_transactions.push_back(transaction("txn_" + std::to_string(row), "fee", -1, 0));
+        QCOMPARE(fetchNow(), 2);
+        QCOMPARE(fees() + " " + m_books->count("settlement_file"), "21 2"s);
+        fetchNow();
+        QCOMPARE(fees() + " " + m_books->count("settlement_file"), "21 2"s);
+    }
+
+    void lateRowsAreFoundByTheOverlapOrByARefetch()
+    {
+        addProvider("stripe", 5);
+        QCOMPARE(fetchNow(), 6);
+        m_transactions = {transaction("txn_1", "fee", -1, 0, "null", "eur", 2),
+                          transaction("txn_2", "fee", -10, 0, "null", "eur", 4)};
+        QCOMPARE(fetchNow(), 3);
+        QCOMPARE(fees(), "1"s);
+        const auto refetch = [this](int from, int to) {
+            return change("\"change\":\"refetch\",\"from\":\"" + fetch::dateOf(m_today - from) + R"(","to":")"
+                          + fetch::dateOf(m_today - to) + "\"");
+        };
+        QCOMPARE(refetch(6, 4) + " " + refetch(3, 4) + " " + refetch(3, -2), "fetch_period fetch_period date"s);
+        QCOMPARE(refetch(4, 3), "done"s);
+        QCOMPARE(fetchNow(), 5);
+        QCOMPARE(fees(), "11"s);
+    }
+
+    void onlyARefetchBringsBackAFileThatWasTakenBack()
+    {
+        addProvider("stripe");
+        sql("update tekil.provider set settlement_trusted = '{}'");
+        m_transactions = {transaction("txn_1", "fee", -10, 0)};
+        fetchNow();
+        sql("select tekil.withdraw_settlement(array(select file_id from tekil.settlement_file), 'test')");
+        fetchNow();
+        QCOMPARE(lines(), ""s);
+        const std::string day = fetch::dateOf(m_today);
+        QCOMPARE(change("\"change\":\"refetch\",\"from\":\"" + day + R"(","to":")" + day + "\""), "done"s);
+        fetchNow();
+        QCOMPARE(lines(), "fee -10 EUR 0"s);
+    }
+
+    void onlyTheLeaseHolderFetches()
+    {
+        addProvider("stripe");
+        const fetch::Step first = take();
+        QCOMPARE(take().providerId, 0);
+        sql("update tekil.settlement_fetch set leased_until = now()");
+        const fetch::Step second = take();
+        QCOMPARE(run(first).error().code, ErrorCode::Draining);
+        QVERIFY(m_requests.empty());
+        QVERIFY(fetch::failStep(m_books->engine, second, std::nullopt).ok());
+        QVERIFY(run(take()).ok());
+    }
+
+    void aFailureWaitsForRetryAfterAndItsAlarmClears()
+    {
+        addProvider("stripe");
+        QCOMPARE(alarms("now() + '16 min'"), "fetch_failing psp overdue"s);
+        const auto limited = fetch::failureOf(*providers::findAdapter("stripe"),
+                                              http::Answered{429, {{"Retry-After", "600"}}, "{}"});
+        QVERIFY(fetch::failStep(m_books->engine, take(), limited).ok());
+        QCOMPARE(sql("select next_at > now() + '9 min' from tekil.settlement_fetch"), "t"s);
+        QCOMPARE(alarms(), ""s);
+        QCOMPARE(alarms("now() + '16 min'"), "fetch_failing psp rate_limited"s);
+        fetchNow();
+        QCOMPARE(alarms("now() + '16 min'"), ""s);
+    }
+
+    void iyzicoRowsMoveMoneyOnlyOnPositiveEvidence()
+    {
+        addProvider("iyzico");
+        const std::string payment = R"("transactionType":"PAYMENT",)";
+        const std::string item = iyzicoRow("1", payment
+                                                    + R"("paymentPhase":"AUTH","transactionStatus":2,"iyzicoFee":0.25,)"
+                                                      R"("iyzicoCommission":0.75000000,"merchantPayoutAmount":29.0)");
+        m_pages = {item + "," + iyzicoRow("2", payment + R"("paymentPhase":"PRE_AUTH","transactionStatus":2)") + ","
+                       + iyzicoRow("3", payment + R"("transactionStatus":0)"),
+                   item + "," + iyzicoRow("4", payment + R"("transactionStatus":9)") + ","
+                       + iyzicoRow("5", R"("transactionType":"AUTH")") + ","
+                       + iyzicoRow("1", R"("transactionType":"REFUND","transactionStatus":null,"price":10.0)")};
+        fetchNow();
+        QCOMPARE(lines(), "refund -1000 TRY, sale 3000 TRY 100"s);
+        QCOMPARE(sql("select rejected_rows from tekil.settlement_fetch"), "2"s);
+    }
+
+    void iyzicoBasketItemsCountOnceBesideAFile_data() { aStripeRowCountsOnceBesideAFile_data(); }
+    void iyzicoBasketItemsCountOnceBesideAFile()
+    {
+        QFETCH(bool, isFileFirst);
+        addProvider("iyzico");
+        const std::string members = R"("transactionType":"PAYMENT","iyzicoFee":0.25,"merchantPayoutAmount":29.75)";
+        m_pages = {iyzicoRow("1", members), iyzicoRow("2", members)};
+        if (!isFileFirst)
+            fetchNow();
+        std::string csv = "transactionDate,transactionType,paymentId,paymentTxId,paidPrice,transactionCurrency,"
+                          "iyziCommissionFee,merchantPayoutAmount,settlementReferenceCode,settlementResolveDate\n";
+        for (const char* item : {"1", "2"})
+            csv += "2026-03-05 10:00:00,auth,7,"s + item + ",30.00,TRY,0.25,29.75,R1,2026-03-06\n";
+        m_books->import(csv, {.provider = "psp"});
+        fetchNow();
+        QCOMPARE(fees() + " " + sql("select sum(amount_minor) from tekil.payout"), "50 5950"s);
+    }
+
+    void aSecondEqualIyzicoRefundIsAnotherLine()
+    {
+        addProvider("iyzico");
+        const std::string refund = iyzicoRow("1", R"("transactionType":"REFUND","price":10.0)");
+        m_pages = {refund};
+        fetchNow();
+        m_pages = {refund + "," + refund};
+        fetchNow();
+        QCOMPARE(lines(), "refund -1000 TRY, refund -1000 TRY"s);
+    }
+};
+
+TEKIL_TEST(FetchStepTest)
+
+#include "fetch_test.moc"
