@@ -93,6 +93,10 @@ void addSamples(FileReport& archive, const FileReport& member, const ReadingOpti
         if (std::find(archive.unknownColumns.begin(), archive.unknownColumns.end(), column)
             == archive.unknownColumns.end())
             archive.unknownColumns.push_back(column);
+    if (archive.unreadColumn.empty())
+        archive.unreadColumn = member.unreadColumn;
+    archive.failedPayouts.insert(archive.failedPayouts.end(), member.failedPayouts.begin(), member.failedPayouts.end());
+    archive.monthFirst.insert(member.monthFirst.begin(), member.monthFirst.end());
 }
 
 } // namespace

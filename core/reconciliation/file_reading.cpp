@@ -2,6 +2,7 @@
 
 #include "core/base/digest_stream.h"
 #include "core/reconciliation/archive_report.h"
+#include "core/reconciliation/foreign_formats.h"
 #include "core/reconciliation/profile_choice.h"
 #include "core/reconciliation/reasons.h"
 #include "core/reconciliation/sniff.h"
@@ -90,6 +91,7 @@ Error within(const Error& error, Reason placed)
 struct Content {
     ByteSource& source;
     std::int64_t recordsBefore = 0, bytesBefore = 0;
+    std::size_t member = 0;
     std::vector<Reason> notes = {};
 };
 
@@ -100,6 +102,8 @@ Result<Profile> profileFor(std::string_view head, const ReadingOptions& options,
         return failure(ErrorCode::Refused, isSheet ? reason("sheet_empty") : reason("file_empty"));
     if (head.starts_with("PK\x03\x04") || head.starts_with("\x1F\x8B"))
         return failure(ErrorCode::Refused, reason("nested_archive"));
+    if (Reason foreign = isSheet ? Reason() : foreignFormat(head); !foreign.empty())
+        return failure(ErrorCode::Refused, std::move(foreign));
     const auto found = chooseProfile(head, options, isSheet);
     if (!found)
         return found.error();
@@ -119,6 +123,7 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     if (!profile)
         return profile.error();
     profile->sheet = report.sheet;
+    profile->monthFirst = options.monthFirst.contains(content.member);
     report.profile = profile->name;
     report.title = profile->title;
     report.profileVersion = profile->version;
@@ -148,7 +153,12 @@ Result<FileReport> readContent(const Content& content, FileReport report, const 
     report.dialect = reader->dialect();
     report.charset = reader->charset();
     report.separator = reader->separator();
-    report.unknownColumns = reader->unknownColumns();
+    TableFacts facts = reader->tableFacts();
+    report.unknownColumns = std::move(facts.unknownColumns);
+    report.unreadColumn = std::move(facts.unreadColumn);
+    report.failedPayouts = std::move(facts.failedPayouts);
+    if (facts.isMonthFirst || profile->monthFirst)
+        report.monthFirst.insert(content.member);
     report.refusal = proof.refusal();
     report.failed = proof.failedRows();
     report.proof = proof.state();
@@ -189,7 +199,8 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
             return within(source.error(), reason("within", name, source.error()));
         if (options.onMember)
             options.onMember(index);
-        const Content content{.source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes};
+        const Content content{
+            .source = **source, .recordsBefore = archive.read, .bytesBefore = archive.contentBytes, .member = index};
         auto member = readContent(content, reportOf(container), ofMember, sink);
         if (!member)
             return within(member.error(), reason("within", name, member.error()));
@@ -204,9 +215,7 @@ Result<FileReport> readArchive(const OpenContainer& container, const ReadingOpti
     return archive;
 }
 
-} // namespace
-
-Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink)
+Result<FileReport> readOnce(int fd, const ReadingOptions& options, LineSink* sink)
 {
     const auto container = openContainer(fd, options.limits, options.sheet);
     if (!container)
@@ -220,6 +229,18 @@ Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sin
     FileReport report = reportOf(*container);
     report.member = container->member;
     return readContent({.source = *container->content}, std::move(report), options, sink);
+}
+
+} // namespace
+
+Result<FileReport> readFile(int fd, const ReadingOptions& options, LineSink* sink)
+{
+    auto report = readOnce(fd, options, sink);
+    if (!report || sink || report->monthFirst == options.monthFirst)
+        return report;
+    ReadingOptions again = options;
+    again.monthFirst = report->monthFirst;
+    return readOnce(fd, again, nullptr);
 }
 
 } // namespace tekil::reconciliation

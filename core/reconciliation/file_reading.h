@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -49,6 +50,9 @@ struct FileReport {
     std::vector<Finding> findings;
     Reason refusal; // why the lines cannot be trusted as read, such as an unmapped status column
     std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
+    std::string unreadColumn; // while there is one, no row is evidence of a charge or a refund
+    std::vector<FailedPayout> failedPayouts; // among the skipped rows
+    std::set<std::size_t> monthFirst; // members, from 0, in which a later date put the month first
     std::map<std::string, CurrencySums> sums;
     std::vector<SettlementLine> firstLines;
     std::vector<RejectedRecord> firstRejects;
@@ -67,6 +71,8 @@ struct ReadingOptions {
     std::string sheet = {}; // of a workbook; empty: the profile's, else the only one with a recognized header
     // Called before each member of an archive of several files, with its index from 0.
     std::function<void(std::size_t)> onMember = {};
+    // From an earlier reading's report. A reading without a sink finds them itself, and starts again.
+    std::set<std::size_t> monthFirst = {};
 };
 
 // Lines go to `sink` too, where there is one. Refused: the whole file, and why; RequestInvalid never stands here.

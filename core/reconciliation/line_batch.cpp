@@ -59,6 +59,27 @@ std::optional<std::string> otherReferences(const References& refs)
     return any ? std::optional(json.take()) : std::nullopt;
 }
 
+// An entry's marks and a line's former key; null for most lines.
+std::optional<std::string> extrasOf(const SettlementLine& line, const LineIdentity& identity)
+{
+    if (line.kind != LineKind::Entry && !identity.former)
+        return std::nullopt;
+    JsonWriter json;
+    if (const auto& former = identity.former)
+        json.member("key", former->key.text())
+            .member("hash", former->hash.text())
+            .number("occurrence", former->occurrence);
+    if (!line.marks.account.empty())
+        json.member("account", line.marks.account);
+    if (!line.marks.time.empty())
+        json.member("time", line.marks.time);
+    if (line.marks.balance)
+        json.number("balance", *line.marks.balance);
+    if (line.marks.opening)
+        json.number("opening", *line.marks.opening);
+    return json.take();
+}
+
 } // namespace
 
 void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
@@ -100,7 +121,8 @@ void LineBatch::add(const SettlementLine& line, const LineIdentity& identity)
     m_bookingDates.push_back(given(line.bookingDate));
     m_valueDates.push_back(given(line.valueDate));
     // A bank's text names what it pays; of other lines it is about people.
-    m_texts.push_back(given(line.kind == LineKind::Entry ? std::string_view(line.narrative) : std::string_view()));
+    m_texts.push_back(given(line.kind == LineKind::Entry ? line.narrative + line.moreText : std::string()));
+    m_extras.push_back(extrasOf(line, identity));
 }
 
 db::Params LineBatch::take(std::int64_t fileId, std::int64_t providerId)
@@ -112,8 +134,8 @@ db::Params LineBatch::take(std::int64_t fileId, std::int64_t providerId)
     params.add(m_nets).add(m_netCurrencies).add(m_operations).add(m_operationRefs);
     params.add(m_merchantRefs).add(m_providerRefs).add(m_originalRefs).add(m_otherRefs).add(m_instalment);
     params.add(m_instalments).add(m_events).add(m_bookingDates).add(m_valueDates).add(m_texts);
-    params.add(m_netRemainders).add(m_payoutDates);
-    *this = LineBatch();
+    params.add(m_netRemainders).add(m_payoutDates).add(m_extras).add(given(m_unreadColumn));
+    *this = LineBatch(m_unreadColumn);
     return params;
 }
 

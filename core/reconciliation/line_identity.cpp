@@ -138,11 +138,37 @@ LineIdentities::LineIdentities(const Profile& profile, std::int64_t lines) : m_p
     m_seen.reserve(static_cast<std::size_t>(lines));
 }
 
+LineKey LineIdentities::keyWithoutMarks(const SettlementLine& line) const
+{
+    const Uuid hash = contentOf(line, m_profile);
+    return {.key = keyOf(line, m_profile).value_or(likenessOf(line, hash)), .hash = hash};
+}
+
 LineIdentity LineIdentities::next(const SettlementLine& line)
 {
-    LineIdentity identity{.key = {}, .hash = contentOf(line, m_profile)};
-    identity.key = keyOf(line, m_profile).value_or(likenessOf(line, identity.hash));
+    LineIdentity identity{keyWithoutMarks(line)};
+    LineKey former = identity;
+    if (!line.writtenRefs.empty()) {
+        SettlementLine written = line;
+        written.refs = line.writtenRefs.front();
+        former = keyWithoutMarks(written);
+    }
+    const EntryMarks& marks = line.marks;
+    const std::string names = namesIn(line.moreText);
+    const bool hasMarks = !marks.account.empty() || !marks.time.empty() || marks.balance || !names.empty();
+    if (hasMarks && !m_profile.asReleased && !keyOf(line, m_profile))
+        identity.key = Canonical("marks 1")
+                           .add(identity.key.text())
+                           .add(marks.account)
+                           .add(marks.time)
+                           .add(marks.balance ? std::to_string(*marks.balance) : "")
+                           .add(names)
+                           .digest();
     identity.occurrence = ++m_seen[identity.key];
+    if (former.key != identity.key || former.hash != identity.hash) {
+        former.occurrence = former.key == identity.key ? identity.occurrence : ++m_seen[former.key];
+        identity.former = former;
+    }
     return identity;
 }
 

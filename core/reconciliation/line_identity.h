@@ -10,12 +10,18 @@
 
 namespace tekil::reconciliation {
 
-struct LineIdentity {
+struct LineKey {
     // By the profile's references; where it names none, or the line has none of them, the hash, of a bank's entry with
     // the names in its text.
     Uuid key;
     Uuid hash; // of everything that the line says but its words for people and its place in the file
     int occurrence = 1; // the how-manieth line of this key in its file: equal lines are as many payments
+};
+
+struct LineIdentity : LineKey {
+    // The key without an entry's marks, and with references as written. A line that is stored under it, by release
+    // 0.2.0 or from a plainer export, is this line.
+    std::optional<LineKey> former = {};
 };
 
 // Tells the lines of one file apart, in their order. Its memory grows by some 60 bytes a line.
@@ -26,6 +32,8 @@ public:
     void restart() { m_seen = std::unordered_map<Uuid, int>(); } // at the next member of an archive
 
 private:
+    LineKey keyWithoutMarks(const SettlementLine& line) const;
+
     const Profile& m_profile;
     std::unordered_map<Uuid, int> m_seen;
 };

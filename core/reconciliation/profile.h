@@ -126,6 +126,8 @@ struct Profile {
     bool typedCells = false;
     // Set on the profiles of schema 27, which recompute the identity of lines that were imported then.
     bool asReleased = false;
+    // Set while a file is read again whose dates have turned out to be month first.
+    bool monthFirst = false;
 
     char separator = ',';
     bool quotes = true;

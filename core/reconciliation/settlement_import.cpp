@@ -86,7 +86,7 @@ public:
     Storing(db::Transaction& transaction, ImportReport& report, std::int64_t providerId, const Profile& profile,
             const Schema27Lines& earlier)
         : m_transaction(transaction), m_report(report), m_providerId(providerId), m_earlier(earlier),
-          m_identities(profile, report.file.lines), m_dialect(report.file.dialect)
+          m_identities(profile, report.file.lines), m_dialect(report.file.dialect), m_batch(report.file.unreadColumn)
     {
     }
 
@@ -264,6 +264,7 @@ private:
     Result<void> release(db::Transaction& transaction);
     Result<void> addFile(db::Transaction& transaction);
     Result<void> storeLines(db::Transaction& transaction, const Profile& profile);
+    Result<void> storeFailedPayouts(db::Transaction& transaction) const;
     Result<void> store(db::Transaction& transaction);
     Result<void> commit(db::Transaction& transaction);
     Result<void> lookAgain();
@@ -441,6 +442,7 @@ Result<void> Import::storeLines(db::Transaction& transaction, const Profile& pro
         if (const auto counted = rows ? countInto(m_report, *rows) : rows.error(); !counted)
             return counted;
     }
+    again.monthFirst = m_report.file.monthFirst;
     Storing storing(transaction, m_report, m_provider.id, profile, *earlier);
     again.goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes);
     again.onMember = [&storing](std::size_t member) { storing.enterMember(member); };
@@ -459,10 +461,29 @@ Result<void> Import::storeLines(db::Transaction& transaction, const Profile& pro
     return {};
 }
 
+Result<void> Import::storeFailedPayouts(db::Transaction& transaction) const
+{
+    if (m_report.file.failedPayouts.empty())
+        return {};
+    std::vector<std::string> references, currencies;
+    std::vector<std::int64_t> amounts;
+    for (const FailedPayout& payout : m_report.file.failedPayouts) {
+        references.push_back(storable(payout.reference));
+        amounts.push_back(payout.amount.minor());
+        currencies.emplace_back(payout.amount.currency().code());
+    }
+    db::Params params;
+    params.add(m_report.fileId).add(m_provider.id).add(references).add(amounts).add(currencies);
+    const auto stored = transaction.run(sql::settlement::addFailedPayouts, params);
+    return stored ? Result<void>() : stored.error();
+}
+
 Result<void> Import::store(db::Transaction& transaction)
 {
     const Profile& profile = m_ownDays ? *m_ownDays : m_profile;
     if (const auto stored = storeLines(transaction, profile); !stored)
+        return stored;
+    if (const auto stored = storeFailedPayouts(transaction); !stored)
         return stored;
     m_report.covers = coverOf(m_report.file, m_fd);
     db::Params period;

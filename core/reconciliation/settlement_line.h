@@ -59,6 +59,14 @@ struct Detail {
     std::optional<Money> amount; // signed as its entry
 };
 
+// What distinguishes two bank entries of the same day and amount, where a statement gives it.
+struct EntryMarks {
+    std::string account; // from a title row, or a column that has no role
+    std::string time; // "14:05"
+    std::optional<std::int64_t> balance; // after the entry, in minor units
+    std::optional<std::int64_t> opening; // before the statement's first entry of that day
+};
+
 inline constexpr std::int64_t kRemainderScale = 100'000'000;
 
 struct SettlementLine {
@@ -80,11 +88,20 @@ struct SettlementLine {
     std::string eventText;               // as it stands in the file
     std::string bookingDate, valueDate;  // 2026-03-05
     std::string narrative;
+    std::string moreText; // an entry's other texts, each after its separator; searched like the narrative
+    EntryMarks marks;
+    std::vector<References> writtenRefs; // one, where a reference was written as a decimal: "7471.0"
     std::vector<Detail> details;
 };
 
 // The line's money where one figure is asked for: gross, else net.
 const std::optional<Money>& moneyOf(const SettlementLine& line);
+
+// A payout that a report lists as failed or cancelled.
+struct FailedPayout {
+    std::string reference;
+    Money amount;
+};
 
 // A record that is no line and was not meant to be one: why.
 struct SkippedRecord {

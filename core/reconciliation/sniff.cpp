@@ -26,8 +26,8 @@ bool hasLine(std::string_view head, std::string_view begin)
 {
     if (head.starts_with(begin))
         return true;
-    for (const char end : {'\n', '\r'})
-        if (head.find(std::string(1, end) + std::string(begin)) != std::string_view::npos)
+    for (const char* end : {"\n", "\r", "@@"})
+        if (head.find(end + std::string(begin)) != std::string_view::npos)
             return true;
     return false;
 }

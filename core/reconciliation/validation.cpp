@@ -36,7 +36,7 @@ Result<void> acceptable(const FileReport& report)
                                                                       : reason("total_mismatch", failed->what,
                                                                                failed->declared, failed->computed));
     // A bank's message of a quiet day has its own frame; a table without a row may as well be read wrongly.
-    if (report.lines == 0 && !isProved && report.format == FileFormat::Csv)
+    if (report.lines == 0 && report.failedPayouts.empty() && !isProved && report.format == FileFormat::Csv)
         return refused(0, reason("no_rows"));
     return {};
 }

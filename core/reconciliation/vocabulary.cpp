@@ -148,6 +148,25 @@ bool isAboutSomethingElse(std::string_view columnName)
                 && mentions(name, "durum*|cevab*|cevap*|yanit*|sonuc*|*status*|*response*|*result*"));
 }
 
+bool mentionsAccount(std::string_view text)
+{
+    return mentions(folded(text), "hesap|hesabi|iban|*konto*|account|cuenta|compte|conto|rekening*")
+           && !isBalanceLabel(text);
+}
+
+bool namesOwnAccount(std::string_view columnName)
+{
+    return isOneOf(folded(columnName),
+                   "auftragskonto|iban auftragskonto|konto|konto nr|eigenes konto|hesap|hesap no|"
+                   "hesap numarasi|iban|iban no|account|account no|account number|cuenta|compte|conto|rekening");
+}
+
+bool namesTimeOfDay(std::string_view columnName)
+{
+    return isOneOf(folded(columnName),
+                   "saat|islem saati|time|booking time|uhrzeit|zeit|buchungszeit|hora|heure|ora|tijd");
+}
+
 std::optional<Aspect> aspectOfName(std::string_view columnName)
 {
     const std::string name = folded(columnName);

@@ -41,6 +41,12 @@ std::optional<Currency> currencyOfValue(std::string_view cell);
 // Of a common currency's code or symbol anywhere in a text: "Vadesiz USD Hesabı", "Betrag (€)".
 std::optional<Currency> currencyInText(std::string_view text);
 
+// Whether a title speaks of an account's number: "Hesap No", "Kontoauszug 7700421".
+bool mentionsAccount(std::string_view text);
+// Columns of a statement: its own account, as against the other party's; and the time of an entry.
+bool namesOwnAccount(std::string_view columnName);
+bool namesTimeOfDay(std::string_view columnName);
+
 // Plain may be a subtotal ("Toplam"), Grand is of the whole file, and Partial is a count or of some rows ("İade
 // Toplamı").
 enum class TotalLabel : std::uint8_t { Plain, Grand, Partial };

@@ -2726,6 +2726,22 @@
         <source>The customer is owed the second charge. If the provider has already refunded it, mark it as refunded. The payment does not change.</source>
         <translation>İkinci tahsilat müşteriye iade edilmeli. Sağlayıcı zaten iade ettiyse iade edildi olarak işaretleyin. Ödeme değişmez.</translation>
     </message>
+    <message>
+        <source>Listed, but not confirmed</source>
+        <translation>Dosyada var, teyit edilmedi</translation>
+    </message>
+    <message>
+        <source>A file lists this Unknown operation, but a column that was not read may mark it as declined.</source>
+        <translation>Sonucu belirsiz bu işlem bir dosyada yer alıyor; ancak okunmayan bir sütun reddedildiğini gösteriyor olabilir.</translation>
+    </message>
+    <message>
+        <source>Check the row, then resolve the operation. For later files, map or ignore the column.</source>
+        <translation>Satırı kontrol edip işlemi sonuçlandırın. Sonraki dosyalar için sütunu eşleyin veya yok sayın.</translation>
+    </message>
+    <message>
+        <source>see column %1</source>
+        <translation>%1 sütununa bakın</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>
@@ -5918,6 +5934,37 @@
         <source>Matched manually</source>
         <translation>Manuel eşleştirildi</translation>
     </message>
+    <message>
+        <source>Failed</source>
+        <comment>a payout</comment>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <comment>a payout</comment>
+        <translation>Mahsup edildi</translation>
+    </message>
+    <message>
+        <source>The provider reports that this payout failed. The money is back in the provider&apos;s balance.</source>
+        <translation>Sağlayıcı bu hakedişin başarısız olduğunu bildirdi. Tutar, sağlayıcıdaki bakiyeye geri döndü.</translation>
+    </message>
+    <message>
+        <source>Later fees or refunds used up this payout.</source>
+        <translation>Bu hakedişin tamamı sonraki ücret veya iadelere mahsup edildi.</translation>
+    </message>
+    <message>
+        <source>This payout failed after it was received or written off.</source>
+        <translation>Bu hakediş, hesaba geçtikten veya zarar yazıldıktan sonra başarısız oldu.</translation>
+    </message>
+    <message>
+        <source>The provider will debit the bank account by %1.</source>
+        <comment>a day</comment>
+        <translation>Sağlayıcı bu tutarı %1 tarihine kadar banka hesabından çekecek.</translation>
+    </message>
+    <message>
+        <source>Debited from the bank account.</source>
+        <translation>Banka hesabından çekildi.</translation>
+    </message>
 </context>
 <context>
     <name>PdfWriter</name>
@@ -7389,6 +7436,30 @@
     <message>
         <source>No engine finished the job in %1 attempts</source>
         <translation>İş %1 denemede tamamlanamadı</translation>
+    </message>
+    <message>
+        <source>The file is an HTML page, whatever its name; open it in a spreadsheet program and save it as .xlsx or CSV</source>
+        <translation>Dosya, adı ne olursa olsun bir HTML sayfası; Excel gibi bir programda açıp .xlsx veya CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>The file is an Excel 2003 XML spreadsheet; save it as .xlsx or CSV</source>
+        <translation>Dosya bir Excel 2003 XML tablosu; .xlsx veya CSV olarak kaydedin</translation>
+    </message>
+    <message>
+        <source>%1 files are not supported; export CSV, .xlsx, camt.053, MT940 or BAI2 instead</source>
+        <translation>%1 dosyaları desteklenmiyor; CSV, .xlsx, camt.053, MT940 veya BAI2 olarak dışa aktarın</translation>
+    </message>
+    <message>
+        <source>The value date %1 is before its sale on %2, so the dates may have the month first</source>
+        <translation>%1 valör tarihi, %2 tarihli satıştan önce; tarihlerde ay önce yazılmış olabilir</translation>
+    </message>
+    <message>
+        <source>Column %1 has values that the profile does not read, so no row completes an Unknown payment or refund; map it or ignore it</source>
+        <translation>%1 sütununda profilin okumadığı değerler var; bu yüzden hiçbir satır sonucu belirsiz bir ödemeyi veya iadeyi tamamlamaz. Sütunu eşleyin veya yok sayın</translation>
+    </message>
+    <message>
+        <source>Several fields are on one line; export the file with ordinary line ends</source>
+        <translation>Birden fazla alan aynı satırda; dosyayı normal satır sonlarıyla dışa aktarın</translation>
     </message>
 </context>
 <context>

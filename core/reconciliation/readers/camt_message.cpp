@@ -137,6 +137,7 @@ Result<SettlementLine> camtLine(const CamtEntry& entry, bool isProvisional, std:
     line.refs = entry.refs;
     line.providerType = entry.type + (entry.isReversal ? " reversal" : "");
     line.narrative = entry.narrative;
+    line.moreText = entry.moreText;
     const auto amount = camtMoney(entry.amount, entry.direction);
     if (!amount)
         return amount.error();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/reconciliation/proof.h"
+#include "core/reconciliation/readers/day_balance.h"
 #include "core/reconciliation/settlement_line.h"
 
 #include <map>
@@ -37,7 +38,7 @@ struct CamtDetail {
 struct CamtEntry {
     std::int64_t physicalLine = 0;
     CamtAmount amount;
-    std::string direction, status, bookingDate, valueDate, bookingTime, type, narrative;
+    std::string direction, status, bookingDate, valueDate, bookingTime, type, narrative, moreText;
     bool isReversal = false;
     References refs;
     std::vector<CamtDetail> details;
@@ -60,6 +61,7 @@ struct CamtStatement {
     struct Sums {
         std::optional<Money> opening, closing;
         std::int64_t moved = 0, credits = 0, debits = 0;
+        DayBalance balance;
     };
     std::map<std::string, Sums> sums; // by currency
     std::int64_t entries = 0, credits = 0, debits = 0, unread = 0;

@@ -225,6 +225,9 @@ void CamtReader::takeDetailLeaf()
         detail.refs.merchant = reference;
     else if (at == "RmtInf/Ustrd" && detail.remittance.size() < kMostNarrative)
         detail.remittance += (detail.remittance.empty() ? "" : "\n") + m_text.substr(0, kMostNarrative);
+    else if ((at == "AddtlTxInf" || at == "RmtInf/Strd/AddtlRmtInf" || at == "Refs/InstrId" || at == "Refs/PmtInfId")
+             && m_entry->moreText.size() < kMostNarrative)
+        m_entry->moreText += " " + m_text;
     m_detailText += m_text.size();
 }
 
@@ -369,6 +372,8 @@ Result<void> CamtReader::endEntry()
     line->record = m_records;
     line->raw = std::move(raw);
     line->refs.acquirerMerchant = m_statement->account;
+    CamtStatement::Sums& sums = m_statement->sums[std::string(line->gross->currency().code())];
+    sums.balance.mark(*line, sums.opening, sums.moved);
     addCamtLine(*m_statement, *line, entry.direction == "DBIT", m_proof);
     m_proof.add(*line);
     m_sink.line(std::move(*line));

@@ -1,6 +1,7 @@
 #include "core/reconciliation/readers/csv_mapping.h"
 
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/entry_columns.h"
 #include "core/reconciliation/reasons.h"
 
 #include <algorithm>
@@ -26,6 +27,16 @@ bool isExponentForm(std::string_view text)
     const std::string_view digits = text.substr(0, mark - 1);
     return readCount(text.substr(mark + 1)) && digits.find_first_not_of("0123456789.,") == std::string_view::npos
            && (digits.size() == 1 || digits[1] == '.' || digits[1] == ',');
+}
+
+// "7471.0": a program took a reference for a floating-point number. "7.000" may be a grouped one, and is left alone.
+std::string_view withoutZeroFraction(std::string_view text)
+{
+    const std::size_t mark = text.find_first_not_of("0123456789");
+    if (mark == 0 || mark == std::string_view::npos || (text[mark] != '.' && text[mark] != ','))
+        return text;
+    const std::string_view fraction = text.substr(mark + 1);
+    return fraction == "0" || fraction == "00" ? text.substr(0, mark) : text;
 }
 
 // The first six and the last four digits of a masked card number; nothing else of it is kept.
@@ -174,7 +185,11 @@ Result<void> CsvMapping::readDates(const CsvRecord& record, SettlementLine& line
         if (!date)
             return date.error();
         *target = date->date.text();
+        if (role == Role::BookingDate && line.kind == LineKind::Entry)
+            line.marks.time = clockText(date->hour, date->minute);
     }
+    if (line.kind == LineKind::Sale && line.eventUs && !line.valueDate.empty())
+        m_cells.checkValueDate(record);
     // Without a date a bank entry is no deposit, and more likely a sum or a balance.
     const bool isUndated = line.bookingDate.empty() && line.valueDate.empty() && !line.eventUs;
     if (isUndated && line.kind == LineKind::Entry && line.state == MoneyState::Booked
@@ -211,6 +226,7 @@ Result<void> CsvMapping::readInstalment(const CsvRecord& record, SettlementLine&
 Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine& line)
 {
     References& refs = line.refs;
+    std::vector<std::string*> decimals;
     for (const auto& [role, target] : {std::pair{Role::Operation, &refs.operation},
                                        {Role::Merchant, &refs.merchant},
                                        {Role::Provider, &refs.provider},
@@ -232,8 +248,14 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
                                || role == Role::Payout;
         if (isLimited && target->size() > kMostReference)
             return m_cells.wrong(column, reason("reference_too_long"));
+        if (withoutZeroFraction(*target) != *target && !m_profile.asReleased)
+            decimals.push_back(target);
     }
     readCard(m_columns.of(Role::Card, record.cells), refs);
+    if (!decimals.empty())
+        line.writtenRefs.push_back(refs);
+    for (std::string* reference : decimals)
+        reference->resize(withoutZeroFraction(*reference).size());
     line.narrative = std::string(m_columns.of(Role::Narrative, record.cells).substr(0, kMostReference));
     while (!isUtf8(line.narrative))
         line.narrative.pop_back();
@@ -248,6 +270,18 @@ Result<Money> CsvMapping::amountOf(const CsvRecord& record)
     return moneyOf(line).value();
 }
 
+// Only a listed word says that a payout has failed. A row with any other status is merely left out.
+std::optional<FailedPayout> CsvMapping::failedPayoutOf(const CsvRecord& record, const SettlementLine& line) const
+{
+    const std::string_view own = m_columns.of(Role::Provider, record.cells);
+    const std::string_view payout = m_columns.of(Role::Payout, record.cells);
+    const std::string_view reference = payout.empty() || m_profile.kind == ReportKind::Transactions ? own : payout;
+    const bool isPayout = line.kind == LineKind::Payout || (!own.empty() && own == payout);
+    if (!isPayout || reference.empty() || reference.size() > kMostReference || m_profile.refusedWords.empty())
+        return std::nullopt;
+    return FailedPayout{std::string(reference), moneyOf(line).value()};
+}
+
 CsvMapping::Outcome CsvMapping::map(const CsvRecord& record)
 {
     SettlementLine line;
@@ -257,8 +291,13 @@ CsvMapping::Outcome CsvMapping::map(const CsvRecord& record)
     const auto skipped = readStatus(record, line);
     if (!skipped)
         return {.line = {}, .skipped = {}, .rejected = reasonOf(skipped.error())};
-    if (!skipped->empty())
-        return {.line = {}, .skipped = *skipped, .rejected = {}, .hasAmounts = readKindAndAmounts(record, line).ok()};
+    if (!skipped->empty()) {
+        Outcome outcome{
+            .line = {}, .skipped = *skipped, .rejected = {}, .hasAmounts = readKindAndAmounts(record, line).ok()};
+        if (outcome.hasAmounts)
+            outcome.failedPayout = failedPayoutOf(record, line);
+        return outcome;
+    }
     for (const auto step : {&CsvMapping::readReferences, &CsvMapping::readKindAndAmounts, &CsvMapping::readEvent,
                             &CsvMapping::readDates, &CsvMapping::readInstalment})
         if (const auto done = (this->*step)(record, line); !done)

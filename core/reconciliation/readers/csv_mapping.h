@@ -17,6 +17,7 @@ public:
         std::string skipped;  // why it is no line
         Reason rejected; // why it cannot be read
         bool hasAmounts = false; // amounts() is this record's
+        std::optional<FailedPayout> failedPayout = {};
     };
     Outcome map(const CsvRecord& record);
     const std::vector<CellAmount>& amounts() const { return m_amounts.cells(); }
@@ -26,6 +27,7 @@ public:
 
 private:
     std::optional<LineKind> kindOf(std::string_view type) const;
+    std::optional<FailedPayout> failedPayoutOf(const CsvRecord& record, const SettlementLine& line) const;
     Result<std::string> readStatus(const CsvRecord& record, SettlementLine& line) const;
     Result<void> readKind(const CsvRecord& record, SettlementLine& line) const;
     Result<void> readKindAndAmounts(const CsvRecord& record, SettlementLine& line);

@@ -1,6 +1,7 @@
 // CSV by a profile: sorts each record into title, header, control record or line.
 #include "core/reconciliation/folded_text.h"
 #include "core/reconciliation/readers/csv_mapping.h"
+#include "core/reconciliation/readers/entry_columns.h"
 #include "core/reconciliation/readers/header_search.h"
 #include "core/reconciliation/readers/reader.h"
 #include "core/reconciliation/readers/running_balance.h"
@@ -23,13 +24,16 @@ public:
           m_records(header.separator(), profile.quotes || profile.typedCells), m_columns(header.columns()),
           m_cells(profile, m_columns, header.separator()), m_mapping(profile, m_columns, m_cells),
           m_totals(profile, m_columns, m_cells, proof), m_unmapped(profile, m_columns),
-          m_titles(profile, m_columns, m_cells, proof), m_headerLine(header.headerLine())
+          m_titles(profile, m_columns, m_cells, proof), m_entries(m_columns), m_headerLine(header.headerLine())
     {
     }
 
     Result<void> take(const TextLine& line);
     Result<void> finish();
-    std::vector<std::string> unknownColumns() const { return m_unmapped.names(); }
+    TableFacts facts() const
+    {
+        return {m_unmapped.names(), m_unmapped.unreadColumn(), m_failedPayouts, m_cells.needsMonthFirst()};
+    }
 
 private:
     Result<void> takeRecord(const CsvRecord& record);
@@ -37,7 +41,7 @@ private:
     void takeTitle(const CsvRecord& record);
     void takeBodyRecord(const CsvRecord& record);
     void takeLine(const CsvRecord& record);
-    Result<void> accept(const CsvRecord& record, const SettlementLine& line);
+    Result<void> accept(const CsvRecord& record, SettlementLine& line);
     bool matches(const ControlRule& rule, const CsvRecord& record);
     void takeControl(const CsvRecord& record, const ControlRule& rule);
     void takeBalance(const CsvRecord& record);
@@ -68,6 +72,8 @@ private:
     TableTotals m_totals;
     UnmappedColumns m_unmapped;
     TitleRows m_titles;
+    EntryColumns m_entries;
+    std::vector<FailedPayout> m_failedPayouts;
     RunningBalance m_balance, m_balanceWithPending; // some banks count pending rows, and some do not
     std::int64_t m_headerLine, m_last = 0;
     bool m_hasEnd = false, m_hasDebit = false;
@@ -111,6 +117,7 @@ Result<void> Table::takeHeader(const CsvRecord& record)
         return refusedAt(record.physicalLine,
                          reason("header_incomplete", namesOf(m_profile, m_columns.missing(m_profile))));
     m_unmapped.takeHeader(record.physicalLine);
+    m_entries.takeHeader();
     // A sheet's name is a title too. Whoever mapped the columns has seen it.
     if (m_profile.typedCells && m_profile.detectFormats)
         m_titles.takeText(record.physicalLine, m_profile.sheet);
@@ -127,6 +134,7 @@ void Table::takeTitle(const CsvRecord& record)
     if (isRow)
         return reject(record, reason("row_before_header"));
     m_titles.take(record);
+    m_entries.takeTitle(record);
     skip(record, "it stands before the header");
 }
 
@@ -259,7 +267,7 @@ void Table::takeBalance(const CsvRecord& record)
     skip(record, "it is a balance");
 }
 
-Result<void> Table::accept(const CsvRecord& record, const SettlementLine& line)
+Result<void> Table::accept(const CsvRecord& record, SettlementLine& line)
 {
     const auto balance = balanceOf(record);
     if (!balance)
@@ -272,6 +280,11 @@ Result<void> Table::accept(const CsvRecord& record, const SettlementLine& line)
     m_balanceWithPending.add(record.physicalLine, amount, *balance);
     m_hasDebit = m_hasDebit || amount < 0;
     m_unmapped.takeRow(record, line);
+    if (line.kind == LineKind::Entry) {
+        m_entries.mark(record, line);
+        if (const std::optional<Money>& after = *balance)
+            line.marks.balance = after->minor();
+    }
     if (line.kind == LineKind::Sale && !m_profile.oneOf.empty()
         && std::ranges::none_of(m_profile.oneOf, [&](Role role) { return m_columns.has(role); }))
         m_proof.refuse(m_headerLine, reason("reference_column_missing", namesOf(m_profile, m_profile.oneOf)));
@@ -301,6 +314,8 @@ void Table::takeLine(const CsvRecord& record)
         m_totals.addRow(record.physicalLine, m_mapping.amounts(),
                         outcome.line && outcome.line->state == MoneyState::Booked);
     if (!outcome.line) {
+        if (outcome.failedPayout)
+            m_failedPayouts.push_back(*std::move(outcome.failedPayout));
         m_proof.failedRow();
         return skip(record, outcome.skipped);
     }
@@ -348,10 +363,7 @@ public:
     std::string charset() const override { return std::string(nameOf(m_lines.charset())); }
     std::string dialect() const override { return charset(); }
     char separator() const override { return m_search.separator(); }
-    std::vector<std::string> unknownColumns() const override
-    {
-        return m_table ? m_table->unknownColumns() : std::vector<std::string>();
-    }
+    TableFacts tableFacts() const override { return m_table ? m_table->facts() : TableFacts(); }
 
 private:
     Result<void> take(const TextLine& line);

@@ -36,10 +36,20 @@ bool hasOpenOrder(std::string_view text)
     return (mark == 1 || mark == 2) && (text[mark] == '/' || text[mark] == '-');
 }
 
+// "9.03.2026" too.
+bool beginsWithDay(std::string_view text)
+{
+    const std::size_t mark = text.find_first_not_of("0123456789");
+    return mark == 1 || mark == 2;
+}
+
+constexpr int kMonths = 12;
+
 } // namespace
 
 DateFormat::DateFormat(const Profile& profile, bool resaved)
-    : m_profile(profile), m_resaved(resaved), m_patterns(profile.dates)
+    : m_profile(profile), m_resaved(resaved), m_patterns(profile.dates),
+      m_order(profile.monthFirst ? Order::MonthFirst : Order::Undecided)
 {
     // A source that always writes an offset has no times without one. Such a cell was cut.
     if (std::ranges::all_of(profile.dates, [](const std::string& each) { return each.ends_with('Z'); }))
@@ -77,15 +87,19 @@ Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellP
     }
     auto dayFirst = readClock(text, m_dayFirst), monthFirst = readClock(text, m_monthFirst);
     if (!dayFirst) {
+        if (monthFirst && m_hasGuessed && !m_ambiguity)
+            m_ambiguity = Ambiguity{place, reason("date_order_changed", inQuotes(text))};
         if (monthFirst)
             m_order = Order::MonthFirst;
         return monthFirst;
     }
     // The source's own format has two digits each; a spreadsheet drops the zeros.
     const bool isOwn = !m_resaved && text.size() > 5 && text[2] == text[5] && readTime(text, m_profile.dates);
-    if (!monthFirst || isOwn)
+    const bool hasTwoReadings = monthFirst && !(dayFirst->date == monthFirst->date);
+    m_hasGuessed = m_hasGuessed || hasTwoReadings;
+    if (!monthFirst)
         m_order = Order::DayFirst;
-    else if (!m_ambiguity && !(dayFirst->date == monthFirst->date))
+    else if (!m_ambiguity && !isOwn && hasTwoReadings)
         m_ambiguity = Ambiguity{
             place, reason("date_ambiguous", inQuotes(text), dayFirst->date.text(), monthFirst->date.text())};
     return dayFirst;
@@ -94,9 +108,37 @@ Result<CivilTime> DateFormat::readEitherOrder(std::string_view text, const CellP
 Result<CivilTime> DateFormat::read(std::string_view text, const CellPlace& place)
 {
     auto time = !m_dayFirst.empty() && hasOpenOrder(text) ? readEitherOrder(text, place) : readClock(text, m_patterns);
+    m_hasLateDay = m_hasLateDay || (time && time->date.day > kMonths && beginsWithDay(text));
     if (time || reasonOf(time.error()).code != "date_invalid" || m_profile.dates.empty())
         return time;
     return failure(time.error().code, reason("date_format", time.error(), m_profile.dates.front()));
+}
+
+void DateFormat::checkValueDate(std::string_view sold, std::string_view paid, const CellPlace& place)
+{
+    if (m_dayFirst.empty() || m_hasLateDay || m_paidEarly || m_order != Order::Undecided)
+        return;
+    const auto dayOf = [this](std::string_view text, bool isSwapped) -> std::optional<std::int64_t> {
+        auto time = readClock(text, hasOpenOrder(text) ? m_dayFirst : m_patterns);
+        if (!time)
+            return std::nullopt;
+        if (isSwapped && beginsWithDay(text))
+            std::swap(time->date.day, time->date.month);
+        return exists(time->date) ? std::optional(daysSince1970(time->date)) : std::nullopt;
+    };
+    const auto isInOrder = [&](bool isSwapped) {
+        const auto from = dayOf(sold, isSwapped), to = dayOf(paid, isSwapped);
+        return from && to && *from <= *to;
+    };
+    if (!isInOrder(false) && isInOrder(true))
+        m_paidEarly = Ambiguity{place, reason("date_before_sale", inQuotes(paid), inQuotes(sold))};
+}
+
+std::optional<Ambiguity> DateFormat::ambiguity() const
+{
+    if (m_order == Order::DayFirst)
+        return std::nullopt;
+    return m_ambiguity || m_hasLateDay ? m_ambiguity : m_paidEarly;
 }
 
 std::optional<int> readOffset(std::string_view zone)

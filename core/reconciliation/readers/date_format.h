@@ -15,7 +15,11 @@ public:
     Result<CivilTime> read(std::string_view text, const CellPlace& place);
     bool isDate(std::string_view text) const;
     // The first date that had two readings, if no other date decided between them.
-    std::optional<Ambiguity> ambiguity() const { return m_order == Order::DayFirst ? std::nullopt : m_ambiguity; }
+    std::optional<Ambiguity> ambiguity() const;
+    // Dates were read day first before another one showed the opposite. The file must be read again.
+    bool needsMonthFirst() const { return m_order == Order::MonthFirst && m_hasGuessed; }
+    // Notes a sale whose value date is before it, unless the month comes first.
+    void checkValueDate(std::string_view sold, std::string_view paid, const CellPlace& place);
 
 private:
     enum class Order : std::uint8_t { Undecided, DayFirst, MonthFirst };
@@ -23,9 +27,10 @@ private:
 
     const Profile& m_profile;
     bool m_resaved;
+    bool m_hasGuessed = false, m_hasLateDay = false; // a day that can be no month
     std::vector<std::string> m_patterns, m_dayFirst, m_monthFirst;
     Order m_order = Order::Undecided;
-    std::optional<Ambiguity> m_ambiguity;
+    std::optional<Ambiguity> m_ambiguity, m_paidEarly;
 };
 
 // The offset in seconds of "+03", "GMT+03:00" or "UTC-5".

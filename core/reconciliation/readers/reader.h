@@ -25,6 +25,14 @@ public:
 
 inline constexpr std::size_t kMostRecordBytes = 1'048'576;
 
+// What only the whole of a table shows.
+struct TableFacts {
+    std::vector<std::string> unknownColumns; // that the profile neither maps nor ignores
+    std::string unreadColumn; // the first with values that may mean a decline
+    std::vector<FailedPayout> failedPayouts;
+    bool isMonthFirst = false; // a later date shows it, after earlier ones were read day first
+};
+
 class Reader {
 public:
     virtual ~Reader() = default;
@@ -35,7 +43,7 @@ public:
     virtual std::string dialect() const = 0;
     virtual std::string charset() const { return {}; } // of lines of text; XML says its own
     virtual char separator() const { return '\0'; } // of a table
-    virtual std::vector<std::string> unknownColumns() const { return {}; }
+    virtual TableFacts tableFacts() const { return {}; }
 };
 
 // The reader of the profile's format. Profile, sink and proof outlive it.

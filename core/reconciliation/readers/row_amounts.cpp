@@ -244,13 +244,17 @@ Result<void> RowAmounts::read(const CsvRecord& record, SettlementLine& line)
         return net.error();
     line.gross = *gross;
     line.net = *net;
-    if (!line.gross && !line.net)
-        return m_cells.wrong(m_columns.indexOf(hasTwo ? Role::GrossCredit : Role::Gross, record.cells),
-                             reason("amount_missing"));
     if (auto original = readOriginal(record, line); !original)
         return original;
     if (auto fee = readFee(record, *netCurrency, line); !fee)
         return fee;
+    if (!line.gross && !line.net) {
+        // A fee of its own may be in the column of costs alone.
+        if (!line.fee || isOfCustomer(line.kind) || line.kind == LineKind::Payout || line.kind == LineKind::Entry)
+            return m_cells.wrong(m_columns.indexOf(hasTwo ? Role::GrossCredit : Role::Gross, record.cells),
+                                 reason("amount_missing"));
+        line.gross = Money(0, line.fee->currency());
+    }
     return checkArithmetic(record, line);
 }
 

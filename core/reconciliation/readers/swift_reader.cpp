@@ -1,5 +1,6 @@
 // SWIFT MT940 (statements) and MT942 (interim reports): fields :TAG: over several lines, with or without blocks {1:…}.
 #include "core/reconciliation/folded_text.h"
+#include "core/reconciliation/readers/day_balance.h"
 #include "core/reconciliation/readers/reader.h"
 #include "core/reconciliation/readers/swift_fields.h"
 #include "core/reconciliation/reasons.h"
@@ -7,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace tekil::reconciliation {
 
@@ -35,6 +37,7 @@ struct Statement {
     std::int64_t sum = 0, debitSum = 0, creditSum = 0, debitCount = 0, creditCount = 0;
     std::int64_t unread = 0; // entries
     bool hasInterimTag = false;
+    DayBalance balance;
 
     // Some banks write the creation time or the sums of an MT942 into a final statement, which has balances.
     bool isInterim() const { return hasInterimTag && (!opening || floorCurrency); }
@@ -54,6 +57,9 @@ public:
 
 private:
     Result<void> take(const TextLine& line);
+    Result<void> takePart(const TextLine& line);
+    Result<void> takeText(const TextLine& line, const std::string& text);
+    Result<void> resolveHyphen(bool isEnd);
     Result<void> endField();
     Result<void> takeField(const Field& field);
     Result<void> takeBalance(const Field& field);
@@ -73,6 +79,7 @@ private:
     Proof& m_proof;
     TextLines m_lines;
     Field m_field;
+    Field m_afterHyphen; // a lone hyphen before the closing balance, and the text after it; its tag is not used
     std::optional<Statement> m_statement;
     std::optional<SettlementLine> m_entry;
     std::string m_entryRaw;
@@ -80,7 +87,7 @@ private:
     std::int64_t m_entryLine = 0;
     std::map<std::string, Money> m_carried; // the intermediate closing balance of an account
     std::int64_t m_records = 0, m_statements = 0, m_interims = 0, m_last = 0;
-    bool m_inEntry = false, m_isDebit = false, m_overflow = false;
+    bool m_inEntry = false, m_hasNarrative = false, m_isDebit = false, m_overflow = false;
 };
 
 // The tag that the line begins with, "" where it begins with none.
@@ -104,12 +111,38 @@ std::string withoutControls(std::string_view text)
     return out;
 }
 
+// Whether a tag follows "@@", which some German banks write for a line end.
+bool hasAtSignEnds(std::string_view text)
+{
+    for (std::size_t at = text.find("@@:"); at != std::string_view::npos; at = text.find("@@:", at + 1))
+        if (!tagOf(text.substr(at + 2)).empty())
+            return true;
+    return false;
+}
+
 Result<void> SwiftReader::take(const TextLine& line)
 {
     m_last = line.number;
+    if (!hasAtSignEnds(line.text))
+        return takePart(line);
+    for (std::string_view left = line.text; !left.empty();) {
+        const std::size_t end = std::min(left.find("@@"), left.size());
+        const std::string_view raw = left.substr(0, end + 2);
+        if (auto taken = takePart({.number = line.number, .raw = raw, .text = std::string(left.substr(0, end))});
+            !taken)
+            return taken;
+        left.remove_prefix(raw.size());
+    }
+    return {};
+}
+
+Result<void> SwiftReader::takePart(const TextLine& line)
+{
     const std::string text = withoutControls(line.text);
     const std::string_view tag = tagOf(text);
     if (!tag.empty()) {
+        if (auto resolved = resolveHyphen(tag == "20"); !resolved)
+            return resolved;
         if (auto ended = endField(); !ended)
             return ended;
         m_field.tag = std::string(tag);
@@ -119,7 +152,11 @@ Result<void> SwiftReader::take(const TextLine& line)
         return {};
     }
     const std::string_view bare = trimmed(text);
-    if (bare == "-" || bare == "-}" || bare.starts_with("{1:") || bare.starts_with("{2:") || bare.starts_with("{4:")) {
+    const bool mayBeText = (m_field.tag == "86" || m_field.tag == "61") && m_statement && !m_statement->closing;
+    if ((bare == "-" && !mayBeText) || bare == "-}" || bare.starts_with("{1:") || bare.starts_with("{2:")
+        || bare.starts_with("{4:")) {
+        if (auto resolved = resolveHyphen(true); !resolved)
+            return resolved;
         if (auto ended = endField(); !ended)
             return ended;
         if (bare.starts_with("-"))
@@ -127,12 +164,33 @@ Result<void> SwiftReader::take(const TextLine& line)
         giveEntry(); // what comes after a frame belongs to no entry before it
         return {};
     }
+    return takeText(line, text);
+}
+
+Result<void> SwiftReader::takeText(const TextLine& line, const std::string& text)
+{
     if (m_field.tag.empty())
         return {}; // a bank's own frame around the message
-    m_field.text += "\n" + text;
-    m_field.raw += line.raw;
-    if (m_field.raw.size() > kMostRecordBytes)
+    Field& field = trimmed(text) == "-" || !m_afterHyphen.text.empty() ? m_afterHyphen : m_field;
+    field.text += "\n" + text;
+    field.raw += line.raw;
+    if (m_field.raw.size() + m_afterHyphen.raw.size() > kMostRecordBytes)
         return refusedAt(m_field.physicalLine, reason("swift_field_too_large"));
+    return {};
+}
+
+// The hyphen was text if the same message goes on. Otherwise it ended one without a closing balance, such as an MT942.
+Result<void> SwiftReader::resolveHyphen(bool isEnd)
+{
+    const Field held = std::exchange(m_afterHyphen, {});
+    if (held.text.empty())
+        return {};
+    if (isEnd) {
+        const auto ended = endField();
+        return ended ? endStatement() : ended;
+    }
+    m_field.text += held.text;
+    m_field.raw += held.raw;
     return {};
 }
 
@@ -151,6 +209,8 @@ Result<void> SwiftReader::takeField(const Field& field)
     if (tag != "86")
         giveEntry();
     if (tag == "20") {
+        if (field.text.find(":25:") != std::string::npos && field.text.find(":28") != std::string::npos)
+            return refusedAt(field.physicalLine, reason("swift_line_ends"));
         if (auto ended = endStatement(); !ended)
             return ended;
         m_statement = Statement{};
@@ -231,6 +291,7 @@ void SwiftReader::takeEntry(const Field& field)
     const Statement& statement = *m_statement;
     ++m_records;
     m_inEntry = true;
+    m_hasNarrative = false;
     m_entryRaw = field.raw;
     m_entryLine = field.physicalLine;
     m_rejected = {};
@@ -256,9 +317,15 @@ void SwiftReader::takeNarrative(const Field& field)
     if (!m_inEntry)
         return; // of the statement as a whole
     m_entryRaw += field.raw;
-    if (m_entry && m_entry->narrative.size() < kMostNarrative)
-        m_entry->narrative += (m_entry->narrative.empty() ? "" : "\n") + field.text.substr(0, kMostNarrative);
-    giveEntry();
+    if (m_entryRaw.size() > kMostRecordBytes)
+        return giveEntry();
+    if (!m_entry)
+        return;
+    // Only the first :86: is part of a line's identity.
+    const bool isFirst = !std::exchange(m_hasNarrative, true);
+    std::string& text = isFirst ? m_entry->narrative : m_entry->moreText;
+    if (text.size() < kMostNarrative)
+        text += (isFirst && text.empty() ? "" : "\n") + field.text.substr(0, kMostNarrative);
 }
 
 void SwiftReader::giveEntry()
@@ -282,6 +349,7 @@ void SwiftReader::giveEntry()
     while (!isUtf8(line.narrative))
         line.narrative.pop_back();
     const std::int64_t minor = line.gross->minor();
+    m_statement->balance.mark(line, m_statement->opening, m_statement->sum);
     add(m_statement->sum, minor);
     add(minor < 0 ? m_statement->debitSum : m_statement->creditSum, minor);
     ++(m_isDebit ? m_statement->debitCount : m_statement->creditCount);
@@ -335,6 +403,8 @@ Result<void> SwiftReader::finish()
 {
     if (auto finished = m_lines.finish(); !finished)
         return finished;
+    if (auto resolved = resolveHyphen(true); !resolved)
+        return resolved;
     if (auto ended = endField(); !ended)
         return ended;
     if (auto ended = endStatement(); !ended)

@@ -89,6 +89,13 @@ bool TableCells::hasDate(const CsvRecord& record) const
     });
 }
 
+void TableCells::checkValueDate(const CsvRecord& record)
+{
+    const int column = m_columns.indexOf(Role::ValueDate, record.cells);
+    m_dates.checkValueDate(m_columns.of(Role::EventAt, record.cells), cellAt(record.cells, column),
+                           {record.physicalLine, column});
+}
+
 void TableCells::conclude(Proof& proof) const
 {
     for (const auto& open : {m_numbers.ambiguity(), m_dates.ambiguity()})

@@ -25,6 +25,9 @@ public:
     bool isDated() const; // the table has a column of dates
     bool hasDate(const CsvRecord& record) const;
 
+    void checkValueDate(const CsvRecord& record); // of a sale
+    bool needsMonthFirst() const { return m_dates.needsMonthFirst(); }
+
     Error wrong(int column, const Reason& why) const;
     // Refuses the file if the order of its dates or its decimal separator stayed open.
     void conclude(Proof& proof) const;

@@ -29,6 +29,13 @@ bool saysCancelled(std::string_view value)
     return word == "iptal edildi" || word == "storniert" || word == "cancelled" || word == "canceled";
 }
 
+// Whether such a row can complete an Unknown payment or refund.
+bool isEvidence(const SettlementLine& line)
+{
+    return line.state == MoneyState::Booked
+           && (line.kind == LineKind::Sale || line.kind == LineKind::Refund || line.kind == LineKind::Void);
+}
+
 // The aspect in which a word disagrees with how its row was read.
 std::optional<Aspect> contradiction(Meaning meaning, const SettlementLine& line, bool isStatus)
 {
@@ -134,6 +141,9 @@ void UnmappedColumns::takeValue(Column& column, std::string_view value, const Se
     if (contradictsCurrency(column, value, line))
         return doubt(column.sure, Aspect::Currency);
     const auto meaning = meaningIn(column, value);
+    // In a column that the profile names, any known word will do; one that contradicts the row refuses the file.
+    if (isEvidence(line) && (column.isUnknown ? meaning != Meaning::Booked : !meaning))
+        column.isUnread = true;
     if (column.isUnrelated) {
         if (meaning == Meaning::Failed)
             doubt(column.sure, Aspect::Status);
@@ -161,6 +171,7 @@ void UnmappedColumns::takeRow(const CsvRecord& record, const SettlementLine& lin
     for (Column& column : m_watched) {
         const std::string_view value = cellAt(record.cells, column.index);
         const bool isSign = value == "-" && (column.aspect == Aspect::Direction || line.kind == LineKind::Entry);
+        column.hasGaps = column.hasGaps || (column.index >= 0 && isBlank(value) && isEvidence(line));
         if (isSign || !isBlank(value))
             takeValue(column, value, line);
         else if (column.index >= 0 && column.aspect == Aspect::Status && !column.blank && line.kind == LineKind::Sale)
@@ -207,6 +218,21 @@ std::optional<UnmappedColumns::Doubt> UnmappedColumns::verdict(const Column& col
     return std::nullopt;
 }
 
+// An unknown column passes only if it says "approved" on every such row: a decline may be the row without a value.
+const UnmappedColumns::Column* UnmappedColumns::firstUnread() const
+{
+    const auto found = std::ranges::find_if(m_watched, [](const Column& column) {
+        return column.isUnread || (column.isUnknown && column.first && column.hasGaps);
+    });
+    return found == m_watched.end() ? nullptr : &*found;
+}
+
+std::string UnmappedColumns::unreadColumn() const
+{
+    const Column* column = firstUnread();
+    return column ? column->name : std::string();
+}
+
 void UnmappedColumns::conclude(Proof& proof, bool hasDirections) const
 {
     std::optional<Doubt> first;
@@ -223,6 +249,8 @@ void UnmappedColumns::conclude(Proof& proof, bool hasDirections) const
     if (first)
         proof.refuse(first->physicalLine,
                      reason("column_unmapped", inQuotes(name), reasonOf(first->aspect), inQuotes(first->value)));
+    else if (const Column* unread = firstUnread())
+        proof.note(unread->headerLine, reason("column_blocks_proof", inQuotes(unread->name)));
 }
 
 std::vector<std::string> UnmappedColumns::names() const

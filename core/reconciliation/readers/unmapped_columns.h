@@ -1,5 +1,6 @@
 // Watches the columns that a profile does not read. One that may change a row's status, direction, type or currency
-// refuses the file, unless each of its values agrees with how the row was read. The others are reported.
+// refuses the file, unless each of its values agrees with how the row was read. The others are reported, and while
+// one of them has values, a row is no evidence that its money moved.
 #pragma once
 
 #include "core/reconciliation/readers/table_cells.h"
@@ -18,6 +19,8 @@ public:
     // hasDirections: the amounts have signs or columns of their own, or the balances confirm them.
     void conclude(Proof& proof, bool hasDirections) const;
     std::vector<std::string> names() const;
+    // The first column that may mark a sale or a refund as declined in a way that no word list has; "": none.
+    std::string unreadColumn() const;
 
 private:
     struct Doubt {
@@ -31,6 +34,8 @@ private:
         std::int64_t headerLine = 0;
         std::optional<Aspect> aspect; // by its name
         bool isUnknown = false, isUnrelated = false, isOriginal = false;
+        bool isUnread = false; // a sale or a refund has a value that does not confirm it
+        bool hasGaps = false; // a sale or a refund has no value
         std::optional<Doubt> sure; // a value that disagrees with its row
         std::optional<Doubt> direction; // a debit or credit word that disagrees, under a name that says nothing
         std::optional<Doubt> first; // its first value
@@ -43,6 +48,8 @@ private:
     bool contradictsCurrency(const Column& column, std::string_view value, const SettlementLine& line) const;
     void takeValue(Column& column, std::string_view value, const SettlementLine& line) const;
     std::optional<Doubt> verdict(const Column& column, bool hasDirections) const;
+
+    const Column* firstUnread() const;
 
     const Profile& m_profile;
     const CsvColumns& m_columns;

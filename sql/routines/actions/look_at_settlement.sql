@@ -50,7 +50,7 @@ begin
                'deposits', (select coalesce(jsonb_agg(jsonb_build_object('currency', s.currency, 'count', s.times, 'amountMinor', s.total)
                                                           order by s.currency), '[]')
                               from (select d.currency, count(*) as times, sum(d.amount_minor) as total
-                                      from tekil.deposit d where d.file_id = file.file_id group by d.currency) s),
+                                      from tekil.deposit d where d.file_id = file.file_id and d.amount_minor > 0 group by d.currency) s),
                'cases', (select coalesce(jsonb_object_agg(k.verdict, k.times), '{}')
                            from (select j.verdict, count(*) as times from judged j
                                   where j.verdict not in ('charged', 'refunded', 'not_charged', 'wait') group by j.verdict) k)),

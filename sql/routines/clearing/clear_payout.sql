@@ -18,7 +18,8 @@ begin
                select x.line_id from tekil.payout_line x where x.provider_id = payout.provider_id and x.reference = any (payout.names)
                union all
                select x.line_id from tekil.clearing_line x join tekil.settlement_line l on l.line_id = x.line_id
-                where x.file_id = payout.file_id and x.reference is null
+                where x.file_id = any (payout.file_id || array(select h.file_id from tekil.payout_change h where h.payout_id = payout.payout_id))
+                  and x.reference is null
                   and l.other_refs ->> 'acquirerMerchant' is not distinct from payout.merchant_no
                   and (payout.line_id is not null or l.value_date = payout.pays_on)
                   and coalesce(payout.card_scheme = tekil.card_scheme(l.other_refs ->> 'cardBin'), payout.card_scheme is null)));

@@ -4,9 +4,9 @@ create or replace function tekil.payout_share(payout tekil.payout) returns bigin
     language sql stable
     set search_path = pg_catalog
 as $$
-    select case when a.arrived_minor is null then 0
+    select case when coalesce(a.arrived_minor, 0) = 0 then 0
                 when k.funds = 'token' then a.arrived_minor
-                when t.net_minor > 0 then greatest(0, a.arrived_minor - greatest((payout).amount_minor - t.net_minor, 0))
+                when t.net_minor > 0 and a.arrived_minor > 0 then greatest(0, a.arrived_minor - greatest((payout).amount_minor - t.net_minor, 0))
                 else coalesce(t.net_minor, 0) end::bigint
       from tekil.provider v
       join tekil.provider_kind k on k.kind = v.kind

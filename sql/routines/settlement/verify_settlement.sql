@@ -56,12 +56,12 @@ as $$
     union all
     select 'deposit ' || d.line_id, 'is counted nowhere'
       from tekil.deposit d join tekil.settlement_file f on f.file_id = d.file_id
-     where not d.is_counted and f.consequences <> 'held'
+     where d.amount_minor > 0 and not d.is_counted and f.consequences <> 'held'
        and not exists (select from tekil.deposit o where o.name = d.name and o.place = d.place and o.is_counted)
     union all
     select 'payout ' || p.payout_id, 'is not fully received, but is no longer being matched'
       from tekil.payout p join tekil.payout_standing s on s.payout_id = p.payout_id
-     where s.awaited_minor > 0 and p.next_at is null
+     where (s.awaited_minor > 0 or s.awaits_debit) and p.next_at is null
 $$;
 revoke all on function tekil.verify_settlement() from public;
 grant execute on function tekil.verify_settlement() to tekil_engine;

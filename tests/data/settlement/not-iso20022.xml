@@ -1,4 +1,4 @@
 <?xml version="1.0"?>
-<html>
-  <body/>
-</html>
+<catalog>
+  <item/>
+</catalog>

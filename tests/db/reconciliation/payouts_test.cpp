@@ -238,8 +238,9 @@ void PayoutsTest::aNotificationIsNoDeposit()
     m_books->import(fileOf("camt054.xml"));
     QCOMPARE(m_books->count("deposit"), std::string("0"));
     m_books->import(fileOf("camt053-08.xml"));
-    QCOMPARE(m_books->sql("select string_agg(account || ' ' || amount_minor, '') from tekil.deposit"),
-             std::string("TR330006100519786457841326 42956"));
+    QCOMPARE(
+        m_books->sql("select string_agg(account || ' ' || amount_minor, '') from tekil.deposit where amount_minor > 0"),
+        std::string("TR330006100519786457841326 42956"));
 }
 
 void PayoutsTest::onlyTheProvidersOwnAccountTellsThatItHasNotArrived()

@@ -144,8 +144,8 @@ void ResavedTest::anotherDateDecidesTheOrder()
     QCOMPARE(daysOf("9/3/2026", "13/3/2026 1:05 PM"), std::string("2026-03-09 2026-03-13"));
     QCOMPARE(daysOf("3/13/2026", "3/9/2026"), std::string("2026-03-13 2026-03-09"));
     QCOMPARE(daysOf("9.3.26", "2026-03-10"), std::string("2026-03-09 2026-03-10"));
-    // The first row was read day first, so the second comes too late.
-    QCOMPARE(daysOf("3/9/2026", "3/13/2026"), std::string("refused"));
+    QCOMPARE(daysOf("3/9/2026", "3/13/2026"), std::string("2026-03-09 2026-03-13"));
+    QCOMPARE(daysOf("13/3/2026", "3/13/2026"), std::string("refused"));
 }
 
 TEKIL_TEST(ResavedTest)

@@ -188,11 +188,16 @@ void UnmappedTest::riskyColumnStopsTheImport_data()
 void UnmappedTest::harmlessColumnIsReported_data()
 {
     addSummaryColumns();
+    const auto noEvidence = [](const std::string& column) {
+        return "; column \"" + column
+               + "\" has values that the profile does not read, so no row completes an Unknown payment or refund; map "
+                 "it or ignore it";
+    };
     summaryRow("a branch",
                "İşlem Tarihi;İşlem Tipi;Tutar;Şube\n"
                "05.03.2026;Satış;10,00;Kadıköy\n"
                "05.03.2026;Satış;20,00;Moda\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Şube");
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Şube" + noEvidence("Şube"));
     summaryRow("values that agree with the rows",
                "İşlem Tarihi;İşlem Tipi;Tutar;Host Cevap\n"
                "05.03.2026;Satış;10,00;Onaylandı\n"
@@ -202,12 +207,12 @@ void UnmappedTest::harmlessColumnIsReported_data()
                "İşlem Tarihi;İşlem Tipi;Tutar;Kart Türü\n"
                "05.03.2026;Satış;10,00;Debit\n"
                "05.03.2026;Satış;20,00;Credit\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Kart Türü");
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Kart Türü" + noEvidence("Kart Türü"));
     summaryRow("a name",
                "İşlem Tarihi;İşlem Tipi;Tutar;Müşteri\n"
                "05.03.2026;Satış;10,00;Ayşe Bekler\n"
                "05.03.2026;Satış;20,00;S\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Müşteri");
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Müşteri" + noEvidence("Müşteri"));
     summaryRow("a cancelled fee",
                "Buchungstag;Betrag;Währung;Text\n"
                "05.03.2026;10,00;EUR;Storno\n"
@@ -222,12 +227,12 @@ void UnmappedTest::harmlessColumnIsReported_data()
                "İşlem Tarihi;İşlem Tipi;Tutar;Döviz Kuru\n"
                "05.03.2026;Satış;10,00;1,00\n"
                "05.03.2026;Satış;20,00;1,00\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Döviz Kuru");
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Döviz Kuru" + noEvidence("Döviz Kuru"));
     summaryRow("a word that is also a currency code",
                "İşlem Tarihi;İşlem Tipi;Tutar;Ürün\n"
                "05.03.2026;Satış;10,00;Top\n"
                "05.03.2026;Satış;20,00;Gel\n",
-               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Ürün");
+               "tr-pos unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: Ürün" + noEvidence("Ürün"));
     summaryRow("a direct debit among signed amounts",
                "Buchungstag;Betrag;Währung;Umsatzart\n"
                "05.03.2026;10,00;EUR;Lastschrift\n"
@@ -237,7 +242,8 @@ void UnmappedTest::harmlessColumnIsReported_data()
                "İşlem Tarihi;İşlem Tipi;Tutar;Şube\n"
                "05.03.2026;Satış;10,00;A1\n"
                "05.03.2026;Satış;20,00;A2\n",
-               "custom unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: İşlem Tipi; unknown column: Şube",
+               "custom unproved; 2 sale; TRY 30.00 0.00 30.00; unknown column: İşlem Tipi; unknown column: Şube"
+                   + noEvidence("İşlem Tipi"),
                kCustom);
     summaryRow("ignored by name, prefix or position",
                "İşlem Tarihi;İşlem Tipi;Tutar;Sonuç\n"

@@ -105,9 +105,10 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
     add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
-        isMissing                                 ? Words::tr("not in the files")
-        : told.value(u"kind"_s) == u"sale"_s      ? Words::tr("charged")
-        : told.contains(u"kind"_s)                ? lineKindWord(told.value(u"kind"_s).toString())
+        isMissing                            ? Words::tr("not in the files")
+        : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())
+        : told.value(u"kind"_s) == u"sale"_s ? Words::tr("charged")
+        : told.contains(u"kind"_s)           ? lineKindWord(told.value(u"kind"_s).toString())
         : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
         : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
                                                   : QString());

@@ -87,6 +87,10 @@ StateWord payoutStateWord(const QString& state)
         return {Shape::Warning, Words::tr("Overpaid", "a payout"), state};
     if (state == u"written_off"_s)
         return {Shape::Finalized, Words::tr("Written off", "a payout"), state};
+    if (state == u"failed"_s)
+        return {Shape::NotCurrent, Words::tr("Failed", "a payout"), state};
+    if (state == u"offset"_s)
+        return {Shape::Finalized, Words::tr("Offset", "a payout"), state};
     if (state == u"arrived"_s)
         return {Shape::Finalized, Words::tr("Received", "a payout"), state};
     return {Shape::Warning, state, state};
@@ -94,8 +98,18 @@ StateWord payoutStateWord(const QString& state)
 
 QString payoutSentence(const PayoutRecord& payout)
 {
+    if (payout.state == u"failed"_s)
+        return Words::tr("The provider reports that this payout failed. The money is back in the provider's balance.");
+    if (payout.state == u"offset"_s)
+        return Words::tr("Later fees or refunds used up this payout.");
     const std::int64_t missing = payout.amount.minor - payout.arrivedMinor.value_or(0)
                                  - payout.writtenOffMinor.value_or(0);
+    if (payout.state == u"over"_s && missing >= 0)
+        return Words::tr("This payout failed after it was received or written off.");
+    if (payout.amount.minor < 0 && payout.state == u"expected"_s)
+        return Words::tr("The provider will debit the bank account by %1.", "a day").arg(dayWord(payout.dueDay));
+    if (payout.amount.minor < 0 && payout.state == u"arrived"_s && !payout.writtenOffMinor)
+        return Words::tr("Debited from the bank account.");
     const QString difference = moneyOf(missing < 0 ? -missing : missing, payout.amount);
     if (payout.state == u"expected"_s)
         return Words::tr("Expected in the bank account by %1.", "a day").arg(dayWord(payout.dueDay));

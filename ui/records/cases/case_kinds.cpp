@@ -17,7 +17,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 24> kKinds{{
+constexpr std::array<Kind, 25> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
@@ -90,6 +90,11 @@ constexpr std::array<Kind, 24> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
      QT_TRANSLATE_NOOP("CaseWords",
                        "If the provider has the charge, refund it there. Closing the case lets the merchant retry.")},
+    {"unconfirmed_line", QT_TRANSLATE_NOOP("CaseWords", "Listed, but not confirmed"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "A file lists this Unknown operation, but a column that was not read may mark it as declined."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Check the row, then resolve the operation. For later files, map or ignore the column.")},
     {"report_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Pending, then not found"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider reported it as pending and now cannot find it."),
      QT_TRANSLATE_NOOP("CaseWords",

@@ -9,5 +9,5 @@ select d.line_id, d.file_id, f.name as file_name, l.physical_line, l.other_refs 
   join tekil.settlement_line l on l.line_id = d.line_id
   join tekil.currency r on r.code = d.currency
   left join tekil.deposit_arrival a on a.line_id = d.line_id
- where d.taken_back_by is null and (d.is_counted or f.consequences = 'held');
+ where d.amount_minor > 0 and d.taken_back_by is null and (d.is_counted or f.consequences = 'held');
 grant select on console.deposit to tekil_support, tekil_auditor, tekil_admin;

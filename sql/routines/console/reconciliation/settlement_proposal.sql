@@ -1,4 +1,4 @@
--- needs: console/version
+-- needs: console/version settlement/payouts/payout_standing
 -- What may be the same money, the newest by proposal_id. state: proposed; accepted or refused by people; overtaken, where one
 -- side has been matched otherwise. A proposal is accepted by the act force_match on object_id, with evidence beside
 -- what proves it; it is refused by console.refuse_proposal.
@@ -18,7 +18,8 @@ select p.proposal_id, p.rule, u.meaning, p.line_id, l.file_id, f.name as file_na
                  or exists (select from tekil.settlement_match x where x.leg_id = p.payment_id)
                  or y.status = 'Failed'
                  or exists (select from tekil.deposit_arrival x where x.line_id = p.line_id)
-                 or exists (select from tekil.payout_arrival x where x.payout_id = any (p.payouts)) then 'overtaken'
+                 or exists (select from tekil.payout_standing x
+                             where x.payout_id = any (p.payouts) and x.outcome <> 'payout_not_arrived' and not x.awaits_debit) then 'overtaken'
             else 'proposed' end as state,
        (extract(epoch from p.at) * 1000000)::bigint as proposed_us, p.ended_by, (extract(epoch from p.ended_at) * 1000000)::bigint as ended_us,
        p.reason

@@ -1,4 +1,4 @@
--- needs: settlement/consequences/settlement_verdict settlement/matching/reverse_matches
+-- needs: cases/close_unconfirmed_lines settlement/consequences/settlement_verdict settlement/matching/reverse_matches
 -- Writes what a batch of consequences came to. What must wait is looked at again after a pause that grows with each look; the
 -- payment that a provider has to be asked for is due at once.
 create or replace function tekil.end_consequences(told tekil.settlement_verdict[], instance uuid) returns void
@@ -11,9 +11,9 @@ declare
     moment constant timestamptz := clock_timestamp();
 begin
     update tekil.settlement_consequence c
-       set state = case when t.verdict in ('wait', 'ask') then 'pending' else 'done' end,
-           outcome = case when t.verdict in ('wait', 'ask') then null else t.verdict end,
-           ended_at = case when t.verdict in ('wait', 'ask') then null else moment end,
+       set state = case when t.verdict in ('wait', 'ask', 'unconfirmed_line') then 'pending' else 'done' end,
+           outcome = case when t.verdict in ('wait', 'ask', 'unconfirmed_line') then null else t.verdict end,
+           ended_at = case when t.verdict in ('wait', 'ask', 'unconfirmed_line') then null else moment end,
            tries = c.tries + 1, next_at = moment + least(interval '1 second' * 2 ^ least(c.tries, 12), interval '10 minutes')
       from unnest(told) t where c.consequence_id = t.consequence_id;
     -- A line that says the contrary of how its payment ended settles nothing.
@@ -23,6 +23,11 @@ begin
     perform tekil.reverse_matches(
         array(select t.line_id from unnest(told) t where t.verdict = 'amount_mismatch'),
         'engine ' || instance, 'the provider took less than the line tells');
+    perform tekil.close_unconfirmed_lines(array_agg(t.payment_id), instance)
+       from unnest(told) t
+      where t.verdict not in ('wait', 'ask', 'unconfirmed_line')
+        and (select min(x.case_id) from tekil.reconciliation_case_fact x where x.kind = 'unconfirmed_line' and x.subject = t.payment_id) is not null
+     having count(*) > 0;
     update tekil.idempotency_record r set locked_until = moment
      where r.operation_id in (select t.payment_id from unnest(told) t where t.verdict = 'ask')
        and r.status = 'Unknown' and r.lease_holder is null and r.locked_until > moment;

@@ -10,6 +10,7 @@ create or replace function tekil.judge_lines(consequence_ids bigint[]) returns s
 as $$
     select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, k.own_key),
            case when v.verdict = 'corrected_line' then l.line_key || ' ' || (c.facts ->> 'hash')
+                when v.verdict = 'unconfirmed_line' then 'line ' || l.line_id
                 when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
                 -- Several refunds of one payment may all carry the charge's reference.
                 when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)
@@ -20,7 +21,7 @@ as $$
                'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
                'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
                'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id,
-               'correction', case when c.is_corrected then c.facts - 'hash' end))
+               'unreadColumn', l.unread_column, 'correction', case when c.is_corrected then c.facts - 'hash' end))
       from tekil.settlement_consequence c
       join tekil.settlement_line l on l.line_id = c.line_id
       join tekil.settlement_file f on f.file_id = l.file_id
@@ -111,7 +112,19 @@ as $$
           when l.currency = p.currency and l.amount_minor < s.money and f.imported_at > clock_timestamp() - interval '3 days'
                and (l.instalments > 1 or l.other_refs ? 'modification') then 'wait'
           when (l.currency, l.amount_minor) is distinct from (p.currency, s.money) then 'amount_mismatch'
-          else 'wait' end as verdict) v
+          else 'wait' end as verdict) w
+      -- A row beside an unread column may be a decline. It opens a case, and waits until something else ends the operation.
+      cross join lateral (select case
+          when w.verdict not in ('charged', 'refunded', 'late_capture', 'refund_contradicted') then w.verdict
+          when l.unread_column is null and (m.rule in ('R7', 'R8') and exists (
+              select from tekil.settlement_match o join tekil.settlement_line x on x.line_id = o.line_id
+               where o.leg_id = l.payment_id and x.unread_column is not null)) is not true then w.verdict
+          when exists (select from tekil.reconciliation_case_fact x
+                        where x.kind = 'unconfirmed_line' and x.subject = l.payment_id and x.truth = 'line ' || l.line_id)
+              then case when w.verdict in ('charged', 'refunded') then 'wait'
+                        when coalesce(r.status, p.status) = 'Failed' then 'settled' else w.verdict end
+          when w.verdict in ('charged', 'refunded') then 'unconfirmed_line'
+          else w.verdict end as verdict) v
      where c.consequence_id = any (consequence_ids) and c.line_id is not null
 $$;
 revoke all on function tekil.judge_lines(bigint[]) from public;

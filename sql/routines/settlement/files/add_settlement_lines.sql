@@ -1,14 +1,16 @@
--- needs: settlement/matching/aliased_charge settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
+-- needs: settlement/files/confirm_lines settlement/matching/aliased_charge settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
 -- Stores one batch of a file's lines, each with the payment or refund that its references name by key, matches them, and
 -- notes what is open. A line that is known, by its key and occurrence, is not stored again; where it says something else
 -- than it did, that is noted and nothing is overwritten. Returns what it came to, in numbers; of known lines, which files told
 -- them first; and a row "held" where the import is to be refused (tekil.give_way).
+-- `extras` has a line's former identity (key, occurrence, hash) and a bank entry's marks. `unread_column` holds for all lines.
 create or replace function tekil.add_settlement_lines(file_id bigint, provider_id bigint, line_keys uuid[], occurrences int[],
     line_hashes uuid[], records bigint[], physical_lines bigint[], kinds text[], provider_types text[], booked boolean[],
     amounts bigint[], currencies text[], settled bigint[], settled_currencies text[], computed boolean[], fees bigint[],
     fee_currencies text[], nets bigint[], net_currencies text[], operation_ids uuid[], operation_refs text[], merchant_refs text[], provider_refs text[],
     original_refs text[], other_refs text[], instalment_numbers int[], instalment_counts int[], events_us bigint[],
-    booking_dates text[], value_dates text[], texts text[], net_remainders int[], payout_dates date[]) returns setof tekil.settlement_count
+    booking_dates text[], value_dates text[], texts text[], net_remainders int[], payout_dates date[],
+    extras jsonb[] default null, unread_column text default null) returns setof tekil.settlement_count
     language plpgsql
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
@@ -21,12 +23,23 @@ declare
     provider constant bigint := add_settlement_lines.provider_id;
     is_transactions constant boolean := (select f.kind = 'transactions' from tekil.settlement_file f where f.file_id = file);
     added bigint[];
+    met bigint[] := '{}'; -- lines that were stored before
+    doubted bigint[]; -- of those, the ones that are no evidence yet
     loose bigint[]; -- those that settle nothing yet
     -- Held files that this one may meet; mostly none.
     waiting constant bigint[] := array(
         select h.file_id from tekil.settlement_file h
          where h.provider_id = provider and h.file_id <> file and h.consequences = 'held' and h.state = 'imported');
 begin
+    if exists (select from unnest(extras) e where e ? 'key') then
+        select array_agg(coalesce(l.line_key, g.line_key) order by g.place), array_agg(coalesce(l.occurrence, g.occurrence) order by g.place),
+               array_agg(case when l.line_hash = (g.extra ->> 'hash')::uuid then l.line_hash else g.line_hash end order by g.place)
+          into line_keys, occurrences, line_hashes
+          from unnest(line_keys, occurrences, line_hashes, extras) with ordinality as g (line_key, occurrence, line_hash, extra, place)
+          left join lateral (select x.line_key, x.occurrence, x.line_hash from tekil.settlement_line x
+                              where x.provider_id = provider and x.line_key = (g.extra ->> 'key')::uuid
+                                and x.occurrence = (g.extra ->> 'occurrence')::int offset 0) l on true;
+    end if;
     if cardinality(waiting) > 0 then
         return query select * from tekil.give_way(file, array(
             select distinct l.file_id
@@ -85,13 +98,14 @@ begin
         insert into tekil.settlement_line (provider_id, line_key, occurrence, line_hash, file_id, record_no, physical_line, kind,
             provider_type, is_booked, amount_minor, currency, settled_minor, settled_currency, is_computed, fee_minor, fee_currency,
             net_minor, net_currency, operation_ref, merchant_ref, provider_ref, original_ref, other_refs, instalment, instalments,
-            event_at, booking_date, value_date, payment_id, refund_id, named_by, net_remainder)
+            event_at, booking_date, value_date, payment_id, refund_id, named_by, net_remainder, unread_column)
         select provider, g.line_key, g.occurrence, g.line_hash, file, g.record_no, g.physical_line, g.kind, g.provider_type,
                g.is_booked, g.amount, g.currency, g.settled, g.settled_currency, g.is_computed, g.fee, g.fee_currency, g.net, g.net_currency,
                case when g.own_id is null and g.refund_id is null then g.operation_ref end,
                g.merchant_ref, g.provider_ref, g.original_ref, g.other_refs::jsonb, g.instalment, g.instalments,
                timestamptz 'epoch' + g.event_us * interval '1 microsecond', g.booking_date::date, g.value_date::date,
-               g.payment_id, g.refund_id, g.named_by, g.net_remainder
+               g.payment_id, g.refund_id, g.named_by, g.net_remainder,
+               case when g.kind in ('sale', 'refund', 'void') then add_settlement_lines.unread_column end
           from given g order by g.place
         on conflict (provider_id, line_key, occurrence) do nothing
         returning line_id, line_key, occurrence),
@@ -127,8 +141,19 @@ begin
         return query select * from tekil.match_lines(loose, false);
         perform tekil.note_open_lines(loose);
     end if;
+    if cardinality(added) < cardinality(line_keys) then
+        select coalesce(array_agg(l.line_id), '{}'), array_agg(l.line_id) filter (where l.unread_column is not null and l.line_hash = g.line_hash)
+          into met, doubted
+          from unnest(line_keys, occurrences, line_hashes) as g (line_key, occurrence, line_hash)
+         cross join lateral (select * from tekil.settlement_line x where x.provider_id = provider and x.line_key = g.line_key
+                                and x.occurrence = g.occurrence offset 0) l
+         where l.line_id < coalesce(added[1], l.line_id + 1);
+        if doubted is not null and add_settlement_lines.unread_column is null then
+            perform tekil.confirm_lines(file, doubted);
+        end if;
+    end if;
     if 'entry' = any (kinds) then
-        perform tekil.note_deposits(added, records, texts);
+        perform tekil.note_deposits(added, met, records, texts, extras);
     end if;
     if is_transactions then
         insert into tekil.payout_line (file_id, line_id, provider_id, reference, pays_on)
@@ -146,8 +171,9 @@ begin
             select l.line_id, l.payment_id, l.file_id, l.line_hash, g.line_hash as hash, g.physical_line, g.kind, g.amount, g.currency,
                    -- Reports with other columns describe a transaction differently. That is no correction while its id and money agree.
                    l.other_refs ->> 'modification' = g.other_refs::jsonb ->> 'modification'
-                       and (l.kind, coalesce(l.settled_minor, l.amount_minor), coalesce(l.settled_currency, l.currency))
-                           = (g.kind, coalesce(g.settled, g.amount), coalesce(g.settled_currency, g.currency))
+                       and ((l.kind, coalesce(l.settled_minor, l.amount_minor), coalesce(l.settled_currency, l.currency))
+                            = (g.kind, coalesce(g.settled, g.amount), coalesce(g.settled_currency, g.currency))
+                            or l.provider_type = 'payout_reversal' and abs(l.amount_minor) = abs(g.amount))
                        and (l.settled_minor is null or g.settled is null or (l.amount_minor, l.currency) = (g.amount, g.currency))
                        and (l.fee_minor <> g.fee or l.net_minor <> g.net or l.merchant_ref <> g.merchant_ref) is not true
                        and (is_transactions or (select h.kind = 'transactions' from tekil.settlement_file h where h.file_id = l.file_id))

@@ -21,6 +21,7 @@ begin
     delete from tekil.deposit_word w where w.line_id in (select l.line_id from tekil.settlement_line l where l.file_id = any (held));
     delete from tekil.deposit d where d.file_id = any (held);
     delete from tekil.payout_line i where i.file_id = any (held);
+    delete from tekil.payout_failure x where x.file_id = any (held);
     delete from tekil.payout p where p.file_id = any (held);
     delete from tekil.settlement_line l where l.file_id = any (held);
     update tekil.settlement_file f

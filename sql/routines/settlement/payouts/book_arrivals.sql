@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_fit settlement/payouts/open_payout settlement/payouts/follow_payouts settlement/payouts/open_payout_cases
+-- needs: settlement/payouts/payout_fit settlement/payouts/awaited_payout settlement/payouts/follow_payouts settlement/payouts/open_payout_cases
 -- Writes that payouts, or the rest of them, have arrived with deposits. The money goes to the payouts in their order, what is left over to
 -- the last; where that is not what was paid out, it is a case. What is whole now is explained. The caller has locked the payouts.
 -- Returns what each came to: payout_arrived, payout_short or payout_over.
@@ -19,12 +19,16 @@ begin
                (select sum(d.amount_minor) from tekil.deposit d where d.line_id = any (m.deposits))
                    - sum(p.amount_minor) over (partition by m.arrival_id order by p.payout_id) + p.amount_minor as left_over,
                row_number() over (partition by m.arrival_id order by p.payout_id desc) = 1 as is_last
-          from made m join tekil.open_payout p on p.payout_id = any (m.payouts))
+          from made m join tekil.awaited_payout p on p.payout_id = any (m.payouts))
     insert into tekil.payout_arrival (payout_id, part, arrival_id, arrived_minor, rule, made_by, at)
     select s.payout_id, (select coalesce(max(a.part), 0) + 1 from tekil.payout_arrival a where a.payout_id = s.payout_id), s.arrival_id,
-           greatest(0, case when s.is_last then s.left_over else least(s.left_over, s.amount_minor) end), s.rule,
+           case when s.amount_minor < 0 then s.amount_minor -- a debit fits exactly
+                else greatest(0, case when s.is_last then s.left_over else least(s.left_over, s.amount_minor) end) end, s.rule,
            book_arrivals.made_by, moment
       from shared s;
+    -- A reversal that named no deposit has turned out to be a payout's.
+    update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment
+     where c.kind = 'unexpected_refund' and c.state = 'open' and c.line_id in (select unnest(f.deposits) from unnest(fits) f);
     perform tekil.follow_payouts(ids);
     return tekil.open_payout_cases(ids, instance);
 end

@@ -8,7 +8,9 @@ as $$
 declare
     moment constant timestamptz := clock_timestamp();
 begin
-    update tekil.payout p set next_at = case when s.parts = 0 then moment when s.awaited_minor > 0 then 'infinity'::timestamptz end
+    update tekil.payout p
+       set next_at = case when s.outcome = 'payout_not_arrived' then moment
+                          when s.awaited_minor > 0 or s.awaits_debit then 'infinity'::timestamptz end
       from tekil.payout_standing s where s.payout_id = p.payout_id and p.payout_id = any (payout_ids);
     insert into tekil.clearing_payout as c (payout_id) select distinct x from unnest(payout_ids) x order by x
     on conflict (payout_id) do update set is_due = true;

@@ -17,7 +17,7 @@ begin
     select gen_random_uuid(), file.provider_id, file.file_id, array[s.reference], s.total_minor, s.currency, s.pays_on,
            greatest(clock_timestamp(), s.pays_on::timestamptz)
       from tekil.listed_payouts(file.file_id) s
-     where s.total_minor > 0
+     where s.total_minor <> 0
        and not exists (select from tekil.payout o join tekil.settlement_file h on h.file_id = o.file_id
                         where o.names[1] = s.reference and o.provider_id = file.provider_id and o.currency = s.currency
                           and o.pays_on between s.pays_on - 30 and s.pays_on + 30
@@ -39,12 +39,12 @@ begin
             update tekil.payout p set names = own.names || p.names where p.payout_id = kept.payout_id;
         end if;
     end loop;
-    update tekil.payout p set amount_minor = greatest(1, s.total_minor), pays_on = s.pays_on, next_at = clock_timestamp()
+    update tekil.payout p set amount_minor = s.total_minor, pays_on = s.pays_on, next_at = clock_timestamp()
       from tekil.listed_payouts(file.file_id) s, tekil.settlement_file h
      where p.names[1] = s.reference and p.provider_id = file.provider_id and p.currency = s.currency and p.line_id is null
        and p.pays_on between s.pays_on - 30 and s.pays_on + 30
        and h.file_id = p.file_id and h.kind = 'transactions' and h.consequences <> 'held'
-       and (p.amount_minor, p.pays_on) <> (greatest(1, s.total_minor), s.pays_on);
+       and (p.amount_minor, p.pays_on) <> (s.total_minor, s.pays_on);
 end
 $$;
 revoke all on function tekil.merge_payouts(bigint) from public;

@@ -1,4 +1,4 @@
--- needs: settlement/payouts/open_payout settlement/payouts/statement_cover console/reconciliation/due_day
+-- needs: settlement/payouts/awaited_payout settlement/payouts/statement_cover console/reconciliation/due_day
 -- Which of these payouts have not arrived, by what statements say: those of every account to which this provider's payouts of that currency
 -- have come (the latest twenty: accounts change), or of the only account there is, tell of its day, and go on without a gap beyond the
 -- third business day.
@@ -11,8 +11,8 @@ as $$
 declare
     late constant uuid[] := array(
         select p.payout_id
-          from tekil.open_payout p
-          join tekil.payout_standing s on s.payout_id = p.payout_id and s.missing_minor > 0
+          from tekil.awaited_payout p
+          join tekil.payout_standing s on s.payout_id = p.payout_id and s.missing_minor <> 0
          where p.payout_id = any (payout_ids) and not p.is_rest and p.pays_on < current_date - 3
            and not exists (select from tekil.reconciliation_case c
                             where c.kind = 'payout_not_arrived' and c.subject = p.payout_id and c.state = 'open'));

@@ -1,9 +1,6 @@
--- needs: settlement/payouts/payout_standing
--- Payouts of which something may still come, with that amount. is_rest: a part has come.
+-- needs: settlement/payouts/awaited_payout
+-- Payouts of which something may still come to a bank account, with that amount.
 create or replace view tekil.open_payout as
-    select p.payout_id, p.provider_id, p.file_id, p.line_id, p.names, p.merchant_no, p.card_scheme, s.awaited_minor as amount_minor,
-           p.currency, p.pays_on, s.parts > 0 as is_rest
-      from tekil.payout p join tekil.payout_standing s on s.payout_id = p.payout_id
-     where p.next_at is not null and s.awaited_minor > 0;
+    select * from tekil.awaited_payout p where p.amount_minor > 0;
 revoke all on tekil.open_payout from public;
 grant select on tekil.open_payout to tekil_engine;

@@ -15,7 +15,8 @@ begin
            array_agg(concat_ws(' ', coalesce(s.arrival_id::text, 'due'), nullif(r.times, 0)) order by i.place),
            array_agg(jsonb_strip_nulls(jsonb_build_object('fileId', p.file_id, 'file', f.name, 'payoutReference', p.names[1],
                'merchantNo', p.merchant_no, 'cardScheme', p.card_scheme, 'paysOn', p.pays_on, 'amountMinor', p.amount_minor,
-               'arrivedMinor', s.arrived_minor, 'writtenOffMinor', nullif(p.written_off_minor, 0), 'currency', p.currency))
+               'hasFailed', nullif(s.has_failed, false), 'arrivedMinor', s.arrived_minor,
+               'writtenOffMinor', nullif(p.written_off_minor, 0), 'currency', p.currency))
                order by i.place)
       into outcomes, lines, truths, told
       from unnest(payout_ids) with ordinality i (payout_id, place)

@@ -3,6 +3,7 @@
 -- date and card scheme. A scheme whose refunds are more than its charges is netted with the others. known_id is the payout of
 -- another file that has this reference: the provider has issued its file again, with more in it. What another file's payouts have already is
 -- left out; that is looked for only of lines that settle nothing, which are few.
+-- A line without a net amount counts with its gross amount less its fee.
 -- The total is the exact sum, rounded once; remainder is the rest, in hundred-millionths of a minor unit.
 create or replace function tekil.payout_sums(file_id bigint)
     returns table (reference text, merchant_no text, card_scheme text, currency text, pays_on date, total_minor bigint, remainder int, known_id uuid)
@@ -26,14 +27,20 @@ as $$
                                 then s.scheme end as scheme
                       from (select l.provider_id, l.other_refs ->> 'payout' as payout, l.other_refs ->> 'acquirerMerchant' as merchant_no,
                                    tekil.card_scheme(l.other_refs ->> 'cardBin') as scheme,
-                                   l.net_currency as currency, l.value_date as pays_on,
-                                   sum(l.net_minor) + coalesce(sum(l.net_remainder), 0) * 1e-8 as total,
-                                   bool_and(l.net_minor is not null) as is_told
+                                   n.currency, l.value_date as pays_on,
+                                   sum(n.moved - coalesce(e.paid, 0)) + coalesce(sum(l.net_remainder), 0) * 1e-8 as total,
+                                   bool_and(n.moved is not null) as is_told
                               from tekil.settlement_line l
+                             cross join lateral (
+                                 select coalesce(l.net_currency, l.settled_currency, l.currency) as currency,
+                                        coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor) - case
+                                            when l.fee_currency = coalesce(l.settled_currency, l.currency) then l.fee_minor
+                                            when coalesce(l.fee_minor, 0) = 0 then 0 end) as moved) n
+                             cross join lateral (
+                                 select case when (select m.line_id from tekil.settlement_match m where m.line_id = l.line_id) is null
+                                             then tekil.paid_elsewhere(l, n.moved) end as paid offset 0) e
                              where l.file_id = payout_sums.file_id and l.is_booked and l.kind <> 'payout'
-                               and (l.value_date is not null or l.other_refs ? 'payout')
-                               and case when (select m.line_id from tekil.settlement_match m where m.line_id = l.line_id) is null
-                                        then not tekil.paid_elsewhere(l) else true end
+                               and (l.value_date is not null or l.other_refs ? 'payout') and (e.paid = n.moved) is not true
                              group by 1, 2, 3, 4, 5, 6) s) g
              group by g.provider_id, g.payout, g.merchant_no, g.scheme, g.currency, g.day
             having bool_and(g.is_told) and sum(g.total) <> 0 and max(g.pays_on) is not null) t

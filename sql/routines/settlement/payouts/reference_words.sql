@@ -7,10 +7,14 @@ create or replace function tekil.reference_words(told text) returns text[]
 as $$
 declare
     plain text := upper(told collate "C");
+    parts text[];
 begin
     if plain ~ '[?\n]' then
-        plain := regexp_replace(plain, '\?[0-9]{2}|\r?\n', E'\n', 'g');
-        plain := plain || ' ' || replace(plain, E'\n', '');
+        -- A word may be broken over two or three lines or subfields (?20), with other text right before or after it.
+        parts := regexp_split_to_array(replace(plain, E'\r', ''), '\n?\?\n?[0-9]\n?[0-9]\n?|\n');
+        plain := array_to_string(parts, ' ') || ' ' || array_to_string(parts, '') || ' '
+                 || (select string_agg(array_to_string(parts[i:i + n], ''), ' ')
+                       from generate_subscripts(parts, 1) i, generate_series(1, 2) n);
     end if;
     return array(select w.word
                    from (select distinct ltrim(x.word, '0') as word

@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count settlement/payouts/fit_by_name settlement/payouts/fit_by_day settlement/payouts/fit_by_sum settlement/payouts/book_arrivals settlement/payouts/follow_payouts settlement/payouts/missing_payouts settlement/payouts/open_payout_cases console/reconciliation/due_day
+-- needs: settlement/files/settlement_count settlement/payouts/fit_by_name settlement/payouts/fit_by_day settlement/payouts/fit_by_sum settlement/payouts/fit_debits settlement/payouts/book_arrivals settlement/payouts/follow_payouts settlement/payouts/missing_payouts settlement/payouts/open_payout_cases console/reconciliation/due_day
 -- Looks on bank accounts for the payouts that are due to be looked for, by the rules in their order, in one transaction.
 -- What only may be the same is proposed. What has not come three business days later is a case: of a part at once, of the whole where
 -- statements say so. Returns what it came to, in numbers.
@@ -29,12 +29,13 @@ begin
              where p.next_at is not null and f.consequences <> 'held'
                and exists (select from due d where d.currency = p.currency and d.pays_on between p.pays_on - 7 and p.pays_on + 7)
              order by p.payout_id for no key update of p) t;
-    for step in 1 .. 3 loop
+    for step in 1 .. 4 loop
         loop
             exit when cardinality(left_over) = 0;
             fits := case step when 1 then array(select f from tekil.fit_by_name(left_over) f)
                               when 2 then array(select f from tekil.fit_by_day(left_over) f)
-                              else array(select f from tekil.fit_by_sum(left_over) f) end;
+                              when 3 then array(select f from tekil.fit_by_sum(left_over) f)
+                              else array(select f from tekil.fit_debits(left_over) f) end;
             -- What people have refused stays refused.
             fits := array(select f from unnest(fits) f
                            where not exists (select from tekil.settlement_proposal r
@@ -50,10 +51,12 @@ begin
         select f.rule, f.deposits[1], f.payouts, moment
           from (select x.*, row_number() over (partition by x.deposits order by cardinality(x.payouts), x.payouts) as place
                   from unnest(doubtful) x
-                 where x.payouts <@ left_over and exists (select from tekil.open_deposit d where d.line_id = x.deposits[1])) f
+                 where x.payouts <@ left_over
+                   and (exists (select from tekil.open_deposit d where d.line_id = x.deposits[1])
+                        or exists (select from tekil.open_debit d where d.line_id = x.deposits[1]))) f
          where f.place <= 5 order by f.deposits, f.place
         on conflict do nothing;
-        begun := array(select s.payout_id from tekil.payout_standing s where s.payout_id = any (left_over) and s.parts > 0);
+        begun := array(select s.payout_id from tekil.payout_standing s where s.payout_id = any (left_over) and s.outcome <> 'payout_not_arrived');
         perform tekil.follow_payouts(begun);
         outcomes := outcomes || tekil.open_payout_cases(tekil.missing_payouts(left_over) || array(
             select s.payout_id from tekil.payout_standing s join tekil.payout p on p.payout_id = s.payout_id
