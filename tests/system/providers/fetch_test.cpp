@@ -55,6 +55,21 @@ private Q_SLOTS:
         QTRY_COMPARE(lab.owner(alarms), ""s);
     }
 
+    void aFetchKeepsToTheRateLimitAndEndsAtShutdown()
+    {
+        ProviderLab lab;
+        lab.admin({"provider", "set", "--name", "stripe", "--rate-per-minute", "1"}, "providerId");
+        turnOn(lab, "stripe");
+        QVERIFY(lab.becomes("select count(lease) from tekil.settlement_fetch", "1"));
+        const std::string lease = lab.sql("select lease from tekil.settlement_fetch");
+        QCOMPARE(lab.engine().terminate(), std::optional(0));
+        lab.restart();
+        QVERIFY(lab.becomes("select count(*) from tekil.settlement_fetch where failed_at is null and succeeded_at is "
+                            "null and lease <> '"
+                                + lease + "'",
+                            "1"));
+    }
+
     void aKilledFetchIsFinishedOnce_data() // NOLINT(readability-identifier-naming): QTest's name
     {
         QTest::addColumn<QString>("point");

@@ -3,6 +3,7 @@
 #include "core/base/sealed_box.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
+#include "tests/support/ui_screens.h"
 #include "tests/support/ui_setup.h"
 #include "ui/actions/request_detail.h"
 #include "ui/setup/setup_dialog.h"
@@ -190,6 +191,9 @@ private Q_SLOTS:
         change(u"provider"_s, u"cards"_s, u"fetch"_s);
         change(u"provider"_s, u"cards"_s, u"refetch"_s, {{u"from"_s, u"2026-03-06"_s}, {u"to"_s, u"2026-03-08"_s}});
         QCOMPARE(m_console->sql("select refetch_to - refetch_from from tekil.settlement_fetch"), "2");
+        tab(u"provider"_s)->refreshNow();
+        settle();
+        shootScreens(*m_window, u"setup-provider-fetching"_s);
         change(u"provider"_s, u"cards"_s, u"schedule"_s, {{u"fetchFrom"_s, {}}});
         QCOMPARE(setting("cards", "fetchStatus"), "off");
         change(u"provider"_s, {}, u"add"_s, {{u"name"_s, u"wallets"_s}, {u"providerKind"_s, u"internal"_s}});
