@@ -51,7 +51,7 @@ std::string_view referenceOf(const JsonValue& member)
 
 std::string categoryOf(const JsonValue& transaction)
 {
-    const std::string category(transaction.textOf("reporting_category"));
+    std::string category(transaction.textOf("reporting_category"));
     const std::string status(transaction.textOf("status"));
     if (status != "available" && status != "pending")
         return "status " + status + ": " + category;

@@ -117,7 +117,9 @@ private Q_SLOTS:
     }
     void cleanup()
     {
-        const std::string complaints = m_books->complaints();
+        // A column that the profile does not read would keep a line from completing an Unknown payment.
+        const std::string complaints = m_books->complaints()
+                                       + sql("select coalesce(max(unread_column), '') from tekil.settlement_line");
         m_books.reset();
         QCOMPARE(complaints, ""s);
     }
@@ -173,6 +175,45 @@ private Q_SLOTS:
         fetchNow();
         QCOMPARE(sql("select string_agg(amount_minor::text, ', ') from tekil.payout"), "975"s);
         QCOMPARE(m_books->count("payout_line"), "0"s);
+    }
+
+    void aPaidPayoutThatFailsIsNoLongerAwaited_data()
+    {
+        QTest::addColumn<bool>("hasReversal");
+        QTest::addColumn<bool>("wasFetchedAsPaid");
+        QTest::newRow("by its status") << false << true;
+        QTest::newRow("and by its reversal") << true << true;
+        QTest::newRow("before the first fetch") << true << false;
+    }
+    void aPaidPayoutThatFailsIsNoLongerAwaited()
+    {
+        QFETCH(bool, hasReversal);
+        QFETCH(bool, wasFetchedAsPaid);
+        addProvider("stripe");
+        const std::string awaited = "select count(*) from tekil.payout where next_at is not null";
+        m_payouts = {payout("paid")};
+        m_transactions = {transaction("txn_po", "payout", -975, 0, R"("po_1")")};
+        if (wasFetchedAsPaid) {
+            fetchNow();
+            QCOMPARE(sql(awaited), "1"s);
+        }
+        m_payouts = {payout("failed")};
+        if (hasReversal)
+            m_transactions.push_back(transaction("txn_back", "payout_reversal", 975, 0, R"("po_1")"));
+        fetchNow();
+        QCOMPARE(sql(awaited), "0"s);
+        QCOMPARE(alarms(), ""s);
+    }
+
+    void aDisputeRowNamesItsPayment()
+    {
+        addProvider("stripe");
+        m_transactions = {transaction("txn_1", "dispute", -500, 1'500,
+                                      R"({"id":"du_1","object":"dispute","amount":500,"currency":"eur",)"
+                                      R"("charge":"ch_1","payment_intent":"pi_1"})")};
+        fetchNow();
+        QCOMPARE(lines(), "chargeback -500 EUR 1500"s);
+        QCOMPARE(sql("select provider_ref from tekil.settlement_line"), "pi_1"s);
     }
 
     void unknownStripeRowsAreRejectedAndBlockNothing()
