@@ -2,6 +2,7 @@
 
 #include "core/api/accounts.h"
 #include "core/api/cached_payments.h"
+#include "core/api/disputes.h"
 #include "core/api/idempotency_key.h"
 #include "core/api/prefer.h"
 #include "core/api/problem_pages.h"
@@ -201,7 +202,8 @@ void MerchantApi::handle(http::Request request, http::Responder responder)
     }
     Target target = targetOf(request.path);
     if (target.kind == Target::Kind::None) {
-        refuse(exchange, Error{ErrorCode::NotFound, "the API has /payments and /accounts; /openapi.json describes it"});
+        refuse(exchange, Error{ErrorCode::NotFound,
+                               "the API has /payments, /accounts and /disputes; /openapi.json describes it"});
         return;
     }
     const std::string_view allowed = allowedFor(target.kind);
@@ -255,6 +257,14 @@ void MerchantApi::route(const Target& target, const http::Request& request, cons
     case Target::Kind::Refund: return getRefund(exchange, merchant, target.id, target.refund);
     case Target::Kind::Accounts: return postAccount(request, exchange, merchant);
     case Target::Kind::Entries: return list(listEntries);
+    case Target::Kind::Disputes:
+        return respondWith(exchange, [id = merchant.id, query = request.query](db::Connection& connection) {
+            return listDisputes(connection, id, query);
+        });
+    case Target::Kind::Dispute:
+        return respondWith(exchange, [id = merchant.id, target](db::Connection& connection) {
+            return readDispute(connection, id, target.id);
+        });
     case Target::Kind::Account:
         return respondWith(exchange, [id = merchant.id, target](db::Connection& connection) {
             return readAccount(connection, id, target.id);

@@ -13,6 +13,8 @@ Target targetOf(std::string_view path)
         path.remove_prefix(1);
         path.remove_prefix(parts.emplace_back(path.substr(0, path.find('/'))).size());
     }
+    if (!parts.empty() && parts[0] == "disputes")
+        return parts.size() == 1 ? Target{Disputes} : parts.size() == 2 ? Target{Dispute, parts[1]} : Target();
     const bool isPayment = !parts.empty() && parts[0] == "payments";
     if (!isPayment && (parts.empty() || parts[0] != "accounts"))
         return {};

@@ -8,9 +8,20 @@
 namespace tekil::api {
 
 struct Target {
-    enum class Kind : std::uint8_t { None, Payments, Payment, Refunds, Refund, Accounts, Account, Entries };
+    enum class Kind : std::uint8_t {
+        None,
+        Payments,
+        Payment,
+        Refunds,
+        Refund,
+        Accounts,
+        Account,
+        Entries,
+        Disputes,
+        Dispute
+    };
     Kind kind = Kind::None;
-    std::string id = {}; // of the payment or the account
+    std::string id = {}; // of the payment, account or dispute
     std::string refund = {};
 };
 

@@ -100,7 +100,7 @@ static_assert(actionLawsHold());
 
 // What an answer's code can be; the first ones are of what was done, all others of what was refused.
 inline constexpr std::size_t kDoneCodes = 2;
-inline constexpr std::array<std::string_view, 61> kActionCodes{"done",
+inline constexpr std::array<std::string_view, 62> kActionCodes{"done",
                                                                "one_more_decider",
                                                                "id_missing",
                                                                "other_content",
@@ -160,6 +160,7 @@ inline constexpr std::array<std::string_view, 61> kActionCodes{"done",
                                                                "needs_superuser",
                                                                "contrary_evidence",
                                                                "refund_at_provider",
-                                                               "refund_reported"};
+                                                               "refund_reported",
+                                                               "account_unusable"};
 
 } // namespace tekil

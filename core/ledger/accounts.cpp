@@ -45,6 +45,8 @@ Result<void> resultOf(std::string_view outcome, Uuid id, const std::string& acco
         return Error{ErrorCode::InvalidArgument, "the accounts have different currencies"};
     if (outcome == "not_empty")
         return Error{ErrorCode::Refused, "account " + accounts + " is not empty: move its balance first"};
+    if (outcome == "owes")
+        return Error{ErrorCode::Refused, "account " + accounts + " has a debt: collect it or write it off first"};
     if (outcome == "reserved")
         return Error{ErrorCode::Refused,
                      "account " + accounts + " has reserved funds: wait until its payments are final"};

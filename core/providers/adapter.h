@@ -117,6 +117,8 @@ public:
         = 0;
     // Unrecognized for an event that is not about a charge or a refund.
     virtual Report readEvent(const JsonValue& event) const = 0;
+    // An event about a dispute, as a dispute object of the Tekil protocol.
+    virtual std::optional<std::string> readDispute(const JsonValue& /*event*/) const { return std::nullopt; }
     // For an event that only names its object, the request that retrieves it. readEvent() then reads the response.
     virtual std::optional<http::OutRequest> retrieval(const JsonValue& /*event*/) const { return std::nullopt; }
 };

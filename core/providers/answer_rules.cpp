@@ -330,6 +330,12 @@ bool reportsMovement(std::string_view object)
     return status == "captured" || status == "refunded";
 }
 
+bool reportsDispute(std::string_view object)
+{
+    const auto json = parseJson(object);
+    return json && json->textOf("status").starts_with("dispute");
+}
+
 ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, Call call)
 {
     ChargeOutcome outcome;

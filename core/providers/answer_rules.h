@@ -32,6 +32,7 @@ std::optional<Uuid> operationOf(std::string_view object);
 // Whether it reports a capture or refund under a provider reference. One made in the provider's panel has no operation
 // id.
 bool reportsMovement(std::string_view object);
+bool reportsDispute(std::string_view object);
 // The provider's other ids in a translated event.
 std::vector<std::string> aliasesOf(const JsonValue& object);
 // What such an object proves of it, as an inquiry's answer would.

@@ -51,7 +51,8 @@ std::optional<std::string> otherReferences(const References& refs)
                                      {"bank", &refs.bank},
                                      {"endToEnd", &refs.endToEnd},
                                      {"cardBin", &refs.cardBin},
-                                     {"cardLast4", &refs.cardLast4}})
+                                     {"cardLast4", &refs.cardLast4},
+                                     {"dispute", &refs.dispute}})
         if (!text->empty()) {
             json.member(name, storable(*text));
             any = true;

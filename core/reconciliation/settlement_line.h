@@ -51,6 +51,7 @@ struct References {
     std::string endToEnd;
     std::string cardBin;
     std::string cardLast4;
+    std::string dispute; // no part of a line's identity
 };
 
 // One part of a bank's collective entry.

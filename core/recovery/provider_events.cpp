@@ -75,10 +75,14 @@ Result<std::string> paymentOfReference(db::Connection& connection, std::int64_t 
     return rows->count() == 0 ? std::string() : rows->uuid(0, 0).text();
 }
 
-// Another provider's event as an object of Tekil's protocol. Empty if it is about nothing of Tekil's: the provider
-// account may serve other systems too.
-Result<std::string> translate(db::Connection& connection, std::int64_t provider, Report report)
+// Another provider's event as an object of Tekil's protocol. Empty for a charge or refund that is not Tekil's: the
+// provider account may serve other systems too.
+Result<std::string> translate(db::Connection& connection, std::int64_t provider, const providers::Adapter& adapter,
+                              const JsonValue& event)
 {
+    if (auto dispute = adapter.readDispute(event))
+        return *std::move(dispute);
+    Report report = adapter.readEvent(event);
     if (report.status == Report::Status::Unrecognized || report.status == Report::Status::Prepared)
         return std::string();
     if (Uuid::fromText(report.operationId))
@@ -148,7 +152,8 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
     }
     const Delivery delivery{.provider = known->int64(0, 0), .hash = sha256(request.body), .responder = responder};
     if (adapter->speaksTekilProtocol()) {
-        if (providers::operationOf(request.body) || providers::reportsMovement(request.body))
+        if (providers::operationOf(request.body) || providers::reportsMovement(request.body)
+            || providers::reportsDispute(request.body))
             return keep(connection, request.body, delivery);
         responder.answer(http::problemOf(Error{ErrorCode::RequestInvalid, "operationId: is missing or not a UUID"}));
         return {};
@@ -156,8 +161,7 @@ Result<void> ProviderEvents::store(db::Connection& connection, const std::string
     const auto json = parseJson(request.body);
     if (auto retrieval = json ? adapter->retrieval(*json) : std::nullopt)
         return retrieve(connection, *std::move(retrieval), delivery);
-    return keep(connection, translate(connection, delivery.provider, json ? adapter->readEvent(*json) : Report()),
-                delivery);
+    return keep(connection, json ? translate(connection, delivery.provider, *adapter, *json) : std::string(), delivery);
 }
 
 // The event is acknowledged only with its object stored, so after a failure the provider delivers it again.
@@ -173,8 +177,8 @@ Result<void> ProviderEvents::retrieve(db::Connection& connection, http::OutReque
             failed(Error{ErrorCode::ProviderUnavailable, "the event's object could not be retrieved; retry later"});
             return;
         }
-        const auto store = [this, delivery, report = adapter->readEvent(*object)](db::Connection& own) {
-            return keep(own, translate(own, delivery.provider, report), delivery);
+        const auto store = [this, delivery, adapter, retrieved = *object](db::Connection& own) {
+            return keep(own, translate(own, delivery.provider, *adapter, retrieved), delivery);
         };
         if (!m_lane.push(jobs::Chore{store, failed}))
             failed(queueIsFull());
@@ -219,6 +223,10 @@ Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t event, std::int64_t provider,
                                    const std::string& body)
 {
+    if (providers::reportsDispute(body)) {
+        const auto applied = connection.run(sql::events::dispute, db::Params().add(event).add(m_instance));
+        return applied ? Result<void>() : applied.error();
+    }
     const auto id = providers::operationOf(body);
     if (!id)
         return applyUnmatched(connection, event);

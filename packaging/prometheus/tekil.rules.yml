@@ -64,6 +64,12 @@ groups:
         annotations:
           summary: Messages are parked and will not be retried automatically.
           next_step: Fix the cause, then retry or discard them on the Messages page.
+      - alert: TekilDisputeDeadline
+        expr: job:alarm_firing:max{alarm="dispute_deadline"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The evidence of a dispute is due within three days.
+          next_step: Open the Disputes page, and submit the evidence at the provider.
       - alert: TekilWebhookFailing
         expr: job:alarm_firing:max{alarm="webhook_failing"} == 1
         labels: {severity: warning}

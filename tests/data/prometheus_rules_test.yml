@@ -85,6 +85,20 @@ tests:
               summary: An engine's clock differs from the database's.
               next_step: Find the engine by tekil_clock_offset_seconds, and check time synchronization on both hosts.
       - {eval_time: 2m, alertname: TekilWrongClock}
+  - name: a dispute's deadline raises its alert
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="dispute_deadline"}', values: 1 0}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilDisputeDeadline
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: dispute_deadline, severity: warning}
+            exp_annotations:
+              summary: The evidence of a dispute is due within three days.
+              next_step: Open the Disputes page, and submit the evidence at the provider.
+      - {eval_time: 1m, alertname: TekilDisputeDeadline}
   - name: a disabled webhook raises its alert
     interval: 1m
     input_series:

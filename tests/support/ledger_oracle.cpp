@@ -167,7 +167,8 @@ void Bookkeeper::judgeLedger()
         known.insert(row[0]);
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
         if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
-            || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout")
+            || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout"
+            || row[1] == "debt" || row[1] == "suspense")
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);
@@ -227,6 +228,10 @@ void Bookkeeper::judgePayments()
     for (const Row& row :
          m_reader.read("select merchant_id, invoice_id, payment_type, operation_id from tekil.business_identity"))
         holders[{row[0], row[1], row[2]}] = row[3];
+    std::map<std::string, std::string> suspenseOfClosed;
+    for (const Row& row : m_reader.read("select a.account_id, s.account_id from tekil.account a join tekil.account s "
+                                        "using (currency) where a.status = 'closed' and s.purpose = 'suspense'"))
+        suspenseOfClosed[row[0]] = row[1];
     for (const auto& [id, payment] : m_payments) {
         const std::string name = "payment " + id + " (" + payment.status + ")";
         const auto found = reservations.find(id);
@@ -240,9 +245,13 @@ void Bookkeeper::judgePayments()
         expect(!payment.isByToken || held == "none", name + " is paid by a token, and has a reservation");
         if (payment.status == "Completed") {
             expect(held == "Finalized" || payment.isByToken, name + " has a reservation that is " + held);
-            const decltype(m_entriesOf)::mapped_type wanted{{payment.account, -payment.captured, payment.currency},
-                                                            {payment.collection, payment.captured, payment.currency}};
             const auto& posted = m_entriesOf[id];
+            std::string credited = payment.collection;
+            if (const auto suspense = suspenseOfClosed.find(credited);
+                suspense != suspenseOfClosed.end() && !posted.contains({credited, payment.captured, payment.currency}))
+                credited = suspense->second;
+            const decltype(m_entriesOf)::mapped_type wanted{{payment.account, -payment.captured, payment.currency},
+                                                            {credited, payment.captured, payment.currency}};
             expect(m_resolved[id] ? std::includes(posted.begin(), posted.end(), wanted.begin(), wanted.end())
                                   : posted == wanted && payment.captured == payment.amount,
                    name + " has not the two entries of its charge");
@@ -390,7 +399,7 @@ void Bookkeeper::judgeMessages()
         expect(number(row[1]) == sequence + 1 || skipsRequest,
                "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
-        if (!row[2].starts_with("Refund"))
+        if (row[2].starts_with("Payment"))
             kind = row[2];
     }
     for (const auto& [id, payment] : m_payments) {

@@ -26,7 +26,7 @@ struct Refusal {
 };
 
 // In the order of tekil.action_code.
-constexpr std::array<Refusal, 59> kRefusals{{
+constexpr std::array<Refusal, 60> kRefusals{{
     {"id_missing", QT_TRANSLATE_NOOP("ActWords", "The action has no ID."),
      QT_TRANSLATE_NOOP("ActWords", "This is a bug in Tekil. Please report it.")},
     {"other_content", QT_TRANSLATE_NOOP("ActWords", "The action's ID was already used for another action."),
@@ -148,6 +148,8 @@ constexpr std::array<Refusal, 59> kRefusals{{
     {"refund_reported",
      QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund or chargeback that may be for this charge."),
      QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the other case first.")},
+    {"account_unusable", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
+     QT_TRANSLATE_NOOP("ActWords", "Enter the number of an open customer or merchant account in the same currency.")},
 }};
 
 const Refusal* refusalOf(const QString& code)

@@ -2,6 +2,7 @@
 
 #include "core/providers/error_rules.h"
 #include "core/providers/stripe/stripe_amounts.h"
+#include "core/providers/stripe/stripe_disputes.h"
 
 #include <algorithm>
 #include <array>
@@ -52,12 +53,6 @@ std::string declineCodeOf(const JsonValue& error)
     return std::string(error.textOf(error.textOf("decline_code").empty() ? "code" : "decline_code"));
 }
 
-// A member that is an id, or the expanded object.
-std::string idOf(const JsonValue& member)
-{
-    return member.isObject() ? std::string(member.textOf("id")) : member.text;
-}
-
 Report readObject(const JsonValue& object)
 {
     const std::string_view status = object.textOf("status");
@@ -65,13 +60,14 @@ Report readObject(const JsonValue& object)
                   .reference = std::string(object.textOf("id")),
                   .currency = upperCaseCode(object.textOf("currency")),
                   .providerStatus = std::string(status),
-                  .aliases = {idOf(object.at("latest_charge"))}};
+                  .aliases = {stripeIdOf(object.at("latest_charge"))}};
     const bool hasReceived = status == "succeeded" && object.at("amount_received").isNumber();
     if (const auto currency = Currency::fromCode(report.currency))
         report.amount = fromStripeAmount(object.textOf(hasReceived ? "amount_received" : "amount"), *currency);
     if (object.textOf("object") == "refund") {
         report.call = Call::Refund;
-        report.paymentReference = idOf(object.at(object.at("payment_intent").isNull() ? "charge" : "payment_intent"));
+        report.paymentReference = stripeIdOf(
+            object.at(object.at("payment_intent").isNull() ? "charge" : "payment_intent"));
         report.code = object.textOf("failure_reason");
         report.status = status == "succeeded"                                ? Status::Done
                         : status == "failed" || status == "canceled"         ? Status::Declined
@@ -120,7 +116,7 @@ Report readError(int status, const JsonValue& error, const Subject& subject)
 Report readCharge(const JsonValue& charge)
 {
     return {.status = Status::Changed,
-            .reference = idOf(charge.at("payment_intent")),
+            .reference = stripeIdOf(charge.at("payment_intent")),
             .providerStatus = "charge " + std::string(charge.textOf("status")),
             .aliases = {std::string(charge.textOf("id"))}};
 }
@@ -144,6 +140,12 @@ std::string refundedObject(const Subject& refund)
 {
     const std::string& id = refund.paymentReference;
     return id.starts_with("ch_") || id.starts_with("py_") ? "charge" : "payment_intent";
+}
+
+// A retrieved object stands for its thin event.
+const JsonValue& objectOfEvent(const JsonValue& event)
+{
+    return event.find("data") ? event.at("data").at("object") : event;
 }
 
 class StripeAdapter : public Adapter {
@@ -261,8 +263,14 @@ public:
 
     Report readEvent(const JsonValue& event) const override
     {
-        const JsonValue& object = event.find("data") ? event.at("data").at("object") : event;
+        const JsonValue& object = objectOfEvent(event);
         return object.textOf("object") == "charge" ? readCharge(object) : readObject(object);
+    }
+
+    std::optional<std::string> readDispute(const JsonValue& event) const override
+    {
+        const JsonValue& object = objectOfEvent(event);
+        return object.textOf("object") == "dispute" ? std::optional(translateStripeDispute(object)) : std::nullopt;
     }
 
     // A thin event. The path is built here, so that an event cannot direct the API key elsewhere.
@@ -270,7 +278,8 @@ public:
     {
         const JsonValue& related = event.at("related_object");
         const std::string type(related.textOf("type"));
-        if (related.textOf("id").empty() || (type != "payment_intent" && type != "charge" && type != "refund"))
+        if (related.textOf("id").empty()
+            || (type != "payment_intent" && type != "charge" && type != "refund" && type != "dispute"))
             return std::nullopt;
         return http::OutRequest{.method = "GET",
                                 .path = "/v1/" + type + "s/" + http::percentEncode(related.textOf("id"))};

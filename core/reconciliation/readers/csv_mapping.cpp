@@ -251,6 +251,11 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
         if (withoutZeroFraction(*target) != *target && !m_profile.asReleased)
             decimals.push_back(target);
     }
+    // Stripe's reports name a dispute beside its payment, in a column that has other ids on other rows.
+    for (const std::string& cell : record.cells)
+        if ((cell.starts_with("du_") || cell.starts_with("dp_")) && cell.size() <= kMostReference
+            && cell.find(' ') == std::string::npos)
+            refs.dispute = cell;
     readCard(m_columns.of(Role::Card, record.cells), refs);
     if (!decimals.empty())
         line.writtenRefs.push_back(refs);

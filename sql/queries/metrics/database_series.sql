@@ -25,7 +25,7 @@ select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
                                            when 'case' then a.subject || '_case' else a.kind end)::int, 1
   from (select r.metric from tekil.alarm_rule r
         union all select unnest(array['books', 'unknown_age', 'critical_case', 'warning_case', 'provider', 'engine',
-                                      'refund', 'restore', 'override', 'parked_messages', 'outbox_overdue',
+                                      'dispute_deadline', 'refund', 'restore', 'override', 'parked_messages', 'outbox_overdue',
                                       'webhook_failing', 'mixed_brokers', 'long_transaction', 'holidays_ending',
                                       'fetch_failing', 'fetch_rejected',
                                       'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key'])) n (name)

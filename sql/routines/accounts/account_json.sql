@@ -6,7 +6,9 @@ create or replace function tekil.account_json(merchant_id bigint, account_id big
 as $$
     select '{"accountId":' || a.account_id || ',"currency":"' || a.currency
         || '","available":"' || tekil.amount_text(b.available_minor, c.exponent)
-        || '","reserved":"' || tekil.amount_text(b.reserved_minor, c.exponent) || '","status":"' || a.status || '"'
+        || '","reserved":"' || tekil.amount_text(b.reserved_minor, c.exponent)
+        || '","owed":"' || tekil.amount_text(coalesce((select d.owed_minor from tekil.debt d where d.account_id = a.account_id), 0), c.exponent)
+        || '","status":"' || a.status || '"'
         || case when a.is_wallet and a.owner_name is not null then ',"customerId":' || to_json(a.owner_name)::text else '' end || '}'
       from tekil.merchant_account g
       join tekil.account a on a.account_id = g.account_id and a.kind <> 'system'

@@ -13,6 +13,8 @@ as $$
         ('resolve_not_refunded', 'preview_refund_resolution(object_id, false, amount_minor)',        'run_refund_resolution(held, posted_by)'),
         ('book_difference',      'preview_booking(object_id, amount_minor)',                         'run_booking(held, posted_by)'),
         ('refund_charge',        'preview_charge_refund(object_id, amount_minor)',                   'run_charge_refund(held, posted_by)'),
+        ('move_suspense',        'preview_suspense_move(object_id, amount_minor, evidence)',         'run_suspense_move(held, posted_by)'),
+        ('record_dispute',       'preview_dispute_entry(object_id, amount_minor, evidence)',         'run_dispute_entry(held, posted_by)'),
         ('apply_settlement',     'look_at_settlement(object_id)',                                    'run_settlement(held)'),
         ('force_match',          'preview_manual_match(object_id, evidence)',                        'run_match(held, posted_by)'),
         ('write_off',            'look_at_write_off(object_id, amount_minor)',                       'run_write_off(held, posted_by)'),

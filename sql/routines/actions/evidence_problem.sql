@@ -21,6 +21,10 @@ begin
         told := (select coalesce(jsonb_object_agg(m.key, m.value), '{}') from jsonb_each(told) m where m.key in ('kind', 'text', 'files'));
     elsif kind = 'force_match' then
         told := told - 'payment' - 'deposit';
+    elsif kind = 'move_suspense' then
+        told := told - 'accountId';
+    elsif kind = 'record_dispute' then
+        told := told - 'dispute';
     end if;
     if told = '{}' then
         return case when (select k.needs_evidence from tekil.action_kind k where k.kind = evidence_problem.kind)

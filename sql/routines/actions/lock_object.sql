@@ -13,6 +13,10 @@ begin
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
     perform tekil.lock_setup(held.kind, held.object_id);
     if object_kind = 'case' then
+        -- Postings lock a debt's or suspense's account before its case.
+        perform from tekil.reconciliation_case c join tekil.account a on a.account_id = (c.facts ->> 'accountId')::bigint
+          where c.case_id = case when held.object_id ~ '^[0-9]{1,18}$' then held.object_id::bigint end and c.kind in ('debt', 'suspense')
+            for no key update of a;
         perform from tekil.payout p where p.payout_id = any (tekil.payouts_about(held.object_id)) order by p.payout_id for no key update;
         perform from tekil.reconciliation_case c
           where c.case_id = case when held.object_id ~ '^[0-9]{1,18}$' then held.object_id::bigint end for no key update;

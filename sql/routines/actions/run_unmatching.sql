@@ -1,4 +1,4 @@
--- needs: actions/action_run cases/open_subject_cases settlement/matching/charge_lines settlement/matching/reverse_matches settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/follow_chargebacks
+-- needs: actions/action_run cases/open_subject_cases settlement/matching/charge_lines settlement/matching/reverse_matches settlement/matching/match_lines settlement/matching/match_rest disputes/follow_disputes
 -- Takes back a match by hand and keeps it as a reversal. The charge's case is open again, and that payment is never proposed for it again.
 -- What else spoke of that charge goes with it. What other lines tell of the payment is looked at anew; where none has its charge, that is a case, unless it was written off.
 create or replace function tekil.run_unmatching(held tekil.action_request) returns tekil.action_run
@@ -35,7 +35,7 @@ begin
     others := array(select tekil.charge_lines(wrong.payment_id));
     perform tekil.match_lines(others, true);
     perform tekil.match_rest(others);
-    perform tekil.follow_chargebacks(array[wrong.payment_id]);
+    perform tekil.follow_disputes(array[wrong.payment_id], held.lease_holder, undone_by);
     -- What was a second charge beside the wrong one is the payment's own; and a charge that was written off has not come after all.
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment
      where c.subject = wrong.payment_id and c.state = 'open'

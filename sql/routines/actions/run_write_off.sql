@@ -1,4 +1,4 @@
--- needs: actions/action_run ledger/write_off_effect ledger/system_account ledger/post_effects settlement/payouts/payout_standing
+-- needs: actions/action_run ledger/write_off_effect ledger/system_account ledger/post_effects settlement/payouts/payout_standing debts/change_debt
 -- Posts what will not come as a loss, or takes a loss back that was none, and ends its case. What has not arrived is looked for further
 -- on: what comes yet is more than is expected then.
 create or replace function tekil.run_write_off(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -15,6 +15,8 @@ begin
     perform tekil.post_effects(array(
         select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, null)::tekil.effect_row
           from tekil.write_off_effect(found.case_id) e), 'write_off', posted_by, moment);
+    perform tekil.change_debt((found.facts ->> 'accountId')::bigint, 'written_off', -held.amount_minor,
+                              md5('write-off ' || found.case_id)::uuid, null) where found.kind = 'debt';
     update tekil.payout p set written_off_minor = s.awaited_minor
       from tekil.payout_standing s where s.payout_id = p.payout_id and p.payout_id = found.subject;
     update tekil.reconciliation_case c set written_off_minor = case found.kind when 'missing_charge' then held.amount_minor else 0 end

@@ -49,6 +49,12 @@ begin
     select 'case', c.severity, case c.severity when 'critical' then 2 else 3 end, count(*), min(c.opened_at), max(c.opened_at), null
       from tekil.reconciliation_case c where c.state = 'open' or c.is_refund_due group by c.severity
     union all
+    select 'dispute_deadline', v.name, 2, count(*), min(a.since), max(a.since), null
+      from tekil.dispute d join tekil.provider v using (provider_id)
+     cross join lateral (select greatest(d.evidence_due_at - interval '3 days', d.opened_at) as since) a
+     where d.status = 'open' and not d.is_answered and d.evidence_due_at between moment and moment + interval '3 days'
+     group by v.name
+    union all
     select 'provider', v.name, 2, count(*), min(s.since), min(s.since), null
       from tekil.provider_state s join live using (instance_id) join tekil.provider v using (provider_id)
      where s.breaker <> 'closed' group by v.name

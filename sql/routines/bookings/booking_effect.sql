@@ -1,6 +1,6 @@
--- needs: cost/payment_cost bookings/case_movements ledger/account_balance
+-- needs: cost/payment_cost bookings/case_movements
 -- What booking a case posts: one transaction of two entries per movement. An account is an id, or the purpose of a system
--- account, which may not exist yet. Suspense stands in for an account that is closed or has too little.
+-- account, which may not exist yet. Suspense stands in for a closed account; an open one owes what it lacks.
 --   adjustment      clearing against suspense          reversal        collection to payer, as any refund
 --   chargeback      collection to clearing             refund_failure  the refund's entries, reversed
 create or replace function tekil.booking_effect(c tekil.reconciliation_case)
@@ -12,8 +12,6 @@ declare
     paid tekil.payment;
     refundable bigint;
     in_suspense bigint;
-    debited jsonb := '{}'; -- so far, by account
-    total bigint;
 begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id and p.status = 'Completed';
     refundable := (tekil.payment_cost(paid)).refundable_minor;
@@ -40,23 +38,16 @@ begin
         elsif m.kind = 'chargeback' and m.amount_minor < 0 and m.currency = paid.currency then
             -- The merchant never received an extra charge, so its chargeback is debited to suspense.
             debit := case when paid.charged_back_minor > 0 or not exists (
-                              select from tekil.extra_charges(paid) x
-                                join tekil.settlement_line l on l.payment_id = paid.operation_id and l.kind = 'chargeback'
-                               where x.reference in (l.provider_ref, l.original_ref))
+                              select from tekil.dispute d where d.operation_id = paid.operation_id and d.merchant_id is null and d.taken_minor > 0)
                           then paid.collection_account_id end;
         elsif m.kind = 'chargeback' and m.amount_minor > 0 then
             select e.account_id into credit from tekil.case_booking b join tekil.ledger_entry e using (transaction_id, currency)
              where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency
                and b.amount_minor < 0 and e.amount_minor < 0 order by b.sequence desc limit 1;
+            credit := coalesce(credit, case when m.movement = 'chargebacks ' || paid.operation_id then paid.collection_account_id::text end);
         end if;
         if debit <> 'clearing' then
-            total := coalesce((debited ->> debit)::bigint, 0) + abs(m.amount_minor);
-            if exists (select from tekil.account a join tekil.account_balance b using (account_id)
-                        where a.account_id = debit::bigint and a.status = 'open' and (a.may_overdraw or b.available_minor >= total)) then
-                debited := debited || jsonb_build_object(debit, total);
-            else
-                debit := null;
-            end if;
+            debit := (select a.account_id from tekil.account a where a.account_id = debit::bigint and a.status = 'open');
         end if;
         if credit <> 'clearing' then
             credit := (select a.account_id from tekil.account a where a.account_id = credit::bigint and a.status = 'open');

@@ -1,4 +1,4 @@
--- needs: bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere
+-- needs: bookings/case_report bookings/resolved_excess settlement/files/told_elsewhere disputes/chargeback_movements
 -- The provider's movements behind a case about a charge, a fee or a chargeback. See tekil.case_movements.
 create or replace function tekil.charge_movements(c tekil.reconciliation_case, paid tekil.payment) returns setof tekil.movement
     language plpgsql stable
@@ -70,11 +70,8 @@ begin
       from report r
      where c.kind = 'unexpected_charge' and not exists (select from tekil.payment p where p.operation_id = c.subject)
     union all
-    select 'chargebacks ' || c.subject, 'chargeback', sum(l.amount_minor)::bigint, l.currency, null, null, null
-      from line l
-     where c.kind in ('chargeback', 'chargeback_reversed') and l.kind in ('chargeback', 'chargeback_reversal')
-       and not exists (select from tekil.clearing_chargeback b where b.line_id = l.line_id)
-     group by l.currency
+    select m.movement, 'chargeback', m.amount_minor, m.currency, null, null, null
+      from tekil.chargeback_movements(paid.operation_id) m where c.kind in ('chargeback', 'chargeback_reversed')
     union all
     select 'chargebacks ' || c.subject, 'chargeback', (r.facts ->> 'amountMinor')::bigint, r.currency, null, r.reference, null
       from report r where c.kind in ('chargeback', 'chargeback_reversed') and paid.operation_id is null

@@ -1,4 +1,4 @@
--- needs: cost/owed_warning bookings/booking_effect actions/effect_json
+-- needs: cost/owed_warning bookings/booking_effect actions/effect_json debts/debt_warning
 -- The effect of book_difference. A case is booked whole. Approval limits apply to the largest total of one currency.
 create or replace function tekil.preview_booking(object_id text, amount_minor bigint) returns tekil.action_look
     language plpgsql stable
@@ -39,7 +39,7 @@ begin
                        where o.operation_id = c.operation_id and o.kind in ('duplicate_charge', 'amount_mismatch'))) then
         look.warnings := look.warnings || '["similar_movement"]';
     end if;
-    look.warnings := look.warnings || tekil.owed_warning(c, 'refund_stays_due');
+    look.warnings := look.warnings || tekil.owed_warning(c, 'refund_stays_due') || tekil.debt_warning(entries);
     look.code := case when entries is null then 'object_state' when preview_booking.amount_minor <> look.amount_minor then 'amount_invalid' end;
     look.effect := tekil.effect_json(entries) || jsonb_build_object('before', jsonb_build_object('case', 'open'),
         'after', jsonb_build_object('case', 'resolved'), 'caseKind', c.kind, 'bookings', bookings);

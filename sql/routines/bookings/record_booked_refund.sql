@@ -1,4 +1,4 @@
--- needs: refunds/tell_refund settlement/consequences/follow_chargebacks settlement/matching/name_by_reference settlement/matching/match_lines
+-- needs: refunds/tell_refund disputes/follow_chargebacks settlement/matching/name_by_reference settlement/matching/match_lines
 -- Updates the payment and its refunds for a posted provider refund or refund failure, and notifies the merchant.
 -- No provider is called, and stored responses stay as they are. The caller holds the payment.
 create or replace function tekil.record_booked_refund(c tekil.reconciliation_case, m tekil.movement, debit bigint, posted_by text)

@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/post_transfer ledger/system_account bookings/preview_booking
+-- needs: cost/review_refunds_due actions/action_run bookings/booking_effect bookings/record_booked_refund bookings/review_cases ledger/system_account bookings/preview_booking debts/post_or_owe debts/reinstate_debt
 -- Posts an approved book_difference and closes its case, along with any case that reports the same movements.
 create or replace function tekil.run_booking(held tekil.action_request, posted_by text) returns tekil.action_run
     language plpgsql
@@ -34,10 +34,12 @@ begin
         elsif m.kind <> 'refund_failure' then
             m.refund_id := null;
         end if;
-        if not booking.is_approved
-           or tekil.post_transfer(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id) <> 'done' then
-            raise exception 'the case or a balance changed while it was being booked' using errcode = 'P0001';
+        if not booking.is_approved then
+            raise exception 'the case or an account changed while it was being booked' using errcode = 'P0001';
         end if;
+        perform tekil.reinstate_debt(accounts[2], held.operation_id, m.amount_minor, posted_by)
+          where m.kind in ('chargeback', 'refund_failure') and m.amount_minor > 0;
+        perform tekil.post_or_owe(id, m.kind, accounts[1], accounts[2], abs(m.amount_minor), posted_by, held.operation_id);
         if m.refund_id is not null then
             perform tekil.record_booked_refund(c, m, accounts[1], posted_by);
         end if;

@@ -29,7 +29,7 @@ begin
            when 'cannot_post' then exists (
                select from tekil.payment p where p.operation_id = c.operation_id and p.status in ('Completed', 'Failed'))
            -- Each chargeback that was told has its own reversal, which came after it.
-           when 'chargeback' then not exists (select from tekil.case_booking b where b.operation_id = c.operation_id and b.kind = 'chargeback')
+           when 'chargeback' then c.operation_id is null -- tekil.review_chargeback_cases follows the others
                and (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id) <= (
                select count(*)
                  from tekil.settlement_line b

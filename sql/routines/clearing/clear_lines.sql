@@ -17,7 +17,11 @@ begin
         select l.line_id, l.payment_id, coalesce(l.fee_currency, m.currency) as fee_currency, m.currency,
                l.other_refs ->> 'payout' as reference, t.is_repeated,
                case when l.kind = 'payout' then 0 else m.net_minor end as net_minor,
-               case when t.has_fee then 0 when l.kind in ('fee', 'tax') then -m.net_minor else coalesce(l.fee_minor, 0) end as fee_minor
+               case when t.has_fee then 0
+                    -- Its dispute posts the fee, which an event may have reported first.
+                    when l.kind in ('chargeback', 'chargeback_reversal') and l.payment_id is not null and l.amount_minor <> 0
+                         and not t.is_repeated then 0
+                    when l.kind in ('fee', 'tax') then -m.net_minor else coalesce(l.fee_minor, 0) end as fee_minor
           from unnest(line_ids) i (line_id)
          cross join lateral (select x from tekil.settlement_line x where x.line_id = i.line_id offset 0) w (whole)
          cross join lateral (select (w.whole).*) l

@@ -23,17 +23,13 @@ as $$
       from (select 'fee of line ' || c.line_id as subject, tekil.clearing_id('fee', c.line_id::text) as id, c.fee_minor as amount_minor
               from tekil.clearing_line c where c.fee_minor <> 0
             union all
-            select 'chargeback of line ' || c.line_id, tekil.clearing_id('chargeback', c.line_id::text), -l.amount_minor
-              from tekil.clearing_chargeback c join tekil.settlement_line l on l.line_id = c.line_id) w
+            select 'dispute ' || p.dispute_id, p.transaction_id, p.amount_minor + p.fee_minor from tekil.dispute_posting p) w
       full join (select x.transaction_id, sum(e.amount_minor) filter (where a.purpose = 'clearing') as amount_minor
                    from tekil.ledger_transaction x join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
                   where x.kind = 'fee' or x.kind = 'chargeback'
                         and not exists (select from tekil.case_booking b where b.transaction_id = x.transaction_id)
                   group by x.transaction_id) t on t.transaction_id = w.id
      where w.amount_minor is distinct from t.amount_minor
-    union all
-    select 'payment ' || c.operation_id, 'has more chargebacks reversed than posted'
-      from tekil.clearing_chargeback c group by c.operation_id having sum(c.account_minor + c.suspense_minor) < 0
     union all
     select 'payout ' || c.payout_id, 'should have ' || tekil.payout_share(p) || ' posted to the bank account, and has ' || e.posted_minor
       from tekil.clearing_payout c join tekil.payout p using (payout_id)

@@ -1,7 +1,8 @@
 -- needs: ledger/effect_row ledger/move_shards
 -- Moves accounts by the netted deltas of effects, each as its posting mode wants it; `apart` is what tekil.lock_for_posting
--- told, and the caller holds its locks.
-create or replace function tekil.move_accounts(effects tekil.effect_row[], apart bigint[], moment timestamptz) returns void
+-- told, and the caller holds its locks. What becomes available pays the account's debt at once, unless `collects` is false.
+create or replace function tekil.move_accounts(effects tekil.effect_row[], apart bigint[], moment timestamptz,
+    collects boolean default true) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
@@ -37,7 +38,10 @@ begin
             perform tekil.move_shards(effects, sharded);
         end if;
     end if;
+    if collects and exists (select from tekil.debt d where d.account_id = any (array(select e.account_id from unnest(effects) e))) then
+        perform tekil.collect_debts(array(select e.account_id from unnest(effects) e));
+    end if;
 end
 $$;
-revoke all on function tekil.move_accounts(tekil.effect_row[], bigint[], timestamptz) from public;
-grant execute on function tekil.move_accounts(tekil.effect_row[], bigint[], timestamptz) to tekil_engine;
+revoke all on function tekil.move_accounts(tekil.effect_row[], bigint[], timestamptz, boolean) from public;
+grant execute on function tekil.move_accounts(tekil.effect_row[], bigint[], timestamptz, boolean) to tekil_engine;

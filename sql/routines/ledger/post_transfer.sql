@@ -26,7 +26,7 @@ begin
     if not tekil.reserve(source, null, amount_minor) then
         return 'insufficient';
     end if;
-    perform tekil.move_accounts(effects[2:2], apart, moment);
+    perform tekil.move_accounts(effects[2:2], apart, moment, kind <> 'debt'); -- an advance is debited next
     insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
     select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, moment from unnest(effects) e;
     return 'done';

@@ -19,6 +19,7 @@ as $$
       left join tekil.payout_standing s on s.payout_id = o.payout_id
       cross join lateral (select
           case c.kind when 'missing_charge' then c.written_off_minor
+                      when 'debt' then 0
                       when 'charge_found' then (select sum(m.written_off_minor)::bigint from tekil.reconciliation_case m
                                                  where m.operation_id = c.operation_id and m.kind = 'missing_charge')
                       else o.written_off_minor end as so_far,
@@ -26,10 +27,11 @@ as $$
                       -- A charge that a file tells after all is no loss.
                       when 'missing_charge' then case when exists (select from tekil.charge_lines(c.operation_id)) then 0
                            else (tekil.payment_cost(p)).refundable_minor end
+                      when 'debt' then c.at_risk_minor
                       else s.awaited_minor end as missing) m
       cross join lateral (values ('loss', greatest(m.so_far, 0) - greatest(m.missing, 0)),
                                  ('suspense', greatest(- m.missing, 0) - greatest(- m.so_far, 0)),
-                                 ('clearing', m.missing - m.so_far)) e (purpose, amount_minor)
+                                 (case c.kind when 'debt' then 'receivable' else 'clearing' end, m.missing - m.so_far)) e (purpose, amount_minor)
      where c.case_id = write_off_effect.case_id and c.state = 'open' and e.amount_minor <> 0
 $$;
 revoke all on function tekil.write_off_effect(bigint) from public;

@@ -1,4 +1,4 @@
--- needs: cost/post_extra_refund ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json settlement/consequences/follow_chargebacks evidence/close_contradictions bookings/review_cases
+-- needs: cost/post_extra_refund ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account refunds/refund_json disputes/follow_chargebacks evidence/close_contradictions bookings/review_cases
 -- Writes what a refund's end moves: the payment's sums, the reservation, and of a Completed one the reversal's entries; a
 -- merchant's record gets the answer that repeats get. The caller holds record, payment and refund.
 create or replace function tekil.write_refund_end(ended tekil.refund, posted_by text, moment timestamptz) returns void

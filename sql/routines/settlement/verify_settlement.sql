@@ -1,6 +1,6 @@
--- needs: settlement/payouts/payout_standing settlement/consequences/charged_back
+-- needs: settlement/payouts/payout_standing
 -- Each line settles one leg and each leg is settled once, for its own money; what a match says of a payment is what the payment
--- is, or follows still; what chargebacks took is counted; what came to bank accounts is what arrived of payouts; and a file's counts are its lines. A row names what does not hold.
+-- is, or follows still; what came to bank accounts is what arrived of payouts; and a file's counts are its lines. A row names what does not hold.
 create or replace function tekil.verify_settlement() returns table (subject text, problem text)
     language sql stable
     set search_path = pg_catalog
@@ -36,12 +36,6 @@ as $$
      group by m.leg_id, g.money
     having sum(m.amount_minor) > g.money + count(*) * count(*) or count(*) > 1 and min(m.part) = 0
         or count(*) = 1 and min(m.part) = 0 and abs(sum(m.amount_minor) - g.money) > 1
-    union all
-    select 'payment ' || p.operation_id, 'has ' || p.charged_back_minor || ' charged back, but files report ' || tekil.charged_back(p)
-      from tekil.payment p
-     where (p.charged_back_minor <> 0 or p.operation_id in (select l.payment_id from tekil.settlement_line l where l.kind = 'chargeback'))
-       and p.charged_back_minor <> tekil.charged_back(p)
-       and not exists (select from tekil.settlement_consequence c where c.payment_id = p.operation_id and c.state <> 'done')
     union all
     select 'arrival ' || coalesce(p.arrival_id, d.arrival_id), 'has ' || coalesce(d.came, 0) || ' in deposits and ' || coalesce(p.arrived, 0)
            || ' in payouts'

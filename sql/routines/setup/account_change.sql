@@ -14,7 +14,8 @@ begin
                                              and (m.merchant_id = known.collection_of or m.default_account_id = known.account_id))
             then tekil.setup_problem(null, 'in_use')
         when change = 'close' and exists (select from tekil.account_balance b where b.account_id = known.account_id
-                                             and (b.available_minor <> 0 or b.reserved_minor <> 0))
+                                             and (b.available_minor <> 0 or b.reserved_minor <> 0
+                                                  or b.account_id in (select d.account_id from tekil.debt d)))
             then tekil.setup_problem(null, 'not_empty') end;
     before := case when change <> 'open' then jsonb_build_object('status', known.status,
         'owner', case when is_customer then '•••' || right(known.owner_name, 2) else known.owner_name end) end;

@@ -314,6 +314,7 @@ void DeskTest::everyRefusalIsGivenOnce()
         seen.insert(ofUploads); // each is seen in UploadsTest
     seen.insert({"login_unbound", "needs_superuser", "contrary_evidence"}); // in IdentityTest and EvidenceTest
     seen.insert({"refund_at_provider", "refund_reported"}); // in ExtraChargesTest
+    seen.insert("account_unusable"); // in SuspenseTest
     for (const std::string_view each : kActionCodes)
         if (!seen.contains(std::string(each)))
             never += std::string(each) + " ";

@@ -12,10 +12,11 @@ class BookingFixture {
 protected:
     std::unique_ptr<ActionDesk> m_desk;
 
+    // Without the cases of suspense and debts, which verify holds equal to those balances.
     std::string openCases() const
     {
         return m_desk->sql("select string_agg(kind || ' ' || at_risk_minor, ', ' order by case_id) from "
-                           "tekil.reconciliation_case where state = 'open'");
+                           "tekil.reconciliation_case where state = 'open' and kind not in ('suspense', 'debt')");
     }
 
     // Books the oldest open case that can be booked. Returns the posted entries if they equal the preview.
@@ -37,10 +38,11 @@ protected:
             + "(select e ->> 'purpose' as purpose, (e ->> 'amountMinor')::bigint as amount from tekil.action_request, "
               "jsonb_array_elements(effect -> 'entries') e where request_id = '"
             + request + "') x");
-        const std::string posted = m_desk->sql(list
-                                               + "(select purpose, amount_minor as amount from console.ledger_entry "
-                                                 "join tekil.account using (account_id) where posted_by = 'request "
-                                               + request + "') x");
+        const std::string posted = m_desk->sql(
+            list
+            + "(select purpose, amount_minor as amount from console.ledger_entry "
+              "join tekil.account using (account_id) where posted_by = 'request "
+            + request + "' and transaction_id not in (select transaction_id from tekil.debt_change)) x");
         return posted == previewed ? posted : "previewed " + previewed + ", posted " + posted;
     }
 
@@ -59,9 +61,11 @@ protected:
 
     void closeCase()
     {
-        m_desk->approved({.kind = "close_case",
-                          .object = m_desk->sql("select case_id from tekil.reconciliation_case where state = 'open'"),
-                          .reasonCode = "other"});
+        m_desk->approved(
+            {.kind = "close_case",
+             .object = m_desk->sql(
+                 "select case_id from tekil.reconciliation_case where state = 'open' and kind <> 'suspense'"),
+             .reasonCode = "other"});
         m_desk->execute();
     }
 

@@ -218,13 +218,14 @@ private Q_SLOTS:
         QCOMPARE(book(), "nothing to book"s);
     }
 
-    void suspenseCoversAPayerWhoSpentTheRefund()
+    void aPayerWhoSpentTheRefundOwesIt()
     {
         const Uuid id = Uuid::next();
         m_desk->refundWhole(id, 5'000);
         m_desk->pay("2", std::stoll(m_desk->balance()));
         m_desk->end(id, 0, {.proof = "declined"});
-        QCOMPARE(book(), "suspense -5000, collection 5000"s);
+        QCOMPARE(book(), "payer -5000, collection 5000"s);
+        QCOMPARE(m_desk->sql("select owed_minor from tekil.debt"), "5000"s);
     }
 
     void aRefundThatSucceedsAfterFailureIsBooked()

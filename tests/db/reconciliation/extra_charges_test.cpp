@@ -24,7 +24,8 @@ class ExtraChargesTest : public QObject, BookingFixture {
     }
     std::string listed() const
     {
-        return m_desk->sql("select string_agg(kind, ', ') from console.reconciliation_case where is_pending");
+        return m_desk->sql(
+            "select string_agg(kind, ', ' order by kind) from console.reconciliation_case where is_pending");
     }
     std::string suspense() const
     {
@@ -100,10 +101,10 @@ private Q_SLOTS:
         QCOMPARE(cost(), "charged 35100, net 70200, refundable 35100"s);
         if (isPostedFirst)
             book();
-        QCOMPARE(listed(), "duplicate_charge"s);
+        QCOMPARE(listed(), "duplicate_charge"s + (isPostedFirst ? ", suspense" : ""));
         const std::string messages = m_desk->sql("select count(*) from tekil.outbox_message");
         const Uuid refund = startRefund();
-        QCOMPARE(extras() + " " + suspense() + " " + listed(), "CAP-2 refunding 35100 duplicate_charge"s);
+        QCOMPARE(extras() + " " + suspense() + " " + listed(), "CAP-2 refunding 35100 duplicate_charge, suspense"s);
         QCOMPARE(obstacle(), "object_state"s);
         QCOMPARE(m_desk->complaints(), ""s);
         answer(refund);
@@ -137,7 +138,7 @@ private Q_SLOTS:
     {
         settle({line("CAP-1", 35'100), line("CAP-2", 35'100), line("CAP-3", 35'100)});
         answer(startRefund());
-        QCOMPARE(extras() + " " + listed(), "CAP-2 refunded, CAP-3 due duplicate_charge"s);
+        QCOMPARE(extras() + " " + listed(), "CAP-2 refunded, CAP-3 due duplicate_charge, suspense"s);
         answer(startRefund(), {.reference = "RF-2"});
         QCOMPARE(suspense() + listed(), "0"s);
     }
@@ -146,12 +147,12 @@ private Q_SLOTS:
     {
         chargeTwice();
         answer(startRefund(), {.proof = "declined"});
-        QCOMPARE(extras() + " " + listed(), "CAP-2 due duplicate_charge"s);
+        QCOMPARE(extras() + " " + listed(), "CAP-2 due duplicate_charge, suspense"s);
         const Uuid second = startRefund();
         answer(second);
         m_desk->end(second, 0, {.proof = "declined", .reference = "RF-1"});
         QCOMPARE(book(), "clearing -35100, suspense 35100"s);
-        QCOMPARE(extras() + " " + listed() + " " + m_desk->givenBack(), "CAP-2 due duplicate_charge 0/0"s);
+        QCOMPARE(extras() + " " + listed() + " " + m_desk->givenBack(), "CAP-2 due duplicate_charge, suspense 0/0"s);
     }
 
     void anUnknownRefundBlocksAnotherUntilItIsResolved()
@@ -188,7 +189,7 @@ private Q_SLOTS:
         m_desk->sql("set session_replication_role = replica; update tekil.settlement_line set kind = 'chargeback' "
                     "where kind = 'refund'");
         apply();
-        QCOMPARE(extras() + " " + obstacle() + " " + listed(), "CAP-2 charged_back object_state chargeback"s);
+        QCOMPARE(extras() + " " + obstacle() + " " + listed(), "CAP-2 charged_back object_state chargeback, suspense"s);
         QCOMPARE(book(), "suspense -35100, clearing 35100"s);
         QCOMPARE(cost() + listed(), "charged 35100, net 35100, refundable 35100"s);
     }
@@ -245,7 +246,7 @@ private Q_SLOTS:
                  QJsonArray{u"closes_unrefunded"_s});
         m_desk->approved(close);
         QCOMPARE(m_desk->execute(), "executed"s);
-        QCOMPARE(extras() + listed(), "CAP-2 closed"s);
+        QCOMPARE(extras() + " " + listed(), "CAP-2 closed suspense"s);
     }
 
     void theChargeOfAFailedPaymentIsRefundedToo()

@@ -72,7 +72,9 @@ void WriteOffTest::whatIsMissingOfAPayoutIsALossAsItWasShown()
     QCOMPARE(desk.execute(), std::string("executed"));
     QCOMPARE(desk.execute(), std::string("executed"));
     QCOMPARE(written(desk), std::string("clearing 50, loss -50, clearing -2, suspense 2"));
-    QCOMPARE(desk.sql("select count(*) from tekil.reconciliation_case where state = 'open'"), std::string("0"));
+    QCOMPARE(desk.sql("select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case where "
+                      "state = 'open'"),
+             std::string("suspense 2"));
     QCOMPARE(desk.request("ops1", about("write_off", ask.object)).code, std::string("object_state"));
     QCOMPARE(desk.complaints(), std::string());
 }

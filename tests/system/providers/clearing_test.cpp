@@ -131,7 +131,7 @@ private Q_SLOTS:
         import(lab, "stripe", report({{topUp, "dispute_reversal,30.00,0.00,30.00"}}));
         QCOMPARE(lab.available(wallet), "30.00"s);
         import(lab, "stripe", report({{topUp, "dispute,-30.00,0.00,-30.00"}}));
-        QVERIFY(lab.becomes("select count(*) from tekil.clearing_chargeback", "2"));
+        QVERIFY(lab.becomes("select status from tekil.dispute", "won"));
         QCOMPARE(lab.available(wallet) + openCases(lab) + lab.judgeAll(), "30.00"s);
     }
 
@@ -150,6 +150,35 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(balances(lab) + openCases(lab), "clearing 0 fees 0 bank 0 suspense 0 "s, 20'000);
     }
 
+    void stripesDisputeReachesTheLedgerAndTheApi()
+    {
+        ProviderLab lab;
+        const std::string wallet = lab.openWallet();
+        const Reply topUp = lab.pay("stripe", "30.00", ",\"creditAccountId\":" + wallet);
+        const std::string dispute
+            = R"("object":"dispute","id":"du_1","amount":2000,"reason":"fraudulent","livemode":false,)"
+              R"("evidence_details":{"due_by":2000000000},"payment_intent":)"
+              + quoteJson(topUp.member("providerReference"))
+              + R"(,"balance_transactions":[{"id":"txn_1","amount":-2000,"fee":500,"currency":"try"})";
+        QCOMPARE(lab.stripeEvent(dispute + R"(],"status":"needs_response")").status, 200);
+        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 500 fees 500 bank 0 suspense 0 "s, 20'000);
+        QCOMPARE(lab.refund(topUp, "10.01").status, 409);
+        const Reply open = lab.get("/disputes/" + lab.sql("select dispute_id from tekil.dispute"));
+        QCOMPARE(open.member("status") + " " + open.member("amount") + " " + open.member("reason") + " "
+                     + open.member("evidenceDueAt") + " " + open.member("disputeUrl"),
+                 "Open 20.00 fraudulent 2033-05-18T03:33:20.000000Z https://dashboard.stripe.com/test/disputes/du_1"s);
+        QCOMPARE(lab.get("/disputes?status=Open&operationId=" + topUp.member("operationId")).body,
+                 "{\"disputes\":[" + open.body + "],\"nextCursor\":null}");
+        QCOMPARE(lab.get("/disputes?status=Won").body, R"({"disputes":[],"nextCursor":null})"s);
+        QCOMPARE(lab.get("/disputes?status=won").status, 400);
+        QCOMPARE(lab.stripeEvent(dispute + R"(,{"id":"txn_2","amount":2000,"fee":0,"currency":"try"}],"status":"won")")
+                     .status,
+                 200);
+        QTRY_COMPARE_WITH_TIMEOUT(lab.available(wallet), "30.00"s, 20'000);
+        lab.owner("update tekil.dispute set merchant_id = null");
+        QCOMPARE(lab.get("/disputes/" + open.member("disputeId")).status, 404);
+    }
+
     void aDashboardRefundInAnEventAndAReportIsOneRefund()
     {
         ProviderLab lab;
@@ -165,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(lab.refund(paid, "70.00").status, 201);
     }
 
-    void aChargebackDebitsTheCreditedAccountAndSuspenseForTheRest()
+    void aChargebackDebitsTheCreditedAccountWhichOwesTheRest()
     {
         ProviderLab lab;
         const std::string wallet = lab.openWallet();
@@ -177,10 +206,10 @@ private Q_SLOTS:
             {{sale, "dispute,-20.00,5.00,-25.00"}, {topUp, "dispute,-30.00,0.00,-30.00"}});
         import(lab, "stripe", disputes);
         import(lab, "stripe", disputes + "\n");
-        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing -500 fees 500 bank 0 suspense -1200 "s, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing -500 fees 500 bank 0 suspense 0 "s, 20'000);
         QCOMPARE(lab.available(wallet), "0.00"s);
         QCOMPARE(lab.sql(ProviderLab::balanceOf("collection")), "1200"s);
-        QCOMPARE(openCases(lab), "chargeback_shortfall 1200"s);
+        QCOMPARE(openCases(lab), "debt 1200"s);
         QCOMPARE(lab.judgeAll(), ""s);
         import(lab, "stripe", report({{topUp, "dispute_reversal,30.00,0.00,30.00"}}));
         QTRY_COMPARE_WITH_TIMEOUT(balances(lab), "clearing 2500 fees 500 bank 0 suspense 0 "s, 20'000);

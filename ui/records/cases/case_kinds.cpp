@@ -17,7 +17,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 25> kKinds{{
+constexpr std::array<Kind, 29> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
@@ -105,8 +105,27 @@ constexpr std::array<Kind, 25> kKinds{{
     {"chargeback_shortfall", QT_TRANSLATE_NOOP("CaseWords", "Chargeback not covered"),
      QT_TRANSLATE_NOOP("CaseWords",
                        "The credited account had too little for a chargeback. The rest was debited to suspense."),
+     QT_TRANSLATE_NOOP("CaseWords", "A suspense case has replaced this one.")},
+    {"suspense", QT_TRANSLATE_NOOP("CaseWords", "Money in suspense"),
+     QT_TRANSLATE_NOOP("CaseWords", "This amount was posted to suspense and has no owner yet."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Find whose it is, and move it to that account or to losses. A negative amount is debited to them.")},
+    {"debt", QT_TRANSLATE_NOOP("CaseWords", "Debt"),
+     QT_TRANSLATE_NOOP("CaseWords", "An account could not cover what the provider took back, and owes this amount."),
      QT_TRANSLATE_NOOP("CaseWords",
-                       "Recover the amount from the account holder, or dispute the chargeback. Then close the case.")},
+                       "Its next credits pay the debt and resolve this case. Write it off if none will come.")},
+    {"unexpected_dispute", QT_TRANSLATE_NOOP("CaseWords", "Unexpected dispute"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "An event reports a dispute that names no payment here, or has an unreadable amount."),
+     QT_TRANSLATE_NOOP("CaseWords", "Look it up at the provider. If it concerns a payment here, record the dispute on "
+                                    "that payment. Then close the case.")},
+    {"dispute_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Dispute lost after a win"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "The provider reported a dispute as won, and later as lost. The win is still posted."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Ask the provider which is right. A chargeback in its next report is posted as usual. Then close the case.")},
 }};
 
 QString translated(const char* text)

@@ -326,7 +326,7 @@ QString setupProblemText(const QJsonObject& facts)
         {u"in_use"_s,
          Texts::tr(
              "This is an active merchant's default or collection account. Change or disable the merchant first.")},
-        {u"not_empty"_s, Texts::tr("The account still has a balance, a reservation or an open refund.")},
+        {u"not_empty"_s, Texts::tr("The account still has a balance, a debt, a reservation or an open refund.")},
         {u"no_provider"_s, Texts::tr("There is no provider with this name.")},
         {u"default_provider"_s,
          Texts::tr("This is the merchant's default provider. Choose another default provider first.")},

@@ -1,4 +1,4 @@
--- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/consequences/follow_chargebacks settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back clearing/post_chargebacks
+-- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes
 -- Applies what follows from settlement files: one batch of what is due, of one file or of all, in one transaction. Each is
 -- judged from its payment as it now is, and its own row says that it is done, so it happens once, whoever does it and
 -- however often it is begun. Returns what it came to, in numbers.
@@ -17,7 +17,6 @@ declare
     ending tekil.settlement_verdict[];
     completed uuid[];
     charged_back uuid[];
-    posted bigint[] := '{}';
 begin
     select coalesce(array_agg(t.consequence_id), '{}') into taken
       from (select c.consequence_id from tekil.settlement_consequence c
@@ -89,11 +88,6 @@ begin
                               else t.verdict end,
                          t.subject, t.truth, t.reference, t.amount_minor, t.currency, t.facts)::tekil.settlement_verdict
                     from unnest(told) t);
-    perform tekil.follow_chargebacks(charged_back);
-    if cardinality(charged_back) > 0 then
-        posted := tekil.post_chargebacks(array(select t.line_id from unnest(told) t
-                                                where t.payment_id = any (charged_back) and t.verdict <> 'corrected_line'), instance);
-    end if;
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)
     select p.merchant_id, p.idempotency_key, p.operation_id, 'settlement', instance, t.facts || jsonb_build_object('verdict', t.verdict)
       from unnest(told) t join tekil.payment p on p.operation_id = t.payment_id
@@ -102,8 +96,11 @@ begin
     perform tekil.open_subject_cases(array_agg(t.verdict), array_agg(t.payment_id), array_agg(t.subject), array_agg(t.line_id),
                 array_agg(t.truth), array_agg(t.facts), instance)
        from (select x.* from unnest(told) x join tekil.case_kind k on k.kind = x.verdict
-              where x.verdict <> 'chargeback' or x.line_id <> all (posted) order by x.consequence_id) t
+              where x.verdict not in ('chargeback', 'chargeback_reversed') or x.payment_id is null order by x.consequence_id) t
      having count(*) > 0;
+    if cardinality(charged_back) > 0 then
+        perform tekil.follow_disputes(charged_back, instance);
+    end if;
     if exists (select from unnest(told) t where t.verdict = 'unexpected_refund') then
         perform tekil.close_given_back(array(select t.line_id from unnest(told) t where t.verdict = 'unexpected_refund'));
     end if;

@@ -1,4 +1,4 @@
--- needs: settlement/matching/name_by_match settlement/matching/find_by_reference settlement/matching/find_refunds settlement/matching/pair_refunds
+-- needs: settlement/matching/name_by_match settlement/matching/find_by_reference settlement/matching/find_refunds settlement/matching/pair_refunds disputes/name_dispute_lines
 -- Says of lines that no key names which payment or refund they are about, by the provider's or the acquirer's references: a
 -- payment of the lines' days first, then any.
 create or replace function tekil.name_by_reference(provider_id bigint, line_ids bigint[]) returns void
@@ -23,6 +23,7 @@ begin
         nameless := array(select l.line_id from tekil.settlement_line l where l.line_id = any (nameless) and l.payment_id is null);
         exit when cardinality(nameless) = 0;
     end loop;
+    perform tekil.name_dispute_lines(provider, nameless);
     perform tekil.name_by_match(provider, nameless);
     update tekil.settlement_line l set refund_id = f.refund_id, payment_id = f.operation_id, named_by = 'modification'
       from tekil.find_refunds(provider, line_ids) f where l.line_id = f.line_id;

@@ -1,4 +1,4 @@
--- needs: settlement/consequences/charged_back
+-- needs: disputes/charged_back
 -- Counts what chargebacks have taken of these payments, so that no refund pays it back once more. The caller has locked the payments.
 create or replace function tekil.follow_chargebacks(payment_ids uuid[]) returns void
     language sql

@@ -1,0 +1,29 @@
+-- needs: disputes/dispute_json
+-- Writes the merchant's messages for a dispute that was `before` (null: it is new). A dispute that is first seen closed gets
+-- dispute.opened too. The caller holds the payment.
+create or replace function tekil.announce_dispute(before tekil.dispute, after tekil.dispute) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    moment constant timestamptz := clock_timestamp();
+    -- For the merchant, a dispute of an extra charge does not exist.
+    was constant text := case when before.merchant_id is null then 'voided' else before.status end;
+    shown tekil.dispute := after;
+    kind text;
+begin
+    if after.merchant_id is null then
+        shown.status := 'voided';
+    end if;
+    foreach kind in array array_remove(array[
+        case when shown.status <> was and (was = 'voided' or shown.status = 'open') then 'DisputeOpened' end,
+        case when shown.status not in (was, 'open') then 'Dispute' || initcap(shown.status) end], null)
+    loop
+        with numbered as (update tekil.payment p set message_sequence = p.message_sequence + 1
+                           where p.operation_id = after.operation_id returning p.message_sequence)
+        insert into tekil.outbox_message (operation_id, sequence, kind, body, next_at, created_at)
+        select after.operation_id, n.message_sequence, kind, tekil.dispute_json(shown), moment, moment from numbered n;
+    end loop;
+end
+$$;
+revoke all on function tekil.announce_dispute(tekil.dispute, tekil.dispute) from public;

@@ -1,0 +1,21 @@
+-- needs: disputes/record_disputes disputes/post_disputes disputes/review_chargeback_cases disputes/follow_chargebacks
+-- Brings the dispute records, postings, refund limits and cases of these payments in line with the evidence. It posts only
+-- differences, so it can run any number of times. It runs as the owner, so an engine cannot choose what is posted.
+create or replace function tekil.follow_disputes(payment_ids uuid[], instance uuid, posted_by text default null) returns void
+    language plpgsql security definer
+    set search_path = pg_catalog
+    set jit = off
+as $$
+declare
+    paid tekil.payment;
+begin
+    for paid in select * from tekil.payment p where p.operation_id = any (payment_ids) order by p.operation_id for no key update loop
+        perform tekil.record_disputes(paid, true);
+        perform tekil.post_disputes(paid, coalesce(posted_by, 'engine ' || instance));
+        perform tekil.follow_chargebacks(array[paid.operation_id]);
+        perform tekil.review_chargeback_cases(paid, instance);
+    end loop;
+end
+$$;
+revoke all on function tekil.follow_disputes(uuid[], uuid, text) from public;
+grant execute on function tekil.follow_disputes(uuid[], uuid, text) to tekil_engine;

@@ -1,0 +1,179 @@
+// A shop that takes token payments into a wallet, with dispute events, Stripe balance reports and approved actions.
+#pragma once
+
+#include "core/base/json.h"
+#include "tests/db/people/action_desk.h"
+#include "tests/db/reconciliation/settlement_books.h"
+
+namespace tekil::test {
+
+using namespace std::string_literals;
+
+class ShopBooks : public ActionDesk {
+public:
+    ShopBooks()
+        : ActionDesk("shop" + Uuid::next().text().substr(24)),
+          wallet(std::to_string(must(
+              ledger::openAccount(owner, must(Currency::fromCode("TRY")), "A wallet", ledger::AccountKind::Customer)))),
+          m_importer(must(reconciliation::connectForImport(database.dsn("tekil_engine"))))
+    {
+        sql("insert into tekil.merchant_account (merchant_id, account_id) values (" + std::to_string(merchant) + ", "
+            + wallet + ")");
+    }
+
+    // Its reference is "pi_" and the invoice. Any proof but "captured" leaves it Unknown.
+    Wanted topUp(const std::string& invoice, std::int64_t amountMinor, const std::string& proof = "captured")
+    {
+        const Wanted wanted{.key = "key-" + invoice, .invoice = invoice, .amountMinor = amountMinor};
+        claim({wanted});
+        sql(R"(update tekil.idempotency_record set account_id = null, payment_method = '{"token":"t"}', )"
+            "credit_account_id = "
+            + wallet + " where operation_id = " + quoted(wanted.id.text()));
+        accept({wanted});
+        openAttempt(wanted.id);
+        finish(proof == "captured"
+                   ? Ending{.id = wanted.id, .proof = proof, .reference = "pi_" + invoice}
+                   : Ending{.id = wanted.id, .proof = "unknown", .code = "no_answer", .httpStatus = {}});
+        sql("update tekil.provider_attempt set send_before = clock_timestamp() - interval '1 s' where operation_id = "
+            + quoted(wanted.id.text()));
+        return wanted;
+    }
+    std::string spend(std::int64_t amountMinor) const
+    {
+        return sql("select tekil.transfer(gen_random_uuid(), 'transfer', " + wallet + ", " + std::to_string(account)
+                   + ", " + std::to_string(amountMinor) + ", 'test')");
+    }
+    void closeWallet() const { sql("select tekil.close_account(gen_random_uuid(), " + wallet + ", 'test')"); }
+
+    // `members` start with a comma.
+    void event(const Wanted& payment, const std::string& status, const std::string& reference,
+               const std::string& amount, const std::string& members = {})
+    {
+        std::string body = JsonWriter()
+                               .member("delivery", Uuid::next().text())
+                               .member("operationId", payment.id.text())
+                               .member("status", status)
+                               .member("disputeReference", reference)
+                               .member("amount", amount)
+                               .member("currency", "TRY")
+                               .take();
+        body.insert(body.size() - 1, members);
+        must(engine.run(sql::events::dispute, db::Params().add(store(body)).add(instance)));
+    }
+    // A capture or refund that Tekil did not ask for.
+    void strayEvent(const std::string& status, const std::string& reference, const std::string& amount,
+                    const std::string& original = {})
+    {
+        const std::string body = JsonWriter()
+                                     .member("operationId", Uuid::next().text())
+                                     .member("originalOperationId", original)
+                                     .member("status", status)
+                                     .member("providerReference", reference)
+                                     .member("amount", amount)
+                                     .member("currency", "TRY")
+                                     .take();
+        must(engine.run(sql::events::unmatched, db::Params().add(store(body)).add(instance)));
+    }
+
+    // A row of a balance report. `id` also sets its time.
+    static std::string row(int id, const std::string& category, const Wanted& payment, std::int64_t grossMinor,
+                           std::int64_t feeMinor = 0, const std::string& source = {})
+    {
+        const bool isNamed = !payment.invoice.empty();
+        return "txn_" + std::to_string(id) + "," + rfc3339((1'772'700'000LL + id) * 1'000'000) + ",2026-03-07,try,"
+               + decimalFromMinor(grossMinor, 2) + "," + decimalFromMinor(feeMinor, 2) + ","
+               + decimalFromMinor(grossMinor - feeMinor, 2) + "," + category + "," + source + ","
+               + (isNamed ? "pi_" + payment.invoice + "," + payment.id.text() : ",") + "\n";
+    }
+    static std::string reportOf(const std::string& rows)
+    {
+        return "balance_transaction_id,created_utc,available_on_utc,currency,gross,fee,net,reporting_category,source_"
+               "id,"
+               "payment_intent_id,payment_metadata[operation_id]\n"
+               + rows;
+    }
+    // Imports and applies a file, and returns its id.
+    std::string load(const std::string& content, reconciliation::ImportOptions options = {})
+    {
+        const auto report = must(SettlementBooks::importWith(m_importer, content, std::move(options)));
+        apply();
+        return std::to_string(report.fileId);
+    }
+    std::string report(const std::string& rows) { return load(reportOf(rows)); }
+    void apply()
+    {
+        must(engine.run(sql::disputes::followWaiting, db::Params().add(instance)));
+        while (must(reconciliation::applyConsequences(engine, instance)).more) {}
+    }
+
+    // The request's final state, or the code of the preview's refusal. `members` go into the evidence.
+    std::string act(const std::string& kind, const std::string& object, const std::string& members = {},
+                    std::optional<std::int64_t> amountMinor = {})
+    {
+        Ask ask{.kind = kind, .object = object, .amountMinor = amountMinor, .reasonCode = "other"};
+        ask.evidence.insert(ask.evidence.size() - 1, members);
+        previewed = preview(as("ops1"), ask);
+        if (previewed.contains("code"_L1))
+            return previewed["code"_L1].toString().toStdString();
+        approved(ask);
+        std::string state = execute();
+        apply();
+        return state;
+    }
+    std::string caseOf(const std::string& kind) const
+    {
+        return sql("select min(case_id) from tekil.reconciliation_case where state = 'open' and kind = "
+                   + quoted(kind));
+    }
+
+    // "available/owed" in minor units.
+    std::string walletHas() const
+    {
+        return sql("select available_minor || '/' || coalesce(owed_minor, 0) from tekil.account_balance left join "
+                   "tekil.debt using (account_id) where account_id = "
+                   + wallet);
+    }
+    // The system accounts that are not zero, with credits positive.
+    std::string system() const
+    {
+        return sql("select string_agg(purpose || ' ' || minor, ', ' order by purpose) from (select purpose, "
+                   "sum(amount_minor) as minor from tekil.ledger_entry join tekil.account using (account_id) where "
+                   "kind = 'system' and purpose <> 'funding' group by purpose) a where minor <> 0");
+    }
+    std::string openCases() const
+    {
+        return sql("select string_agg(concat_ws(' ', kind, at_risk_minor), ', ' order by kind, at_risk_minor) from "
+                   "tekil.reconciliation_case where state = 'open'");
+    }
+    std::string disputes() const
+    {
+        return sql("select string_agg(concat_ws(' ', reference, status, amount_minor), ', ' order by reference, "
+                   "amount_minor, status) from tekil.dispute");
+    }
+    std::string messages() const
+    {
+        return sql("select string_agg(tekil.message_type(kind), ' ' order by created_at, sequence) from "
+                   "tekil.outbox_message where kind like 'Dispute%'");
+    }
+    // The checks of verify that fail.
+    std::string failedChecks() const
+    {
+        return sql("select string_agg(distinct check_name, ', ') from tekil.verify() where subject is not null");
+    }
+
+    const std::string wallet;
+    QJsonObject previewed; // by the last act()
+
+private:
+    std::string store(const std::string& body)
+    {
+        const Sha256 hash = sha256(body);
+        must(engine.run(sql::events::store,
+                        db::Params().add(provider).add(std::span<const std::uint8_t>(hash)).add(body)));
+        return sql("select max(event_id) from tekil.provider_event");
+    }
+
+    db::Connection m_importer;
+};
+
+} // namespace tekil::test
