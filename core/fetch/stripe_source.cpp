@@ -85,6 +85,24 @@ std::string payoutRow(const JsonValue& payout)
                    timeCell(payout, "arrival_date"), payout.textOf("status")});
 }
 
+// Only the object of a dispute or a refund names its payment, so it is retrieved if the list has not expanded it.
+Result<void> expandSource(const Session& session, JsonValue& transaction)
+{
+    const auto source = std::ranges::find(transaction.members, "source", &JsonMember::name);
+    if (source == transaction.members.end())
+        return {};
+    const std::string& id = source->value.text;
+    const bool isDispute = id.starts_with("du_") || id.starts_with("dp_");
+    if (!isDispute && !id.starts_with("re_"))
+        return {};
+    auto object = session.get(
+        {.method = "GET", .path = (isDispute ? "/v1/disputes/" : "/v1/refunds/") + http::percentEncode(id)});
+    if (!object)
+        return object.error();
+    source->value = *std::move(object);
+    return {};
+}
+
 // Visits a list from the object after `after`. Returns the id to continue from; empty at the list's end.
 Result<std::string> visitList(const Session& session, const std::string& list, std::string after, int pages,
                               const std::function<void(const JsonValue&)>& visit)
@@ -98,7 +116,11 @@ Result<std::string> visitList(const Session& session, const std::string& list, s
         if (!body->at("data").isArray() || !body->at("has_more").isBool()
             || std::ranges::any_of(objects, [](const JsonValue& object) { return object.textOf("id").empty(); }))
             return unexpectedResponse("the response is not a Stripe list");
-        std::ranges::for_each(objects, visit);
+        for (JsonValue object : objects) {
+            if (const auto expanded = expandSource(session, object); !expanded)
+                return expanded.error();
+            visit(object);
+        }
         if (!body->at("has_more").boolean)
             return std::string();
         if (objects.empty() || objects.back().textOf("id") == after)

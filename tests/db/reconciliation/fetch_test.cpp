@@ -65,6 +65,8 @@ class FetchStepTest : public QObject {
     {
         m_requests.push_back(request.path);
         const std::string last = request.path.substr(request.path.rfind('=') + 1);
+        if (request.path == "/v1/disputes/du_2")
+            return parseJson(R"({"id":"du_2","object":"dispute","currency":"eur","payment_intent":"pi_2"})");
         if (request.path.starts_with("/v2/")) {
             const bool isListed = request.path.find(fetch::dateOf(m_today)) != std::string::npos;
             return parseJson(R"({"status":"success","totalPageCount":)" + std::to_string(isListed ? m_pages.size() : 0)
@@ -213,7 +215,11 @@ private Q_SLOTS:
                                       R"("charge":"ch_1","payment_intent":"pi_1"})")};
         fetchNow();
         QCOMPARE(lines(), "chargeback -500 EUR 1500"s);
-        QCOMPARE(sql("select provider_ref from tekil.settlement_line"), "pi_1"s);
+        m_transactions.push_back(transaction("txn_2", "dispute", -700, 0, R"("du_2")"));
+        fetchNow();
+        QCOMPARE(sql("select string_agg(provider_ref || ' ' || (other_refs ->> 'dispute'), ', ' order by line_id) "
+                     "from tekil.settlement_line"),
+                 "pi_1 du_1, pi_2 du_2"s);
     }
 
     void unknownStripeRowsAreRejectedAndBlockNothing()
