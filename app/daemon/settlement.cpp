@@ -141,7 +141,9 @@ void tell(const ImportReport& report, bool preview)
     if (report.state == ImportState::KnownContent) {
         std::printf("the same content was imported before, as file %lld (%s); %s\n",
                     static_cast<long long>(report.fileId), report.known.c_str(),
-                    report.released ? "its held effects are applied" : "nothing changed");
+                    report.released        ? "its held effects are applied"
+                    : report.confirmed > 0 ? "its unconfirmed rows count as evidence now"
+                                           : "nothing changed");
         return;
     }
     if (report.state == ImportState::Quarantined)
@@ -226,7 +228,7 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
         return fail(Error{report.error().code, options.file + ": " + report.error().detail});
     std::map<std::string, std::int64_t> applied = report->consequences;
     const bool applies = !options.preview && !report->held
-                         && (report->state == ImportState::Imported || report->released);
+                         && (report->state == ImportState::Imported || report->released || report->confirmed > 0);
     if (applies) {
         // The server's process stands back while it imports; what ends payments holds rows that others wait for.
         const auto fresh = connection.reconnect();

@@ -4,6 +4,7 @@
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
+#include "core/reconciliation/row_confirmation.h"
 #include "core/reconciliation/schema27_imports.h"
 #include "core/reconciliation/storable.h"
 #include "sql_queries.h"
@@ -262,6 +263,7 @@ private:
     Result<void> readByProvidersDays();
     Result<bool> isKnown(db::Transaction& transaction, bool isSound);
     Result<void> release(db::Transaction& transaction);
+    Result<void> confirm(db::Transaction& transaction);
     Result<void> addFile(db::Transaction& transaction);
     Result<void> storeLines(db::Transaction& transaction, const Profile& profile);
     Result<void> storeFailedPayouts(db::Transaction& transaction) const;
@@ -326,7 +328,7 @@ Result<void> Import::run()
     if (!known)
         return known.error();
     if (*known)
-        return m_report.released ? release(*transaction) : Result<void>();
+        return m_report.released ? release(*transaction) : sound ? confirm(*transaction) : Result<void>();
     if (!sound) {
         m_report.state = ImportState::Quarantined;
         m_report.why = sound.error().detail;
@@ -367,6 +369,21 @@ Result<void> Import::release(db::Transaction& transaction)
     if (const auto released = transaction.run(sql::settlement::release, db::Params().add(m_report.fileId)); !released)
         return released.error();
     return commit(transaction);
+}
+
+// A known file may be read in full by now, by a profile that has mapped or ignored its unknown columns.
+Result<void> Import::confirm(db::Transaction& transaction)
+{
+    if (m_report.held || m_report.state != ImportState::KnownContent || !m_report.file.unreadColumn.empty())
+        return {};
+    ReadingOptions again = firstReading(&m_profile, m_options, m_report.file.contentBytes);
+    again.sheet = m_report.file.sheet;
+    again.monthFirst = m_report.file.monthFirst;
+    const auto confirmed = confirmRows(transaction, m_report.fileId, m_fd, again);
+    if (!confirmed)
+        return confirmed.error();
+    m_report.confirmed = *confirmed;
+    return *confirmed == 0 || m_options.preview ? Result<void>() : commit(transaction);
 }
 
 Result<bool> Import::isKnown(db::Transaction& transaction, bool isSound)
@@ -729,6 +746,8 @@ std::string importJson(const ImportReport& report)
         .raw("matches", countsJson(report.matches))
         .raw("consequences", countsJson(report.consequences))
         .boolean("held", report.held);
+    if (report.confirmed > 0)
+        json.number("confirmed", report.confirmed);
     if (report.lacking > 0)
         json.number("lacking", report.lacking);
     if (report.covers)

@@ -76,6 +76,7 @@ struct ImportReport {
     std::map<std::string, std::int64_t> consequences;
     bool held = false; // they wait for two people
     bool released = false; // of KnownContent: what was held takes effect now, since it came by a trusted way
+    std::int64_t confirmed = 0; // of KnownContent: waiting lines that are evidence now that every column is read
     // Above zero: it says that it is complete, and lacks so many completed payments that it is not believed.
     std::int64_t lacking = 0;
     std::optional<Interval> covers; // set only where absence from the file means something

@@ -253,6 +253,14 @@
         <source>payout</source>
         <translation>hakediş</translation>
     </message>
+    <message>
+        <source>provider adjustments</source>
+        <translation>sağlayıcı düzeltmeleri</translation>
+    </message>
+    <message>
+        <source>provider reserves</source>
+        <translation>sağlayıcı blokeleri</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -2699,10 +2707,6 @@
         <translation>Alacaklandırılan hesabın bakiyesi ters ibraza yetmedi. Kalan tutar askı hesabına borç yazıldı.</translation>
     </message>
     <message>
-        <source>Recover the amount from the account holder, or dispute the chargeback. Then close the case.</source>
-        <translation>Tutarı hesap sahibinden tahsil edin veya ters ibraza itiraz edin. Ardından vakayı kapatın.</translation>
-    </message>
-    <message>
         <source>Refund due</source>
         <translation>İade bekliyor</translation>
     </message>
@@ -2830,6 +2834,112 @@
     <message>
         <source>not authenticated</source>
         <translation>kimliği doğrulanmadı</translation>
+    </message>
+</context>
+<context>
+    <name>ClearingColumns</name>
+    <message>
+        <source>Item</source>
+        <translation>Kalem</translation>
+    </message>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+</context>
+<context>
+    <name>ClearingWords</name>
+    <message>
+        <source>Charge not reported</source>
+        <translation>Raporlanmamış tahsilat</translation>
+    </message>
+    <message>
+        <source>No settlement report lists this charge yet.</source>
+        <translation>Bu tahsilat henüz bir mutabakat raporunda yok.</translation>
+    </message>
+    <message>
+        <source>Refund not reported</source>
+        <translation>Raporlanmamış iade</translation>
+    </message>
+    <message>
+        <source>No settlement report lists this refund yet.</source>
+        <translation>Bu iade henüz bir mutabakat raporunda yok.</translation>
+    </message>
+    <message>
+        <source>Dispute not reported</source>
+        <translation>Raporlanmamış itiraz</translation>
+    </message>
+    <message>
+        <source>This dispute is posted, but no settlement report lists it yet.</source>
+        <translation>Bu itiraz muhasebeleşti; ancak henüz bir mutabakat raporunda yok.</translation>
+    </message>
+    <message>
+        <source>Not paid out</source>
+        <translation>Hakedişe girmedi</translation>
+    </message>
+    <message>
+        <source>This report lists money that is in no payout yet. Payouts are taken to pay the oldest reports first.</source>
+        <translation>Bu rapordaki tutar henüz bir hakedişe girmedi. Hakedişlerin önce en eski raporları ödediği varsayılır.</translation>
+    </message>
+    <message>
+        <source>Payout expected</source>
+        <translation>Beklenen hakediş</translation>
+    </message>
+    <message>
+        <source>No bank statement shows this payout yet.</source>
+        <translation>Bu hakediş henüz bir banka ekstresinde yok.</translation>
+    </message>
+    <message>
+        <source>Payout difference</source>
+        <translation>Hakediş farkı</translation>
+    </message>
+    <message>
+        <source>The bank account received a different amount than the provider paid out.</source>
+        <translation>Banka hesabına geçen tutar, sağlayıcının ödediğinden farklı.</translation>
+    </message>
+    <message>
+        <source>Not in the ledger</source>
+        <translation>Defterde yok</translation>
+    </message>
+    <message>
+        <source>A report lists money that the ledger does not have. Resolve its case.</source>
+        <translation>Raporda, defterde olmayan bir tutar var. Vakasını çözün.</translation>
+    </message>
+    <message>
+        <source>Posted difference</source>
+        <translation>Kaydedilen fark</translation>
+    </message>
+    <message>
+        <source>Operators posted this difference, and no report or payout has settled it.</source>
+        <translation>Bu farkı operatörler kaydetti; henüz bir rapor veya hakedişle kapanmadı.</translation>
+    </message>
+    <message>
+        <source>Currency conversion</source>
+        <translation>Döviz çevrimi</translation>
+    </message>
+    <message>
+        <source>The provider settled this payment in another currency. Conversions are not posted.</source>
+        <translation>Sağlayıcı bu ödemeyi başka bir para birimiyle hesaplaştı. Çevrimler muhasebeleştirilmez.</translation>
+    </message>
+    <message>
+        <source>Report missing</source>
+        <translation>Rapor eksik</translation>
+    </message>
+    <message>
+        <source>Payouts differ from what the imported reports list. Import the missing reports.</source>
+        <translation>Hakedişler, aktarılan raporlardaki tutardan farklı. Eksik raporları aktarın.</translation>
     </message>
 </context>
 <context>
@@ -7750,6 +7860,14 @@
         <source>Posted refunds, write-offs, adjustments and chargebacks, with their approvers.</source>
         <translation>Muhasebeleştirilen iadeler, zarar kayıtları, düzeltmeler ve ters ibrazlar; onaycılarıyla.</translation>
     </message>
+    <message>
+        <source>Provider adjustments</source>
+        <translation>Sağlayıcı düzeltmeleri</translation>
+    </message>
+    <message>
+        <source>Provider reserves</source>
+        <translation>Sağlayıcı blokeleri</translation>
+    </message>
 </context>
 <context>
     <name>RequestColumns</name>
@@ -8559,10 +8677,6 @@
     <message>
         <source>This is the merchant&apos;s default account. Choose another default account first.</source>
         <translation>Bu, işyerinin varsayılan hesabı. Önce varsayılan hesabı değiştirin.</translation>
-    </message>
-    <message>
-        <source>The account still has a balance, a reservation or an open refund.</source>
-        <translation>Hesapta bakiye, bloke veya sonuçlanmamış iade var.</translation>
     </message>
     <message>
         <source>There is no provider with this name.</source>
@@ -13245,6 +13359,96 @@
     <message>
         <source>Choose…</source>
         <translation>Seçin…</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::ClearingDetail</name>
+    <message>
+        <source>This item is settled.</source>
+        <translation>Bu kalem kapandı.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden birini seçin.</translation>
+    </message>
+    <message>
+        <source>Clearing account of %1</source>
+        <translation>%1 takas hesabı</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>Bakiye</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>Open payout</source>
+        <translation>Hakedişi aç</translation>
+    </message>
+    <message>
+        <source>Open file</source>
+        <translation>Dosyayı aç</translation>
+    </message>
+    <message>
+        <source>Open case</source>
+        <translation>Vakayı aç</translation>
+    </message>
+    <message>
+        <source>No item selected.</source>
+        <translation>Kalem seçilmedi.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::ClearingPanel</name>
+    <message>
+        <source>No such items.</source>
+        <translation>Bu türde kalem yok.</translation>
+    </message>
+    <message>
+        <source>Show all items</source>
+        <translation>Tüm kalemleri göster</translation>
+    </message>
+    <message>
+        <source>No open items.</source>
+        <translation>Açık kalem yok.</translation>
+    </message>
+    <message>
+        <source>Every provider&apos;s clearing balance is zero.</source>
+        <translation>Tüm sağlayıcıların takas bakiyesi sıfır.</translation>
+    </message>
+    <message>
+        <source>Open items: %1</source>
+        <translation>Açık kalem: %1</translation>
+    </message>
+    <message>
+        <source>%1 or more open items</source>
+        <translation>%1 veya daha fazla açık kalem</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tümü</translation>
+    </message>
+    <message>
+        <source>Not reported</source>
+        <translation>Raporlanmamış</translation>
+    </message>
+    <message>
+        <source>Not received</source>
+        <translation>Hesaba geçmemiş</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>Farklar</translation>
+    </message>
+    <message>
+        <source>Clearing filter</source>
+        <translation>Takas filtresi</translation>
+    </message>
+    <message>
+        <source>Clearing</source>
+        <translation>Takas</translation>
     </message>
 </context>
 <context>

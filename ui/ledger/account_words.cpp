@@ -34,6 +34,10 @@ QString purposeWord(const QString& purpose)
         return Words::tr("losses");
     if (purpose == u"fees"_s)
         return Words::tr("provider fees");
+    if (purpose == u"adjustments"_s)
+        return Words::tr("provider adjustments");
+    if (purpose == u"reserve"_s)
+        return Words::tr("provider reserves");
     if (purpose == u"bank"_s)
         return Words::tr("bank");
     return purpose;

@@ -7,6 +7,7 @@
 #include "ui/reconciliation/cases/case_record.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/cases/cases_panel.h"
+#include "ui/reconciliation/clearing/clearing_panel.h"
 #include "ui/reconciliation/files/files_panel.h"
 #include "ui/reconciliation/imports/import_panel.h"
 #include "ui/reconciliation/payouts/payouts_panel.h"
@@ -30,14 +31,15 @@ using namespace Qt::Literals::StringLiterals;
 
 ReconciliationPage::ReconciliationPage(Session* session)
     : m_session(session), m_toImport(new Button({})), m_cases(new CasesPanel(session)),
-      m_proposals(new ProposalsPanel(session)), m_payouts(new PayoutsPanel(session)), m_files(new FilesPanel(session)),
-      m_profiles(new ProfilesPanel(session)), m_import(new ImportPanel(session))
+      m_proposals(new ProposalsPanel(session)), m_payouts(new PayoutsPanel(session)),
+      m_clearing(new ClearingPanel(session)), m_files(new FilesPanel(session)), m_profiles(new ProfilesPanel(session)),
+      m_import(new ImportPanel(session))
 {
     m_toImport->setLineIcon(Icon::Import);
     m_toImport->setKeyCap(u"Ctrl+O"_s);
     m_toImport->setShortcut({}); // it is the window's
     header().row->addWidget(m_toImport);
-    setTabs({m_cases, m_proposals, m_payouts, m_files, m_profiles, m_import});
+    setTabs({m_cases, m_proposals, m_payouts, m_clearing, m_files, m_profiles, m_import});
     connect(session, &Session::changedThrottled, this, [this] {
         if (isVisible())
             onLive();

@@ -7,6 +7,7 @@
 namespace tekil::ui::reconciliation {
 
 class CasesPanel;
+class ClearingPanel;
 class FilesPanel;
 class ImportPanel;
 class PayoutsPanel;
@@ -22,6 +23,7 @@ public:
         Cases,
         Proposals,
         Payouts,
+        Clearing,
         Files,
         Profiles,
         Import
@@ -48,6 +50,7 @@ public:
     CasesPanel* cases() const { return m_cases; }
     ProposalsPanel* proposals() const { return m_proposals; }
     PayoutsPanel* payouts() const { return m_payouts; }
+    ClearingPanel* clearing() const { return m_clearing; }
     FilesPanel* files() const { return m_files; }
     ProfilesPanel* profiles() const { return m_profiles; }
     ImportPanel* imports() const { return m_import; }
@@ -69,6 +72,7 @@ private:
     CasesPanel* m_cases;
     ProposalsPanel* m_proposals;
     PayoutsPanel* m_payouts;
+    ClearingPanel* m_clearing;
     FilesPanel* m_files;
     ProfilesPanel* m_profiles;
     ImportPanel* m_import;

@@ -21,14 +21,17 @@ struct Text {
 
 QString accountType(const QString& code)
 {
-    static const QHash<QString, const char*> names{{u"customer"_s, QT_TRANSLATE_NOOP("Report", "Customer")},
-                                                   {u"merchant"_s, QT_TRANSLATE_NOOP("Report", "Merchant")},
-                                                   {u"funding"_s, QT_TRANSLATE_NOOP("Report", "Funding")},
-                                                   {u"clearing"_s, QT_TRANSLATE_NOOP("Report", "Clearing")},
-                                                   {u"suspense"_s, QT_TRANSLATE_NOOP("Report", "Suspense")},
-                                                   {u"fees"_s, QT_TRANSLATE_NOOP("Report", "Provider fees")},
-                                                   {u"bank"_s, QT_TRANSLATE_NOOP("Report", "Bank")},
-                                                   {u"loss"_s, QT_TRANSLATE_NOOP("Report", "Losses")}};
+    static const QHash<QString, const char*> names{
+        {u"customer"_s, QT_TRANSLATE_NOOP("Report", "Customer")},
+        {u"merchant"_s, QT_TRANSLATE_NOOP("Report", "Merchant")},
+        {u"funding"_s, QT_TRANSLATE_NOOP("Report", "Funding")},
+        {u"clearing"_s, QT_TRANSLATE_NOOP("Report", "Clearing")},
+        {u"suspense"_s, QT_TRANSLATE_NOOP("Report", "Suspense")},
+        {u"fees"_s, QT_TRANSLATE_NOOP("Report", "Provider fees")},
+        {u"adjustments"_s, QT_TRANSLATE_NOOP("Report", "Provider adjustments")},
+        {u"reserve"_s, QT_TRANSLATE_NOOP("Report", "Provider reserves")},
+        {u"bank"_s, QT_TRANSLATE_NOOP("Report", "Bank")},
+        {u"loss"_s, QT_TRANSLATE_NOOP("Report", "Losses")}};
     return names.contains(code) ? Text::tr(names.value(code)) : code;
 }
 

@@ -29,14 +29,20 @@ bool isExponentForm(std::string_view text)
            && (digits.size() == 1 || digits[1] == '.' || digits[1] == ',');
 }
 
-// "7471.0": a program took a reference for a floating-point number. "7.000" may be a grouped one, and is left alone.
-std::string_view withoutZeroFraction(std::string_view text)
+// A program took a reference for a number, and wrote "7471.0", or "7 471" with a no-break space. "7.000" and "7 471"
+// with an ordinary space may be the reference itself, and are left alone.
+std::string withoutNumberFormat(const std::string& reference)
 {
-    const std::size_t mark = text.find_first_not_of("0123456789");
-    if (mark == 0 || mark == std::string_view::npos || (text[mark] != '.' && text[mark] != ','))
-        return text;
-    const std::string_view fraction = text.substr(mark + 1);
-    return fraction == "0" || fraction == "00" ? text.substr(0, mark) : text;
+    if (reference.empty() || reference.front() < '0' || reference.front() > '9')
+        return reference;
+    std::string digits = reference;
+    for (const std::string_view space : {"\xC2\xA0", "\xE2\x80\xAF"})
+        for (std::size_t at = digits.find(space); at != std::string::npos; at = digits.find(space, at))
+            digits.erase(at, space.size());
+    const std::size_t end = std::min(digits.find_first_not_of("0123456789"), digits.size());
+    const std::string_view rest = std::string_view(digits).substr(end);
+    const bool isNumber = rest.empty() || rest == ".0" || rest == ",0" || rest == ".00" || rest == ",00";
+    return isNumber ? digits.substr(0, end) : reference;
 }
 
 // The first six and the last four digits of a masked card number; nothing else of it is kept.
@@ -248,7 +254,7 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
                                || role == Role::Payout;
         if (isLimited && target->size() > kMostReference)
             return m_cells.wrong(column, reason("reference_too_long"));
-        if (withoutZeroFraction(*target) != *target && !m_profile.asReleased)
+        if (withoutNumberFormat(*target) != *target && !m_profile.asReleased)
             decimals.push_back(target);
     }
     // Stripe's reports name a dispute beside its payment, in a column that has other ids on other rows.
@@ -260,7 +266,7 @@ Result<void> CsvMapping::readReferences(const CsvRecord& record, SettlementLine&
     if (!decimals.empty())
         line.writtenRefs.push_back(refs);
     for (std::string* reference : decimals)
-        reference->resize(withoutZeroFraction(*reference).size());
+        *reference = withoutNumberFormat(*reference);
     line.narrative = std::string(m_columns.of(Role::Narrative, record.cells).substr(0, kMostReference));
     while (!isUtf8(line.narrative))
         line.narrative.pop_back();

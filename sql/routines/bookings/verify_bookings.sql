@@ -10,6 +10,7 @@ as $$
      where (t.kind in ('adjustment', 'chargeback', 'refund_failure') or b.case_id is not null) and r.state is distinct from 'executed'
        and (r.kind = 'refund_charge' and r.state in ('executing', 'unknown', 'failed')) is not true
        and (t.kind <> 'chargeback' or b.case_id is not null) -- tekil.verify_token_payments checks the other chargebacks
+       and (t.kind <> 'adjustment' or b.case_id is not null or t.posted_by not like 'engine %' or t.operation_id is not null) -- and providers' adjustments
     union all
     select 'transaction ' || b.transaction_id, 'does not have the amount that was booked for case ' || b.case_id
       from tekil.case_booking b

@@ -1,6 +1,6 @@
 -- needs: clearing/clearing_id clearing/post_clearing settlement/files/told_elsewhere
 -- Notes which of these lines of one file belong to token payments, and posts their fees, once per line. At a provider that
--- takes only tokens, every line does. Elsewhere a fee without a payment does if the file has token payments and no others.
+-- takes only tokens, every line does. Elsewhere a fee or an adjustment does if the file has token payments and no others.
 create or replace function tekil.clear_lines(file tekil.settlement_file, line_ids bigint[], posted_by text) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -44,7 +44,7 @@ begin
          where l.is_booked and m.currency is not null
            and case when takes_only_tokens then true
                     when l.payment_id is not null then (select p.source <> 'account' from tekil.payment p where p.operation_id = l.payment_id)
-                    when l.kind in ('fee', 'tax', 'payout') then (
+                    when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion') then (
                         select bool_and(p.source <> 'account') from tekil.settlement_line x
                           join tekil.payment p on p.operation_id = x.payment_id where x.file_id = file.file_id) end),
     noted as (

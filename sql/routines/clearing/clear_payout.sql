@@ -31,7 +31,8 @@ begin
             array[payout.currency], posted_by);
     end if;
     update tekil.clearing_payout c
-       set is_due = false, posted_minor = c.posted_minor + difference, postings = c.postings + (difference <> 0)::int
+       set is_due = false, posted_minor = c.posted_minor + difference, postings = c.postings + (difference <> 0)::int,
+           claimed_minor = (select coalesce(sum(x.net_minor), 0) from tekil.clearing_line x where x.payout_id = held.payout_id)
      where c.payout_id = held.payout_id;
 end
 $$;

@@ -1,7 +1,7 @@
--- needs: clearing/clear_lines clearing/clear_payout
--- One batch of the postings that return a clearing account to zero: first the fees of applied files, then the payouts that
--- arrived, whose share depends on those lines. Returns whether more is due. It runs as the owner, so an engine cannot choose
--- what is posted.
+-- needs: clearing/clear_lines clearing/claim_lines clearing/clear_payout clearing/report/refresh_clearing_items
+-- One batch of the postings that return a clearing account to zero: first the fees and adjustments of applied files, then the payouts
+-- that arrived, whose share depends on those lines. With nothing to post, it refreshes the clearing report. Returns whether more is due.
+-- It runs as the owner, so an engine cannot choose what is posted.
 create or replace function tekil.clear_settlements(instance uuid, most int) returns boolean
     language plpgsql security definer
     set search_path = pg_catalog
@@ -26,6 +26,7 @@ begin
             lines := array(select l.line_id from tekil.settlement_line l
                             where l.file_id = file.file_id and l.line_id > file.cleared_line order by l.line_id limit most);
             perform tekil.clear_lines(file, lines, posted_by);
+            perform tekil.claim_lines(file.provider_id, lines, posted_by);
         end if;
         update tekil.settlement_file f set cleared_line = lines[most] where f.file_id = file.file_id;
         -- A payout may have arrived before the report of its lines.
@@ -37,7 +38,7 @@ begin
     end if;
     select * into due from tekil.clearing_payout c where c.is_due limit 1 for no key update skip locked;
     if not found then
-        return false;
+        return tekil.refresh_clearing_items(most);
     end if;
     perform tekil.clear_payout(due, posted_by);
     return true;

@@ -1,6 +1,6 @@
 -- needs: clearing/clearing_id clearing/payout_share
--- Each payment has the source of funds that its provider allows, and each fee, chargeback and payout of token payments is
--- posted once, with its amount. A row names a problem.
+-- Each payment has the source of funds that its provider allows, and each fee, adjustment, chargeback and payout of token
+-- payments is posted once, with its amount. A row names a problem.
 create or replace function tekil.verify_token_payments() returns table (subject text, problem text)
     language sql stable
     set search_path = pg_catalog
@@ -23,10 +23,13 @@ as $$
       from (select 'fee of line ' || c.line_id as subject, tekil.clearing_id('fee', c.line_id::text) as id, c.fee_minor as amount_minor
               from tekil.clearing_line c where c.fee_minor <> 0
             union all
+            select 'adjustment of line ' || c.line_id, tekil.clearing_id('adjustment', c.line_id::text), c.adjusted_minor
+              from tekil.clearing_line c where c.adjusted_minor <> 0
+            union all
             select 'dispute ' || p.dispute_id, p.transaction_id, p.amount_minor + p.fee_minor from tekil.dispute_posting p) w
       full join (select x.transaction_id, sum(e.amount_minor) filter (where a.purpose = 'clearing') as amount_minor
                    from tekil.ledger_transaction x join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
-                  where x.kind = 'fee' or x.kind = 'chargeback'
+                  where x.kind = 'fee' or (x.kind = 'chargeback' or x.kind = 'adjustment' and x.posted_by like 'engine %' and x.operation_id is null)
                         and not exists (select from tekil.case_booking b where b.transaction_id = x.transaction_id)
                   group by x.transaction_id) t on t.transaction_id = w.id
      where w.amount_minor is distinct from t.amount_minor

@@ -6,13 +6,14 @@ as $$
 declare
     broken constant pg_catalog.text := case
         when kind not in ('customer', 'merchant', 'system') then 'kind'
-        when purpose not in ('general', 'collection', 'funding', 'clearing', 'suspense', 'loss', 'fees', 'bank', 'receivable') then 'purpose'
+        when purpose not in ('general', 'collection', 'funding', 'clearing', 'suspense', 'loss', 'fees', 'bank', 'receivable', 'adjustments',
+                             'reserve') then 'purpose'
         when (kind = 'system') = (purpose in ('general', 'collection')) then 'system_purpose'
         when (purpose = 'collection') <> (collection_of is not null) then 'collection_of'
         when (purpose = 'clearing') <> (provider_id is not null) then 'provider_id'
         when length(owner_name) not between 1 and 200 then 'owner_name'
-        when normal_side <> case when purpose in ('funding', 'clearing', 'loss', 'fees', 'bank', 'receivable') then 'debit' else 'credit' end
-             then 'normal_side'
+        when normal_side <> case when purpose in ('funding', 'clearing', 'loss', 'fees', 'bank', 'receivable', 'adjustments', 'reserve')
+                                 then 'debit' else 'credit' end then 'normal_side'
         when status not in ('open', 'closed') then 'status'
         when posting_mode not in ('plain', 'sharded', 'append_only') then 'posting_mode'
         when posting_mode <> 'plain' and (may_overdraw or normal_side <> 'credit') then 'mode_of_account'

@@ -63,6 +63,28 @@ private Q_SLOTS:
         QCOMPARE(m_books->cases(), "");
     }
 
+    void theSameFileConfirmsWhatABetterProfileBooks()
+    {
+        const auto profileWith = [](const std::string& words) {
+            return must(readProfile(
+                "separator = ';'\ncurrency = 'TRY'\ndates = ['dd.MM.yyyy HH:mm']\nignore = []\n" + words
+                    + "\n[number]\ndecimal = ','\n[columns]\nrequired = ['gross']\ngross = 'Tutar'\ntype = 'İşlem "
+                      "Tipi'\n"
+                      "merchant = 'Sipariş No'\nevent_at = 'İşlem Tarihi'\nstatus = 'Kod'\n[kinds]\nsale = 'Satış'\n",
+                "own.toml"));
+        };
+        const std::string extract = extractWith("Kod", "A000", "A116");
+        m_books->import(extract);
+        m_books->apply();
+        const Profile declines = profileWith("booked_words = ['A000']\nrefused_words = ['A116']");
+        QCOMPARE(m_books->import(extract, {.profile = &declines}).confirmed, 0);
+        const Profile books = profileWith("booked_words = ['A000', 'A116']");
+        QCOMPARE(m_books->import(extract, {.profile = &books, .channel = Channel::Hand}).confirmed, 0);
+        QCOMPARE(m_books->import(extract, {.profile = &books}).confirmed, 1);
+        QCOMPARE(m_books->apply(), "1 charged");
+        QCOMPARE(m_books->cases(), "");
+    }
+
     void aResolutionEndsTheCase_data() // NOLINT(readability-identifier-naming): QTest's name
     {
         QTest::addColumn<QString>("resolution");

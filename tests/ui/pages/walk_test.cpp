@@ -298,7 +298,7 @@ private Q_SLOTS:
         }
         using Tab = reconciliation::ReconciliationPage::Tab;
         reconciliation::ReconciliationPage* page = reconciliationPage();
-        for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Files, Tab::Profiles}) {
+        for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Clearing, Tab::Files, Tab::Profiles}) {
             page->showTab(tab);
             settle();
             look(*m_window, page->id() + u", tab %1"_s.arg(static_cast<int>(tab)));

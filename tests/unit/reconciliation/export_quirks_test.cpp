@@ -84,6 +84,7 @@ private Q_SLOTS:
         auto lines = firstLinesOf(kPosColumns + "\n02.04.2026;;Satış;51.0;20,00\n02.04.2026;;Satış;51.000;20,00\n");
         QCOMPARE(lines.size(), 2U);
         QCOMPARE(lines[0].refs.merchant + " " + lines[1].refs.merchant, "51 51.000");
+        QCOMPARE(firstLinesOf(kPosColumns + "\n02.04.2026;;Satış;51\u00A0200;20,00\n").at(0).refs.merchant, "51200");
         LineIdentities identities(*shippedProfile("tr-pos"), 2);
         const auto former = identities.next(lines[0]).former;
         lines[0].refs.merchant = "51.0";

@@ -1,0 +1,83 @@
+-- needs: clearing/report/payment_clearing_items
+-- The open clearing items that are not stored: those of payments that have just changed, of lines and bookings without a payment, of
+-- payouts, and of reports. It reads one row of each file and payout, and no settled payment or line.
+-- Few reports say which payout pays a line, so payouts are taken to pay the oldest reports first.
+create or replace function tekil.live_clearing_items()
+    returns table (provider_id bigint, currency text, kind text, subject text, reference text, amount_minor bigint, since timestamptz)
+    language sql stable security definer rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with providers as materialized (
+        select v.provider_id, k.funds = 'token' as takes_only_tokens from tekil.provider v join tekil.provider_kind k using (kind)
+         where k.funds = 'token' or exists (select from tekil.account a where a.kind = 'system' and a.provider_id = v.provider_id)),
+    payouts as materialized (
+        select p.provider_id, p.currency, p.payout_id, coalesce(p.names[1], p.merchant_no) as reference, p.written_off_minor,
+               least(p.pays_on::timestamptz, f.imported_at) as since, coalesce(c.posted_minor, 0) as posted_minor,
+               case when exists (select from tekil.payout_failure x where x.payout_id = p.payout_id) then 0
+                    when v.takes_only_tokens then p.amount_minor else coalesce(c.claimed_minor, 0) end as claimed_minor
+          from providers v
+          join tekil.payout p using (provider_id)
+          join tekil.settlement_file f on f.file_id = p.file_id and f.consequences <> 'held'
+          left join tekil.clearing_payout c using (payout_id)),
+    unpaid as materialized (
+        select x.provider_id, x.currency, sum(x.amount_minor) as amount_minor, max(x.since) as since
+          from (select f.provider_id, f.currency, f.net_minor as amount_minor, null::timestamptz as since from tekil.clearing_file f
+                union all select p.provider_id, p.currency, -p.claimed_minor, p.since from payouts p) x
+         group by x.provider_id, x.currency having sum(x.amount_minor) <> 0),
+    -- From the newest report back, until they cover what is unpaid.
+    newest as (
+        select u.provider_id, u.currency, f.file_id, f.net_minor,
+               u.amount_minor - sum(f.net_minor) over (partition by u.provider_id, u.currency order by f.file_id desc) + f.net_minor as rest_minor,
+               sign(u.amount_minor) as direction
+          from unpaid u join tekil.clearing_file f using (provider_id, currency) where f.net_minor <> 0),
+    covering as materialized (
+        select n.*, max(n.file_id) filter (where (n.net_minor - n.rest_minor) * n.direction >= 0)
+                        over (partition by n.provider_id, n.currency) as oldest_id
+          from newest n),
+    nameless as (
+        select l.provider_id, c.currency, l.line_id, null::bigint as case_id, -c.claimed_minor as amount_minor, false as is_booking, l.file_id,
+               l.provider_ref
+          from providers v
+         cross join lateral (
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
+             union all
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('capture_reversal', 'void', 'chargeback_reversal')) l
+         cross join lateral (select * from tekil.clearing_line x where x.line_id = l.line_id offset 0) c
+         where v.takes_only_tokens and c.claimed_minor <> 0
+        union all
+        select b.provider_id, b.currency, coalesce(b.line_id, k.line_id), b.case_id, b.amount_minor, true, null, coalesce(l.provider_ref, b.reference)
+          from tekil.case_booking b join tekil.reconciliation_case k using (case_id)
+          left join tekil.settlement_line l on l.line_id = coalesce(b.line_id, k.line_id)
+         where b.operation_id is null)
+    select i.provider_id, i.currency, i.kind, 'payment/' || i.operation_id, i.reference, i.amount_minor, i.since
+      from tekil.payment_clearing_items(array(select c.operation_id from tekil.clearing_change c)) i
+    union all
+    select g.provider_id, g.currency, case when g.is_booking then 'booking' else 'unmatched_line' end,
+           coalesce('line/' || g.line_id, 'case/' || g.case_id),
+           coalesce(g.provider_ref, (select l.merchant_ref from tekil.settlement_line l where l.line_id = g.line_id)), g.amount_minor,
+           coalesce((select f.imported_at from tekil.settlement_file f where f.file_id = g.file_id),
+                    (select k.opened_at from tekil.reconciliation_case k where k.case_id = g.case_id))
+      from (select n.provider_id, n.currency, n.provider_ref, min(n.line_id) as line_id, min(n.case_id) as case_id, min(n.file_id) as file_id,
+                   bool_or(n.is_booking) as is_booking, sum(n.amount_minor)::bigint as amount_minor
+              from nameless n
+             group by n.provider_id, n.currency, n.provider_ref, coalesce(n.provider_ref, 'line ' || n.line_id, 'case ' || n.case_id)) g
+     where g.amount_minor <> 0
+    union all
+    select p.provider_id, p.currency,
+           case when p.claimed_minor = 0 and p.posted_minor = 0 then 'booking'
+                when p.posted_minor <> 0 or p.written_off_minor <> 0 then 'payout_difference' else 'payout' end,
+           'payout/' || p.payout_id, p.reference, p.claimed_minor - p.posted_minor - p.written_off_minor, p.since
+      from payouts p where p.claimed_minor <> p.posted_minor + p.written_off_minor
+    union all
+    select c.provider_id, c.currency, 'reported', 'file/' || c.file_id, f.name,
+           case when c.file_id = c.oldest_id then c.rest_minor else c.net_minor end::bigint, f.imported_at
+      from covering c join tekil.settlement_file f using (file_id) where c.file_id >= c.oldest_id
+    union all
+    select u.provider_id, u.currency, 'unreported_payout', 'provider/' || u.provider_id, null, u.amount_minor::bigint, u.since
+      from unpaid u where not exists (select from covering c where (c.provider_id, c.currency) = (u.provider_id, u.currency) and c.oldest_id is not null)
+$$;
+revoke all on function tekil.live_clearing_items() from public;
+grant execute on function tekil.live_clearing_items() to tekil_engine, tekil_support, tekil_auditor, tekil_admin;

@@ -1,0 +1,60 @@
+-- The open clearing items of these payments, from their own records: what Tekil recorded and operators booked, less what reports list.
+-- A payment whose parts add up to zero has none. See tekil.clearing_item for the kinds.
+create or replace function tekil.payment_clearing_items(payment_ids uuid[]) returns setof tekil.clearing_open_item
+    language sql stable
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+    with parts as (
+        select p.operation_id, p.provider_id, p.invoice_id, m.currency, m.part, m.source, m.amount_minor, m.since,
+               bool_or(m.currency <> p.currency and m.source = 'line') over (partition by p.operation_id) as is_converted,
+               sum(m.amount_minor) over (partition by p.operation_id, m.currency) as total_minor
+          from (select distinct x from unnest(payment_ids) x) i (operation_id)
+         cross join lateral (select * from tekil.payment x where x.operation_id = i.operation_id offset 0) p
+         cross join lateral (
+             select 'charge', 'record', coalesce(p.captured_minor, p.amount_minor), p.currency, p.completed_at
+              where p.source <> 'account' and p.status = 'Completed'
+             union all
+             select 'refund', 'record', -r.amount_minor, r.currency,
+                    case when (select min(x.part) from tekil.settlement_match x where x.leg_id = r.refund_id) is null then r.completed_at end
+               from tekil.refund r
+              where r.operation_id = p.operation_id and p.source <> 'account' and r.status = 'Completed' and r.charge_reference is null
+                and r.reversed_at is null
+             union all
+             select 'dispute', 'record', -o.amount_minor - o.fee_minor, o.currency, d.opened_at
+               from tekil.dispute d join tekil.dispute_posting o using (dispute_id) where d.operation_id = p.operation_id
+             union all
+             select case when b.kind = 'chargeback' then 'dispute' when b.movement like '%refund%' then 'refund' else 'charge' end, 'booking',
+                    b.amount_minor, b.currency, (select t.posted_at from tekil.ledger_transaction t where t.transaction_id = b.transaction_id)
+               from tekil.case_booking b
+              where b.operation_id = p.operation_id
+                and (b.kind in ('adjustment', 'chargeback')
+                     or exists (select from tekil.refund r where r.refund_id = b.refund_id and r.charge_reference is not null))
+             union all
+             select 'charge', 'booking', -c.written_off_minor, c.currency, c.resolved_at
+               from tekil.reconciliation_case c where c.operation_id = p.operation_id and c.written_off_minor <> 0
+             union all
+             -- The excess of a payment that operators resolved as charged has no other record.
+             select 'charge', 'booking', e.amount_minor, e.currency, e.posted_at
+               from tekil.ledger_entry e join tekil.ledger_transaction t using (transaction_id)
+              where e.transaction_id = p.operation_id and e.line = 4 and t.kind = 'resolution'
+             union all
+             select case when l.kind like 'chargeback%' then 'dispute' when l.kind in ('sale', 'capture_reversal') then 'charge' else 'refund' end,
+                    'line', -c.claimed_minor, c.currency, (select f.imported_at from tekil.settlement_file f where f.file_id = l.file_id)
+               from tekil.settlement_line l join tekil.clearing_line c using (line_id)
+              where l.payment_id = p.operation_id and c.claimed_minor <> 0) m (part, source, amount_minor, currency, since)),
+    open as (
+        select x.operation_id, x.provider_id, x.currency, x.invoice_id, sum(x.amount_minor) as amount_minor, min(x.since) as since,
+               case when x.is_converted then 'conversion'
+                    when sum(x.amount_minor) filter (where x.source = 'booking') <> 0 then 'booking'
+                    when abs(sum(x.amount_minor) filter (where x.source = 'line'))
+                         > abs(coalesce(sum(x.amount_minor) filter (where x.source = 'record'), 0)) then 'unmatched_line'
+                    else x.part end as kind
+          from parts x where x.total_minor <> 0
+         group by x.operation_id, x.provider_id, x.currency, x.invoice_id, x.is_converted, x.part)
+    select o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id, sum(o.amount_minor)::bigint,
+           coalesce(min(o.since) filter (where o.amount_minor <> 0), now())
+      from open o group by o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id having sum(o.amount_minor) <> 0
+$$;
+revoke all on function tekil.payment_clearing_items(uuid[]) from public;

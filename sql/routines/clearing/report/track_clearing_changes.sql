@@ -1,0 +1,66 @@
+-- Queues a payment in tekil.clearing_change whenever a record behind its open items changes, and keeps tekil.clearing_file.
+create or replace function tekil.queue_clearing_change() returns trigger
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+begin
+    insert into tekil.clearing_change (operation_id) values (new.operation_id);
+    return null;
+end
+$$;
+revoke all on function tekil.queue_clearing_change() from public;
+create or replace trigger clearing_change after update of status on tekil.payment
+    for each row when (new.source <> 'account' and new.status = 'Completed') execute function tekil.queue_clearing_change();
+-- Refunds, disputes, bookings and resolutions all post with their payment's id.
+create or replace trigger clearing_change after insert on tekil.ledger_transaction
+    for each row when (new.kind <> 'charge' and new.operation_id is not null) execute function tekil.queue_clearing_change();
+create or replace trigger clearing_change after update of written_off_minor on tekil.reconciliation_case
+    for each row when (new.written_off_minor <> old.written_off_minor) execute function tekil.queue_clearing_change();
+
+create or replace function tekil.queue_renamed_lines() returns trigger
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+begin
+    if exists (select from tekil.clearing_line c where c.line_id = new.line_id) then
+        insert into tekil.clearing_change (operation_id) select x from unnest(array[old.payment_id, new.payment_id]) x where x is not null;
+    end if;
+    return null;
+end
+$$;
+revoke all on function tekil.queue_renamed_lines() from public;
+create or replace trigger clearing_change after update of payment_id on tekil.settlement_line
+    for each row when (new.payment_id is distinct from old.payment_id) execute function tekil.queue_renamed_lines();
+
+-- `changed` are the new rows of an insert or update, or the old rows of an update or delete; the argument is their sign.
+create or replace function tekil.follow_clearing_lines() returns trigger
+    language plpgsql security definer
+    set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
+as $$
+begin
+    with lines as materialized (
+        select c.*, l.payment_id, coalesce(l.fee_currency, c.currency) as fee_currency
+          from changed c cross join lateral (select * from tekil.settlement_line x where x.line_id = c.line_id offset 0) l),
+    queued as (
+        insert into tekil.clearing_change (operation_id)
+        select distinct l.payment_id from lines l where l.payment_id is not null and l.claimed_minor <> 0)
+    insert into tekil.clearing_file as f (file_id, currency, provider_id, net_minor)
+    select l.file_id, m.currency, l.provider_id, tg_argv[0]::int * sum(m.amount_minor)
+      from lines l
+     cross join lateral (values (l.currency, l.claimed_minor - l.adjusted_minor), (l.fee_currency, -l.fee_minor)) m (currency, amount_minor)
+     where m.amount_minor <> 0 group by l.file_id, m.currency, l.provider_id order by l.file_id, m.currency
+    on conflict (file_id, currency) do update set net_minor = f.net_minor + excluded.net_minor;
+    return null;
+end
+$$;
+revoke all on function tekil.follow_clearing_lines() from public;
+create or replace trigger add_inserted after insert on tekil.clearing_line
+    referencing new table as changed for each statement execute function tekil.follow_clearing_lines('1');
+create or replace trigger add_updated after update on tekil.clearing_line
+    referencing new table as changed for each statement execute function tekil.follow_clearing_lines('1');
+create or replace trigger subtract_updated after update on tekil.clearing_line
+    referencing old table as changed for each statement execute function tekil.follow_clearing_lines('-1');
+create or replace trigger subtract_deleted after delete on tekil.clearing_line
+    referencing old table as changed for each statement execute function tekil.follow_clearing_lines('-1');

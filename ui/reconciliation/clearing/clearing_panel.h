@@ -1,0 +1,23 @@
+// The tab "Clearing": the open items that make up each provider's clearing balance, the oldest first.
+#pragma once
+
+#include "ui/lists/list_page.h"
+#include "ui/reconciliation/clearing/clearing_detail.h"
+
+namespace tekil::ui::reconciliation {
+
+class ClearingPanel : public ListPage {
+    Q_OBJECT
+public:
+    explicit ClearingPanel(Session* session);
+
+    QString word() const override { return tr("Clearing"); }
+    ClearingDetail* detail() const { return static_cast<ClearingDetail*>(spec().detail); }
+
+private:
+    EmptyText emptyText() const override;
+    QString countText(std::int64_t count, bool isExact) const override;
+    void retranslate() override;
+};
+
+} // namespace tekil::ui::reconciliation
