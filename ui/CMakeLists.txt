@@ -22,6 +22,7 @@ tekil_room(tekil_ui_actions ui/actions tekil_ui_records)
 tekil_room(tekil_ui_reconciliation ui/reconciliation tekil_ui_records)
 tekil_room(tekil_ui_payments ui/payments tekil_ui_records)
 tekil_room(tekil_ui_ledger ui/ledger tekil_ui_records)
+tekil_room(tekil_ui_disputes ui/disputes tekil_ui_records)
 tekil_room(tekil_ui_messages ui/messages tekil_ui_records)
 tekil_room(tekil_ui_setup ui/setup tekil_ui_records)
 tekil_room(tekil_ui_engine ui/engine tekil_shell)
@@ -31,7 +32,7 @@ tekil_room(tekil_ui_reports ui/reports tekil_ui_records)
 tekil_room(tekil_ui_audit ui/audit tekil_ui_records)
 
 tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_recovery tekil_ui_actions tekil_ui_reconciliation
-  tekil_ui_payments tekil_ui_ledger tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
+  tekil_ui_payments tekil_ui_ledger tekil_ui_disputes tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
   tekil_ui_setup)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
 

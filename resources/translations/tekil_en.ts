@@ -420,6 +420,16 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::disputes::DisputesPage</name>
+    <message numerus="yes">
+        <source>%n disputes in total</source>
+        <translation>
+            <numerusform>%n dispute in total</numerusform>
+            <numerusform>%n disputes in total</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ledger::EntrySource</name>
     <message numerus="yes">
         <source>%n accounts</source>

@@ -261,6 +261,22 @@
         <source>provider reserves</source>
         <translation>sağlayıcı blokeleri</translation>
     </message>
+    <message>
+        <source>receivables</source>
+        <translation>alacaklar</translation>
+    </message>
+    <message>
+        <source>voided file</source>
+        <translation>iptal edilen dosya</translation>
+    </message>
+    <message>
+        <source>debt</source>
+        <translation>borç</translation>
+    </message>
+    <message>
+        <source>move from suspense</source>
+        <translation>askıdan aktarım</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -850,6 +866,14 @@
         <source>Mark the charge as refunded, or resolve the other case first.</source>
         <translation>Tahsilatı iade edildi olarak işaretleyin ya da önce diğer vakayı çözün.</translation>
     </message>
+    <message>
+        <source>This account cannot be used.</source>
+        <translation>Bu hesap kullanılamaz.</translation>
+    </message>
+    <message>
+        <source>Enter the number of an open customer or merchant account in the same currency.</source>
+        <translation>Aynı para biriminde, açık bir müşteri veya işyeri hesabının numarasını girin.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -1180,6 +1204,55 @@
         <source>%1 returns the extra charge on invoice %2 to the customer. The payment and the merchant&apos;s balance do not change.</source>
         <translation>%1, %2 faturasındaki fazla tahsilatı müşteriye iade eder. Ödeme ve işyerinin bakiyesi değişmez.</translation>
     </message>
+    <message>
+        <source>Move from suspense</source>
+        <translation>Askıdan aktarım</translation>
+    </message>
+    <message>
+        <source>Move %1 of case %2 out of suspense, as the entries below show.</source>
+        <translation>%2 numaralı vakanın %1 tutarını aşağıdaki kayıtlarla askıdan aktar.</translation>
+    </message>
+    <message>
+        <source>Move from suspense…</source>
+        <translation>Askıdan aktar…</translation>
+    </message>
+    <message>
+        <source>This case has %1 in suspense. Move all or part of it to its owner.</source>
+        <translation>Bu vakanın askıda %1 tutarı var. Tamamını veya bir kısmını sahibine aktarın.</translation>
+    </message>
+    <message>
+        <source>Record dispute</source>
+        <translation>İtiraz kaydı</translation>
+    </message>
+    <message>
+        <source>Record what %1 reported about a dispute of %2 on invoice %3.</source>
+        <translation>%3 numaralı faturadaki %2 tutarlı itiraz hakkında %1 bildirimini kaydet.</translation>
+    </message>
+    <message>
+        <source>The debt of %1 from %2 will not be collected.</source>
+        <translation>%2 kaynaklı %1 borç tahsil edilemeyecek.</translation>
+    </message>
+    <message>
+        <source>Void settlement file</source>
+        <translation>Mutabakat dosyası iptali</translation>
+    </message>
+    <message>
+        <source>Void settlement file %1, and reverse its postings and matches.</source>
+        <translation>%1 mutabakat dosyasını iptal et; kayıtlarını ve eşleşmelerini geri al.</translation>
+    </message>
+    <message>
+        <source>voiding %1</source>
+        <comment>a file</comment>
+        <translation>%1 iptali</translation>
+    </message>
+    <message>
+        <source>Request to void a file</source>
+        <translation>Dosya iptali talep et</translation>
+    </message>
+    <message>
+        <source>%1 from %2. Its postings and matches are reversed. You can then import the corrected file.</source>
+        <translation>%1, %2. Kayıtları ve eşleşmeleri geri alınır. Ardından doğru dosyayı içe aktarabilirsiniz.</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -1321,10 +1394,6 @@
     <message>
         <source>This payment may already be refunded at the provider. Check there first.</source>
         <translation>Bu ödeme sağlayıcıda zaten iade edilmiş olabilir. Önce kontrol edin.</translation>
-    </message>
-    <message>
-        <source>Suspense is used because the account is unknown, closed or short of funds.</source>
-        <translation>Hesap bilinmediği, kapalı olduğu veya bakiyesi yetmediği için askı hesabı kullanılıyor.</translation>
     </message>
     <message>
         <source>Fewer than two finance approvers will remain.</source>
@@ -1648,6 +1717,58 @@
     <message>
         <source>This customer&apos;s wallet has a balance. Afterwards, only its account number identifies it.</source>
         <translation>Bu müşterinin cüzdanında bakiye var. Bundan sonra cüzdan yalnızca hesap numarasıyla tanınır.</translation>
+    </message>
+    <message>
+        <source>Wrong file</source>
+        <translation>Yanlış dosya</translation>
+    </message>
+    <message>
+        <source>File was read incorrectly</source>
+        <translation>Dosya hatalı okundu</translation>
+    </message>
+    <message>
+        <source>Owner identified</source>
+        <translation>Sahibi belirlendi</translation>
+    </message>
+    <message>
+        <source>No owner can be found</source>
+        <translation>Sahibi bulunamıyor</translation>
+    </message>
+    <message>
+        <source>Notice from the provider</source>
+        <translation>Sağlayıcının bildirimi</translation>
+    </message>
+    <message>
+        <source>Voided file</source>
+        <translation>İptal edilen dosya</translation>
+    </message>
+    <message>
+        <source>Debt</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Move from suspense</source>
+        <translation>Askıdan aktarım</translation>
+    </message>
+    <message>
+        <source>Suspense is used because the account is unknown or closed.</source>
+        <translation>Hesap bilinmediği veya kapalı olduğu için askı hesabı kullanılıyor.</translation>
+    </message>
+    <message>
+        <source>A later file from before the upgrade may repeat these lines. Void and import that one again too.</source>
+        <translation>Yükseltmeden önce aktarılan daha yeni bir dosya bu satırları tekrarlıyor olabilir. Onu da iptal edip yeniden aktarın.</translation>
+    </message>
+    <message>
+        <source>These rows were fetched. They return only if you fetch their days again.</source>
+        <translation>Bu satırlar sağlayıcıdan çekildi. Yalnızca o günleri yeniden çekerseniz geri gelirler.</translation>
+    </message>
+    <message>
+        <source>The account has too little. It will owe the rest, and its next credits pay that first.</source>
+        <translation>Hesabın bakiyesi yetersiz. Kalan tutar borç olur ve sonraki alacaklardan öncelikle düşülür.</translation>
+    </message>
+    <message>
+        <source>The amount of this payment&apos;s disputes is posted from a case, with its own approval.</source>
+        <translation>Bu ödemenin itiraz tutarı, ayrı bir onayla vakadan muhasebeleştirilir.</translation>
     </message>
 </context>
 <context>
@@ -1987,6 +2108,14 @@
     <message>
         <source>They are not in the ledger. Read the reasons in the provider&apos;s latest files.</source>
         <translation>Bu satırlar deftere işlenmedi. Nedenlerini sağlayıcının son dosyalarında okuyun.</translation>
+    </message>
+    <message>
+        <source>Dispute evidence is due soon at %1</source>
+        <translation>%1 için itiraz kanıtı süresi dolmak üzere</translation>
+    </message>
+    <message>
+        <source>Submit the evidence at the provider. A dispute without it is lost.</source>
+        <translation>Kanıtı sağlayıcıya gönderin. Kanıtsız itiraz kaybedilir.</translation>
     </message>
 </context>
 <context>
@@ -2746,6 +2875,78 @@
         <source>see column %1</source>
         <translation>%1 sütununa bakın</translation>
     </message>
+    <message>
+        <source>account %1</source>
+        <translation>hesap %1</translation>
+    </message>
+    <message>
+        <source>file voided</source>
+        <translation>dosya iptal edildi</translation>
+    </message>
+    <message>
+        <source>A suspense case has replaced this one.</source>
+        <translation>Bunun yerini bir askı vakası aldı.</translation>
+    </message>
+    <message>
+        <source>Money in suspense</source>
+        <translation>Askıda tutar</translation>
+    </message>
+    <message>
+        <source>This amount was posted to suspense and has no owner yet.</source>
+        <translation>Bu tutar askı hesabına yazıldı; sahibi henüz belli değil.</translation>
+    </message>
+    <message>
+        <source>Find whose it is, and move it to that account or to losses. A negative amount is debited to them.</source>
+        <translation>Sahibini bulun; tutarı o hesaba veya zararlara aktarın. Eksi tutar bunlara borç yazılır.</translation>
+    </message>
+    <message>
+        <source>Debt</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>An account could not cover what the provider took back, and owes this amount.</source>
+        <translation>Bir hesap, sağlayıcının geri aldığı tutarı karşılayamadı ve bu kadar borçlu.</translation>
+    </message>
+    <message>
+        <source>Its next credits pay the debt and resolve this case. Write it off if none will come.</source>
+        <translation>Sonraki alacakları borcu öder ve bu vakayı çözer. Alacak gelmeyecekse zarar yazın.</translation>
+    </message>
+    <message>
+        <source>Unexpected dispute</source>
+        <translation>Beklenmeyen itiraz</translation>
+    </message>
+    <message>
+        <source>An event reports a dispute that names no payment here, or has an unreadable amount.</source>
+        <translation>Bir olay, buradaki hiçbir ödemeye ait olmayan veya tutarı okunamayan bir itiraz bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Look it up at the provider. If it concerns a payment here, record the dispute on that payment. Then close the case.</source>
+        <translation>Sağlayıcıda araştırın. Buradaki bir ödemeye aitse itirazı o ödemeye kaydedin. Ardından vakayı kapatın.</translation>
+    </message>
+    <message>
+        <source>Dispute lost after a win</source>
+        <translation>Kazanılan itiraz kaybedildi</translation>
+    </message>
+    <message>
+        <source>The provider reported a dispute as won, and later as lost. The win is still posted.</source>
+        <translation>Sağlayıcı bir itirazı önce kazanıldı, sonra kaybedildi olarak bildirdi. Defterde hâlâ kazanılmış görünüyor.</translation>
+    </message>
+    <message>
+        <source>Ask the provider which is right. A chargeback in its next report is posted as usual. Then close the case.</source>
+        <translation>Hangisinin doğru olduğunu sağlayıcıya sorun. Sonraki raporundaki ters ibraz her zamanki gibi muhasebeleşir. Ardından vakayı kapatın.</translation>
+    </message>
+    <message>
+        <source>Failed by a voided file</source>
+        <translation>İptal edilen dosyayla başarısız</translation>
+    </message>
+    <message>
+        <source>This payment or its refund was failed on the evidence of a file that is now voided.</source>
+        <translation>Bu ödeme veya iadesi, artık iptal edilmiş bir dosyaya dayanılarak başarısız sayıldı.</translation>
+    </message>
+    <message>
+        <source>Import the corrected file, which opens a case if the money moved after all. Then close this case.</source>
+        <translation>Doğru dosyayı içe aktarın; para yine de hareket ettiyse bir vaka açılır. Ardından bu vakayı kapatın.</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>
@@ -3104,6 +3305,163 @@
     </message>
 </context>
 <context>
+    <name>DisputeFields</name>
+    <message>
+        <source>Open</source>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Evidence submitted</source>
+        <translation>Kanıt gönderildi</translation>
+    </message>
+    <message>
+        <source>Won</source>
+        <translation>Kazanıldı</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Kaybedildi</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Provider&apos;s reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>Cardholder&apos;s claim</source>
+        <translation>Kart sahibinin iddiası</translation>
+    </message>
+    <message>
+        <source>Dispute fee</source>
+        <translation>İtiraz ücreti</translation>
+    </message>
+    <message>
+        <source>YYYY-MM-DD</source>
+        <translation>GG.AA.YYYY</translation>
+    </message>
+    <message>
+        <source>Required</source>
+        <translation>Zorunlu</translation>
+    </message>
+    <message>
+        <source>Use YYYY-MM-DD.</source>
+        <translation>GG.AA.YYYY biçimini kullanın.</translation>
+    </message>
+    <message>
+        <source>Use the format %1.</source>
+        <translation>%1 biçimini kullanın.</translation>
+    </message>
+</context>
+<context>
+    <name>DisputeWords</name>
+    <message>
+        <source>Voided</source>
+        <comment>a dispute</comment>
+        <translation>İptal edildi</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <comment>a dispute</comment>
+        <translation>Kaybedildi</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <comment>an inquiry</comment>
+        <translation>Kapandı</translation>
+    </message>
+    <message>
+        <source>Won</source>
+        <comment>a dispute</comment>
+        <translation>Kazanıldı</translation>
+    </message>
+    <message>
+        <source>Under review</source>
+        <translation>İncelemede</translation>
+    </message>
+    <message>
+        <source>Inquiry</source>
+        <comment>of a card issuer</comment>
+        <translation>Bilgi talebi</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>a dispute</comment>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Fraud</source>
+        <translation>Dolandırıcılık</translation>
+    </message>
+    <message>
+        <source>Charge not recognized</source>
+        <translation>İşlem tanınmıyor</translation>
+    </message>
+    <message>
+        <source>Charged twice</source>
+        <translation>İki kez çekildi</translation>
+    </message>
+    <message>
+        <source>Product not received</source>
+        <translation>Ürün teslim edilmedi</translation>
+    </message>
+    <message>
+        <source>Product not as described</source>
+        <translation>Ürün tanıma uymuyor</translation>
+    </message>
+    <message>
+        <source>Refund not received</source>
+        <translation>İade alınmadı</translation>
+    </message>
+    <message>
+        <source>Subscription canceled</source>
+        <translation>Abonelik iptal edilmiş</translation>
+    </message>
+    <message>
+        <source>The settlement line that reported it was voided or unmatched. Its postings were reversed.</source>
+        <translation>İtirazı bildiren mutabakat satırı iptal edildi veya eşleşmesi kaldırıldı. Kayıtları geri alındı.</translation>
+    </message>
+    <message>
+        <source>The ledger does not match the provider yet. Post the difference from its case.</source>
+        <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>The inquiry closed without a chargeback.</source>
+        <translation>Bilgi talebi ters ibraz olmadan kapandı.</translation>
+    </message>
+    <message>
+        <source>The dispute was decided for the merchant.</source>
+        <translation>İtiraz işyeri lehine sonuçlandı.</translation>
+    </message>
+    <message>
+        <source>The cardholder keeps the money.</source>
+        <translation>Para kart sahibinde kalır.</translation>
+    </message>
+    <message>
+        <source>Evidence was submitted. The card issuer decides next.</source>
+        <translation>Kanıt gönderildi. Kararı kartı veren banka verecek.</translation>
+    </message>
+    <message>
+        <source>The deadline is not known. Look it up at the provider, and enter it with Update.</source>
+        <translation>Son tarih bilinmiyor. Sağlayıcıdan öğrenip Güncelle ile girin.</translation>
+    </message>
+    <message>
+        <source>The deadline has passed. If the provider sends no event, enter the outcome with Update.</source>
+        <translation>Süre doldu. Sağlayıcı olay göndermiyorsa sonucu Güncelle ile girin.</translation>
+    </message>
+    <message>
+        <source>Submit evidence at the provider within %1, or accept the dispute there.</source>
+        <comment>a duration</comment>
+        <translation>%1 içinde kanıtı sağlayıcıya gönderin veya itirazı orada kabul edin.</translation>
+    </message>
+</context>
+<context>
     <name>DraftSummary</name>
     <message>
         <source>No lines were read.</source>
@@ -3391,6 +3749,99 @@
     <message>
         <source>refunding</source>
         <translation>iade ediliyor</translation>
+    </message>
+    <message>
+        <source>provider fees</source>
+        <translation>sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>banka</translation>
+    </message>
+    <message>
+        <source>receivables</source>
+        <translation>alacaklar</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>kaldırılır</translation>
+    </message>
+    <message>
+        <source>unmatched</source>
+        <translation>eşleştirmesi kaldırıldı</translation>
+    </message>
+    <message>
+        <source>voided</source>
+        <translation>iptal</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Satırlar</translation>
+    </message>
+    <message>
+        <source>Lines also in other files</source>
+        <translation>Başka dosyalarda da olan satırlar</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>kalır</translation>
+    </message>
+    <message>
+        <source>Matched lines</source>
+        <translation>Eşleşen satırlar</translation>
+    </message>
+    <message>
+        <source>Chargeback lines</source>
+        <translation>Ters ibraz satırları</translation>
+    </message>
+    <message>
+        <source>Payouts</source>
+        <translation>Hakedişler</translation>
+    </message>
+    <message>
+        <source>Bank entries</source>
+        <translation>Banka hareketleri</translation>
+    </message>
+    <message>
+        <source>Matched deposits</source>
+        <translation>Eşleşen hesap girişleri</translation>
+    </message>
+    <message>
+        <source>Open cases</source>
+        <translation>Açık vaka</translation>
+    </message>
+    <message>
+        <source>Outcomes that it decided</source>
+        <translation>Belirlediği sonuçlar</translation>
+    </message>
+    <message>
+        <source>kept, with a case</source>
+        <translation>kalır, vaka açılır</translation>
+    </message>
+    <message>
+        <source>won</source>
+        <translation>kazanıldı</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>kaybedildi</translation>
+    </message>
+    <message>
+        <source>evidence submitted</source>
+        <translation>kanıt gönderildi</translation>
+    </message>
+    <message>
+        <source>Dispute %1</source>
+        <comment>the provider&apos;s reference</comment>
+        <translation>İtiraz %1</translation>
+    </message>
+    <message>
+        <source>recorded</source>
+        <translation>kayıtlı</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
     </message>
 </context>
 <context>
@@ -4080,6 +4531,10 @@
     <message>
         <source>consistent</source>
         <translation>tutarlı</translation>
+    </message>
+    <message>
+        <source>Voided</source>
+        <translation>İptal edildi</translation>
     </message>
 </context>
 <context>
@@ -7868,6 +8323,10 @@
         <source>Provider reserves</source>
         <translation>Sağlayıcı blokeleri</translation>
     </message>
+    <message>
+        <source>Receivables</source>
+        <translation>Alacaklar</translation>
+    </message>
 </context>
 <context>
     <name>RequestColumns</name>
@@ -9001,6 +9460,10 @@
     <message>
         <source>The period must not begin before the start date of fetching, or end before it begins.</source>
         <translation>Dönem, çekim başlangıcından önce başlayamaz; son günü ilk gününden önce olamaz.</translation>
+    </message>
+    <message>
+        <source>The account still has a balance, a debt, a reservation or an open refund.</source>
+        <translation>Hesapta hâlâ bakiye, borç, bloke veya açık iade var.</translation>
     </message>
 </context>
 <context>
@@ -11504,6 +11967,10 @@
         <source>Describe the evidence or attach a file.</source>
         <translation>Kanıtı açıklayın veya dosya ekleyin.</translation>
     </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::audit::AuditDetail</name>
@@ -11800,6 +12267,182 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::disputes::DisputeDetail</name>
+    <message>
+        <source>Dispute not found.</source>
+        <translation>İtiraz bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Dispute of invoice %1</source>
+        <translation>%1 numaralı faturaya itiraz</translation>
+    </message>
+    <message>
+        <source>It concerns an extra charge, so the merchant does not see it.</source>
+        <translation>Fazla bir tahsilata ait olduğu için işyeri bunu görmez.</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Withdrawn</source>
+        <translation>Çekilen tutar</translation>
+    </message>
+    <message>
+        <source>Fee</source>
+        <translation>Komisyon</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Reported by</source>
+        <translation>Bildiren</translation>
+    </message>
+    <message>
+        <source>Provider event</source>
+        <translation>Sağlayıcı olayı</translation>
+    </message>
+    <message>
+        <source>Settlement file</source>
+        <translation>Mutabakat dosyası</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Opened</source>
+        <translation>Açılış</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapandı</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>A request is already pending approval.</source>
+        <translation>Zaten onay bekleyen bir talep var.</translation>
+    </message>
+    <message>
+        <source>Open at provider</source>
+        <translation>Sağlayıcıda aç</translation>
+    </message>
+    <message>
+        <source>Update…</source>
+        <translation>Güncelle…</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+    <message>
+        <source>Open case</source>
+        <translation>Vakayı aç</translation>
+    </message>
+    <message>
+        <source>No dispute selected.</source>
+        <translation>İtiraz seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list.</source>
+        <translation>Listeden birini seçin.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::disputes::DisputesPage</name>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Evidence due</source>
+        <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Gerekçe</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Disputes come from provider events and settlement files. To enter one from an e-mail, open its payment and choose Record dispute.</source>
+        <translation>İtirazlar sağlayıcı olaylarından ve mutabakat dosyalarından gelir. E-postayla gelen bir itiraz için ödemeyi açıp İtiraz kaydet&apos;i seçin.</translation>
+    </message>
+    <message>
+        <source>No open disputes.</source>
+        <translation>Açık itiraz yok.</translation>
+    </message>
+    <message>
+        <source>No closed disputes.</source>
+        <translation>Kapanmış itiraz yok.</translation>
+    </message>
+    <message>
+        <source>No disputes yet.</source>
+        <translation>Henüz itiraz yok.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n disputes in total</source>
+        <translation>
+            <numerusform>Toplam %n itiraz</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 or more disputes</source>
+        <translation>%1 veya daha fazla itiraz</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapandı</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Tümü</translation>
+    </message>
+    <message>
+        <source>Dispute filter</source>
+        <translation>İtiraz filtresi</translation>
+    </message>
+    <message>
+        <source>Disputes</source>
+        <translation>İtirazlar</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::engine::EnginesPage</name>
     <message>
         <source>Instances in the last 24 hours</source>
@@ -12054,6 +12697,10 @@
     <message>
         <source>no balance to chart</source>
         <translation>gösterilecek bakiye yok</translation>
+    </message>
+    <message>
+        <source>Owes %1</source>
+        <translation>Borcu: %1</translation>
     </message>
 </context>
 <context>
@@ -12994,6 +13641,10 @@
         <source>net paid %1</source>
         <translation>net ödenen %1</translation>
     </message>
+    <message>
+        <source>Record dispute…</source>
+        <translation>İtiraz kaydet…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentsPage</name>
@@ -13235,6 +13886,14 @@
     <message>
         <source>Open approval</source>
         <translation>Onayı aç</translation>
+    </message>
+    <message>
+        <source>Postings</source>
+        <translation>Kayıtlar</translation>
+    </message>
+    <message>
+        <source>Show account</source>
+        <translation>Hesabı göster</translation>
     </message>
 </context>
 <context>
@@ -13571,6 +14230,10 @@
     <message>
         <source>Export</source>
         <translation>Dışa aktar</translation>
+    </message>
+    <message>
+        <source>Void…</source>
+        <translation>İptal et…</translation>
     </message>
 </context>
 <context>
@@ -14472,6 +15135,25 @@
         <translation>
             <numerusform>%n açık vaka</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::reconciliation::SuspenseFields</name>
+    <message>
+        <source>Move to</source>
+        <translation>Aktarılacak yer</translation>
+    </message>
+    <message>
+        <source>An account</source>
+        <translation>Bir hesap</translation>
+    </message>
+    <message>
+        <source>Losses</source>
+        <translation>Zararlar</translation>
+    </message>
+    <message>
+        <source>Account number</source>
+        <translation>Hesap numarası</translation>
     </message>
 </context>
 <context>

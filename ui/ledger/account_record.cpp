@@ -67,6 +67,7 @@ std::optional<AccountRecord> recordOf(const QVector<Rows>& rows)
     record.unfoldedMinor = row.int64(21);
     record.closedUs = row.int64Or(22, 0);
     record.postingsLastMinute = row.int64(23);
+    record.owedMinor = row.int64(24);
     for (const Row& hold : rows.at(1))
         record.held << holdOf(hold);
     record.moreHeld = record.held.size() > kMostHeld;

@@ -47,6 +47,7 @@ struct AccountRecord {
     std::int64_t reservedMinor = 0, availableMinor = 0, createdUs = 0;
     EntriesCheck check;
     std::int64_t postingsLastMinute = 0; // 60,000 at most
+    std::int64_t owedMinor = 0;
     QVector<Hold> held; // the oldest first
     bool moreHeld = false; // than were read
     QVector<Hold> ended; // the last first

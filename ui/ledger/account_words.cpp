@@ -38,6 +38,8 @@ QString purposeWord(const QString& purpose)
         return Words::tr("provider adjustments");
     if (purpose == u"reserve"_s)
         return Words::tr("provider reserves");
+    if (purpose == u"receivable"_s)
+        return Words::tr("receivables");
     if (purpose == u"bank"_s)
         return Words::tr("bank");
     return purpose;
@@ -105,6 +107,12 @@ QString entryWord(const QString& kind)
         return Words::tr("failed refund");
     if (kind == u"fee"_s)
         return Words::tr("provider fee");
+    if (kind == u"void"_s)
+        return Words::tr("voided file");
+    if (kind == u"debt"_s)
+        return Words::tr("debt");
+    if (kind == u"suspense"_s)
+        return Words::tr("move from suspense");
     if (kind == u"payout"_s)
         return Words::tr("payout");
     if (kind == u"write_off"_s)

@@ -65,6 +65,11 @@ QVector<BalanceBlock::Figure> BalanceBlock::figures() const
             {tr("Available"), formatter().amount(m_record->availableMinor, m_record->exponent)}};
 }
 
+QString BalanceBlock::debtText() const
+{
+    return tr("Owes %1").arg(formatter().money(m_record->owedMinor, m_record->exponent, m_record->currency));
+}
+
 void BalanceBlock::say()
 {
     if (!m_record)
@@ -72,6 +77,8 @@ void BalanceBlock::say()
     QStringList words;
     for (const Figure& figure : figures())
         words << u"%1 %2 %3"_s.arg(figure.caption, figure.text, m_record->currency);
+    if (m_record->owedMinor > 0)
+        words << debtText();
     m_sentence = words.join(u", "_s);
     setAccessibleName(m_sentence);
 }
@@ -130,6 +137,12 @@ void BalanceBlock::paintBar(QPainter& painter, const QRect& room) const
     painter.setFont(faceFont(Face::Second));
     painter.setPen(t.ink2);
     const int baseline = baselineOf(QRect(room.left(), bar.bottom() + px(2), 1, px(20)));
+    if (m_record->owedMinor > 0) {
+        painter.setFont(faceFont(Face::Body, QFont::Bold));
+        painter.setPen(t.ink);
+        painter.drawText(room, Qt::AlignVCenter, debtText());
+        return;
+    }
     if (!held) {
         drawRing(painter, bar, 1, px(2), t.lineStrong);
         painter.drawText(QPoint(room.left(), baseline), tr("no balance to chart"));

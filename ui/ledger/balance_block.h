@@ -27,6 +27,7 @@ private:
         QString caption, text;
     };
     QVector<Figure> figures() const;
+    QString debtText() const;
     void say();
     void paintSum(QPainter& painter, const QRect& room) const;
     void paintBar(QPainter& painter, const QRect& room) const;

@@ -63,8 +63,8 @@ ReconciliationPage::ReconciliationPage(Session* session)
     connect(m_import, &ImportPanel::stageChanged, this, &ReconciliationPage::showImport);
     connect(m_import, &ImportPanel::releaseWanted, this,
             [this](qint64 fileId, const QString& name, const QString& provider) {
-                requestRelease(m_session, fileId, name, provider, this,
-                               [this](const QString& id) { Q_EMIT recordWanted(u"approvals"_s, id); });
+                requestOfFile(m_session, u"apply_settlement"_s, fileId, name, provider, this,
+                              [this](const QString& id) { Q_EMIT recordWanted(u"approvals"_s, id); });
             });
     showImport();
     m_cases->readCounts();

@@ -3,6 +3,7 @@
 
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/cases/match_dialog.h"
+#include "ui/reconciliation/cases/suspense_fields.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/payments/payment_record.h"
 #include "ui/widgets/text/format.h"
@@ -89,7 +90,12 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
                            .object = caseSubject(about),
                            .caseKind = about.kind};
     };
-    openForm(session, act, actions::subjectOf(act, facts), over, then);
+    RequestSubject subject = actions::subjectOf(act, facts);
+    if (act == u"move_suspense"_s && about.atRisk) {
+        subject.amount = *about.atRisk;
+        subject.fields = [] { return new SuspenseFields; };
+    }
+    openForm(session, act, subject, over, then);
 }
 
 void requestProposed(Session* session, const Proposal& proposal, QWidget* over, const Requested& then)
@@ -108,13 +114,13 @@ void requestTakingBack(Session* session, const PayoutRecord& payout, QWidget* ov
     openForm(session, u"undo_arrival"_s, subject, over, then);
 }
 
-void requestRelease(Session* session, std::int64_t fileId, const QString& fileName, const QString& provider,
-                    QWidget* over, const Requested& then)
+void requestOfFile(Session* session, const QString& kind, std::int64_t fileId, const QString& fileName,
+                   const QString& provider, QWidget* over, const Requested& then)
 {
-    const RequestSubject subject = actions::subjectOf(u"apply_settlement"_s, [=] {
+    const RequestSubject subject = actions::subjectOf(kind, [=] {
         return ActionFacts{.provider = provider, .objectId = QString::number(fileId), .object = fileName};
     });
-    openForm(session, u"apply_settlement"_s, subject, over, then);
+    openForm(session, kind, subject, over, then);
 }
 
 } // namespace tekil::ui::reconciliation

@@ -19,7 +19,8 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
 void requestProposed(Session* session, const Proposal& proposal, QWidget* over, const Requested& then);
 // The latest arrival of a payout that has one.
 void requestTakingBack(Session* session, const PayoutRecord& payout, QWidget* over, const Requested& then);
-void requestRelease(Session* session, std::int64_t fileId, const QString& fileName, const QString& provider,
-                    QWidget* over, const Requested& then);
+// kind: apply_settlement or void_settlement.
+void requestOfFile(Session* session, const QString& kind, std::int64_t fileId, const QString& fileName,
+                   const QString& provider, QWidget* over, const Requested& then);
 
 } // namespace tekil::ui::reconciliation

@@ -31,6 +31,7 @@ QString accountType(const QString& code)
         {u"adjustments"_s, QT_TRANSLATE_NOOP("Report", "Provider adjustments")},
         {u"reserve"_s, QT_TRANSLATE_NOOP("Report", "Provider reserves")},
         {u"bank"_s, QT_TRANSLATE_NOOP("Report", "Bank")},
+        {u"receivable"_s, QT_TRANSLATE_NOOP("Report", "Receivables")},
         {u"loss"_s, QT_TRANSLATE_NOOP("Report", "Losses")}};
     return names.contains(code) ? Text::tr(names.value(code)) : code;
 }

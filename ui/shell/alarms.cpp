@@ -207,6 +207,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return parkedAlarmTitle(alarm.subject, items);
     if (alarm.kind == u"outbox_overdue"_s)
         return Words::tr("Outbox overdue by %1", "a duration").arg(age);
+    if (alarm.kind == u"dispute_deadline"_s)
+        return Words::tr("Dispute evidence is due soon at %1").arg(alarm.subject);
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Webhooks to %1 are failing").arg(alarm.subject);
     if (alarm.kind == u"webhook_disabled"_s)
@@ -276,6 +278,8 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Fix the cause, then retry or discard them on the Messages page.");
     if (alarm.kind == u"outbox_overdue"_s)
         return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
+    if (alarm.kind == u"dispute_deadline"_s)
+        return Words::tr("Submit the evidence at the provider. A dispute without it is lost.");
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Read the last error on the Messages page, and contact the merchant.");
     if (alarm.kind == u"webhook_disabled"_s)
@@ -325,6 +329,8 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"messages"_s, u"tab:parked stage:"_s + alarm.subject};
     if (alarm.kind == u"outbox_overdue"_s || alarm.subject == u"outbox_backlog"_s)
         return {u"messages"_s, u"tab:waiting stage:outbox"_s};
+    if (alarm.kind == u"dispute_deadline"_s)
+        return {u"disputes"_s, u"open"_s};
     if (alarm.kind == u"webhook_failing"_s || alarm.kind == u"webhook_disabled"_s)
         return {u"messages"_s, u"tab:waiting stage:webhook merchant:"_s + alarm.subject};
     if (alarm.kind == u"engine"_s || alarm.kind == u"mixed_brokers"_s || alarm.kind == u"long_transaction"_s

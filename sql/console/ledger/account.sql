@@ -7,6 +7,6 @@ select a.account_id, a.owner_name, a.kind, a.purpose, a.provider, a.currency, a.
        (select count(*)
           from (select from console.account_entry e
                  where e.account_id = a.account_id and e.posted_at >= statement_timestamp() - interval '1 minute'
-                 limit 60000) e)
+                 limit 60000) e), a.owed_minor
   from console.account a join console.account_check c on c.account_id = a.account_id
  where a.account_id = :account_id::bigint

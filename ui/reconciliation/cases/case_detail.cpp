@@ -60,6 +60,7 @@ void CaseDetail::build()
     for (const actions::ActionKind& kind : actions::actionKinds())
         m_acts->add(kind.code, {});
     m_acts->add(u"payment"_s, {}, {}, true);
+    m_acts->add(u"account"_s, {});
     m_acts->add(u"file"_s, {});
     m_acts->add(u"request"_s, {});
     column->addWidget(m_acts);
@@ -146,9 +147,17 @@ void CaseDetail::showRecord()
         line->setSelectable();
         m_told->addWidget(line);
     }
+    m_toldTitle->setText(ownAccount() == 0 ? tr("Provider reports") : tr("Postings"));
     m_toldTitle->setVisible(!found.facts.isEmpty());
     m_notes->setNotes(found.notes);
     showActs();
+}
+
+qint64 CaseDetail::ownAccount() const
+{
+    if (!m_record || m_record->facts.isEmpty() || (m_record->kind != u"debt"_s && m_record->kind != u"suspense"_s))
+        return 0;
+    return m_record->facts.front().facts.value(u"accountId"_s).toInteger();
 }
 
 qint64 CaseDetail::tellingFile() const
@@ -177,6 +186,7 @@ void CaseDetail::showActs()
         m_acts->setAllowed(act, role.isEmpty() && connected && !isAsked);
     }
     m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
+    m_acts->setOffered(u"account"_s, ownAccount() != 0);
     m_acts->setOffered(u"file"_s, tellingFile() != 0);
     m_acts->setOffered(u"request"_s, !m_record->resolutions.isEmpty());
     m_acts->setReason(!any              ? QString()
@@ -192,6 +202,8 @@ void CaseDetail::act(const QString& id)
         return;
     if (id == u"payment"_s)
         return Q_EMIT recordWanted(u"payments"_s, m_record->operationId);
+    if (id == u"account"_s)
+        return Q_EMIT recordWanted(u"accounts"_s, QString::number(ownAccount()));
     if (id == u"file"_s)
         return Q_EMIT recordWanted(u"reconciliation"_s, u"file/%1"_s.arg(tellingFile()));
     if (id == u"request"_s)
@@ -203,9 +215,9 @@ void CaseDetail::act(const QString& id)
 
 void CaseDetail::retranslate()
 {
-    m_toldTitle->setText(tr("Provider reports"));
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
+    m_acts->button(u"account"_s)->setText(tr("Show account"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
     m_acts->button(u"request"_s)->setText(tr("Open approval"));
     if (m_record)

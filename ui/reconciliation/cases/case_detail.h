@@ -42,6 +42,7 @@ private:
     void act(const QString& id);
     QString standingNote() const;
     QString outcomeText() const;
+    qint64 ownAccount() const; // of a debt or of suspense, else 0
     qint64 tellingFile() const; // the latest that tells of it; 0: none
     void retranslate() override;
 

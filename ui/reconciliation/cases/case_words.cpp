@@ -92,6 +92,8 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     const QJsonObject told = record.facts.isEmpty() ? QJsonObject() : record.facts.back().facts;
     const bool isMissing = record.kind.startsWith(u"missing_"_s);
     QVector<ChangeRow> rows;
+    if (record.kind == u"suspense"_s || record.kind == u"debt"_s) // the provider disagrees with nothing
+        return rows;
     const auto add = [&](const QString& label, const QString& here, const QString& there) {
         if (!here.isEmpty() && !there.isEmpty())
             rows << ChangeRow{label, {here, there}};
@@ -127,6 +129,12 @@ QString factLine(const CaseFact& fact, const CaseRecord& record)
                      .arg(formatter().count(fact.facts.value(u"physicalLine"_s).toInteger()));
     else if (!file.isEmpty())
         parts << file;
+    if (fact.facts.contains(u"posting"_s))
+        parts << actions::entryKindWord(fact.facts.value(u"posting"_s).toString());
+    if (fact.facts.contains(u"sourceCaseId"_s))
+        parts << Words::tr("case %1").arg(fact.facts.value(u"sourceCaseId"_s).toInteger());
+    if (record.kind == u"debt"_s)
+        parts << Words::tr("account %1").arg(fact.facts.value(u"accountId"_s).toInteger());
     if (const std::optional<Amount> amount = toldAmount(fact.facts, record))
         parts << moneyOf(*amount);
     if (const QString reference = fact.facts.value(u"providerReference"_s).toString(); !reference.isEmpty())
@@ -137,6 +145,8 @@ QString factLine(const CaseFact& fact, const CaseRecord& record)
                 parts << fact.facts.value(name).toString();
     if (fact.facts.value(u"takenBack"_s).toBool())
         parts << Words::tr("unmatched");
+    if (fact.facts.value(u"voided"_s).toBool())
+        parts << Words::tr("file voided");
     return parts.join(u" · "_s);
 }
 

@@ -99,6 +99,7 @@ void FileDetail::build()
     column->addWidget(m_pages, 1);
     m_acts->add(u"payment"_s, {});
     m_acts->add(u"release"_s, {});
+    m_acts->add(u"void"_s, {});
     m_acts->add(u"export"_s, {})->setLineIcon(Icon::Export);
     column->addWidget(m_acts);
 }
@@ -221,16 +222,21 @@ void FileDetail::showActs()
 {
     const bool isList = m_tabs->currentIndex() == OpenTab || m_tabs->currentIndex() == LinesTab;
     const bool isHeld = m_record && m_record->isHeld() && m_record->requestId.isEmpty();
+    const bool canVoid = m_record && m_record->state == u"imported"_s && !m_record->isHeld()
+                         && m_record->requestId.isEmpty() && m_tabs->currentIndex() == ProofTab;
     const QString role = whyNot(session()->facts().role, u"operations"_s);
     m_acts->setOffered(u"payment"_s, isList);
     m_acts->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
     m_acts->setOffered(u"release"_s, isHeld);
     m_acts->setAllowed(u"release"_s, role.isEmpty() && session()->state().reads());
-    m_acts->setReason(isHeld && !role.isEmpty()               ? role
-                      : isHeld && !session()->state().reads() ? tr("Not connected. Actions are unavailable.")
-                                                              : QString());
+    m_acts->setOffered(u"void"_s, canVoid);
+    m_acts->setAllowed(u"void"_s, role.isEmpty() && session()->state().reads());
+    m_acts->setReason(!isHeld && !canVoid           ? QString()
+                      : !role.isEmpty()             ? role
+                      : !session()->state().reads() ? tr("Not connected. Actions are unavailable.")
+                                                    : QString());
     m_acts->setOffered(u"export"_s, m_tabs->currentIndex() != ProofTab);
-    m_acts->setVisible(m_tabs->currentIndex() != ProofTab || isHeld);
+    m_acts->setVisible(m_tabs->currentIndex() != ProofTab || isHeld || canVoid);
 }
 
 void FileDetail::exportRows()
@@ -249,8 +255,8 @@ void FileDetail::exportRows()
 
 void FileDetail::act(const QString& id)
 {
-    if (id == u"release"_s)
-        Q_EMIT releaseWanted();
+    if (id == u"release"_s || id == u"void"_s)
+        Q_EMIT requestWanted(id == u"void"_s ? u"void_settlement"_s : u"apply_settlement"_s);
     else if (id == u"export"_s)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
@@ -268,6 +274,7 @@ void FileDetail::retranslate()
     m_toRequest->setText(tr("Show request"));
     m_acts->button(u"export"_s)->setText(tr("Export"));
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
+    m_acts->button(u"void"_s)->setText(tr("Void…"));
     m_acts->button(u"release"_s)->setText(tr("Request approval…"));
     if (m_record) {
         showRecord();

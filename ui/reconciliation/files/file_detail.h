@@ -40,7 +40,7 @@ public:
     MessageBand* band() const { return m_band; }
 
 Q_SIGNALS:
-    void releaseWanted(); // the request that lets what follows happen is to be asked for
+    void requestWanted(const QString& kind); // to apply or to void the file
 
 private:
     void build();

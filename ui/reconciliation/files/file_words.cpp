@@ -97,6 +97,8 @@ StateWord standingWord(const QString& state, const QString& consequences, std::i
 {
     if (state == u"quarantined"_s)
         return {Shape::Failed, Words::tr("Quarantined"), u"quarantined"_s};
+    if (state == u"voided"_s)
+        return {Shape::Failed, Words::tr("Voided"), u"voided"_s};
     if (state == u"withdrawn"_s)
         return {Shape::Failed, Words::tr("Withdrawn"), u"withdrawn"_s};
     if (consequences == u"held"_s)

@@ -18,10 +18,10 @@ FilesPanel::FilesPanel(Session* session)
                          .scopes = {kAllFiles, kOpenFiles},
                          .adjustExport = adjustFileExport})
 {
-    connect(detail(), &FileDetail::releaseWanted, this, [this, session] {
+    connect(detail(), &FileDetail::requestWanted, this, [this, session](const QString& kind) {
         const FileRecord& file = *detail()->record();
-        requestRelease(session, file.id, file.name, file.report.provider, this,
-                       [this](const QString&) { refreshNow(); });
+        requestOfFile(session, kind, file.id, file.name, file.report.provider, this,
+                      [this](const QString&) { refreshNow(); });
     });
     start();
 }

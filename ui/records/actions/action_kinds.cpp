@@ -126,6 +126,26 @@ ActionText bookDifference(const ActionFacts& f)
         .formButton = Text::tr("Request approval")};
 }
 
+ActionText moveSuspense(const ActionFacts& f)
+{
+    return {
+        .name = Text::tr("Move from suspense"),
+        .effect = Text::tr("Move %1 of case %2 out of suspense, as the entries below show.").arg(f.money, f.objectId),
+        .caseButton = Text::tr("Move from suspense…"),
+        .formTitle = Text::tr("Move from suspense"),
+        .formSubtitle = Text::tr("This case has %1 in suspense. Move all or part of it to its owner.").arg(f.money),
+        .formButton = Text::tr("Request approval")};
+}
+
+ActionText recordDispute(const ActionFacts& f)
+{
+    return {.name = Text::tr("Record dispute"),
+            .effect = Text::tr("Record what %1 reported about a dispute of %2 on invoice %3.")
+                          .arg(f.provider, f.money, f.invoice),
+            .formTitle = Text::tr("Record dispute"),
+            .formButton = Text::tr("Request approval")};
+}
+
 ActionText writeOff(const ActionFacts& f)
 {
     const bool undoes = f.caseKind == u"charge_found"_s;
@@ -135,6 +155,8 @@ ActionText writeOff(const ActionFacts& f)
     else if (f.caseKind == u"payout_over"_s)
         meaning = Text::tr("%2 overpaid by %1. The excess first offsets earlier write-offs of this payout; the rest is "
                            "held in suspense.");
+    else if (f.caseKind == u"debt"_s)
+        meaning = Text::tr("The debt of %1 from %2 will not be collected.");
     return {.name = Text::tr("Write-off"),
             .caseButton = undoes ? Text::tr("Reverse write-off…") : Text::tr("Write off…"),
             .formTitle = Text::tr("Request a write-off"),
@@ -183,6 +205,18 @@ ActionText applySettlement(const ActionFacts& f)
             .formTitle = Text::tr("Request to apply a file"),
             .formSubtitle
             = Text::tr("%1 from %2. Its results apply after another operator approves.").arg(f.object, f.provider),
+            .formButton = Text::tr("Request approval")};
+}
+
+ActionText voidSettlement(const ActionFacts& f)
+{
+    return {.name = Text::tr("Void settlement file"),
+            .effect = Text::tr("Void settlement file %1, and reverse its postings and matches.").arg(f.object),
+            .summary = Text::tr("voiding %1", "a file").arg(f.object),
+            .formTitle = Text::tr("Request to void a file"),
+            .formSubtitle
+            = Text::tr("%1 from %2. Its postings and matches are reversed. You can then import the corrected file.")
+                  .arg(f.object, f.provider),
             .formButton = Text::tr("Request approval")};
 }
 
@@ -247,11 +281,14 @@ const QVector<ActionKind>& actionKinds()
         {u"resolve_refunded"_s, Refund, true, resolveRefunded},
         {u"resolve_not_refunded"_s, Refund, true, resolveNotRefunded},
         {u"book_difference"_s, Case, false, bookDifference},
+        {u"move_suspense"_s, Case, true, moveSuspense},
+        {u"record_dispute"_s, Payment, true, recordDispute},
         {u"write_off"_s, Case, true, writeOff},
         {u"undo_arrival"_s, Arrival, false, undoArrival},
         {u"undo_match"_s, Case, false, undoMatch},
         {u"close_case"_s, Case, false, closeCase},
         {u"apply_settlement"_s, File, false, applySettlement},
+        {u"void_settlement"_s, File, false, voidSettlement},
         {u"change_limit"_s, Limit, false, changeLimit},
         {u"change_operator"_s, Operator, false, changeOperator},
         {u"change_merchant"_s, Setup, false, changeMerchant},

@@ -270,6 +270,16 @@ QString reasonWord(const QString& code)
         return Words::tr("File validated and reviewed");
     if (code == u"investigated"_s)
         return Words::tr("Investigated");
+    if (code == u"file_wrong"_s)
+        return Words::tr("Wrong file");
+    if (code == u"file_misread"_s)
+        return Words::tr("File was read incorrectly");
+    if (code == u"owner_found"_s)
+        return Words::tr("Owner identified");
+    if (code == u"owner_not_found"_s)
+        return Words::tr("No owner can be found");
+    if (code == u"provider_notice"_s)
+        return Words::tr("Notice from the provider");
     if (code == u"setup"_s)
         return Words::tr("Setup change");
     if (code == u"policy"_s)
@@ -300,6 +310,9 @@ QString entryKindWord(const QString& kind)
         {u"chargeback"_s, QT_TRANSLATE_NOOP("ActionWords", "Chargeback")},
         {u"fee"_s, QT_TRANSLATE_NOOP("ActionWords", "Provider fee")},
         {u"payout"_s, QT_TRANSLATE_NOOP("ActionWords", "Payout")},
+        {u"void"_s, QT_TRANSLATE_NOOP("ActionWords", "Voided file")},
+        {u"debt"_s, QT_TRANSLATE_NOOP("ActionWords", "Debt")},
+        {u"suspense"_s, QT_TRANSLATE_NOOP("ActionWords", "Move from suspense")},
         {u"write_off"_s, QT_TRANSLATE_NOOP("ActionWords", "Write-off")}};
     return names.contains(kind) ? Words::tr(names.value(kind)) : kind;
 }
@@ -368,7 +381,16 @@ QString warningWords(const QString& code)
         return Words::tr(
             "This payment has an equal refund or an overcharge. Confirm that this refund is a separate one.");
     if (code == u"uses_suspense"_s)
-        return Words::tr("Suspense is used because the account is unknown, closed or short of funds.");
+        return Words::tr("Suspense is used because the account is unknown or closed.");
+    if (code == u"overlap_not_recorded"_s)
+        return Words::tr(
+            "A later file from before the upgrade may repeat these lines. Void and import that one again too.");
+    if (code == u"fetch_again"_s)
+        return Words::tr("These rows were fetched. They return only if you fetch their days again.");
+    if (code == u"creates_debt"_s)
+        return Words::tr("The account has too little. It will owe the rest, and its next credits pay that first.");
+    if (code == u"booked_separately"_s)
+        return Words::tr("The amount of this payment's disputes is posted from a case, with its own approval.");
     if (code == u"requester_knows_password"_s)
         return Words::tr(
             "The requester knows this password and could sign in with it. Confirm with the operator first.");

@@ -9,6 +9,7 @@
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 #include <QJsonArray>
 
 #include <algorithm>
@@ -67,6 +68,10 @@ public:
             reversalRows();
         else if (m_head.kind.startsWith(u"resolve_"_s))
             resolutionRows();
+        else if (m_head.kind == u"void_settlement"_s)
+            voidRows(m_effect.value(u"voids"_s).toObject());
+        else if (m_head.kind == u"record_dispute"_s)
+            disputeRows(m_effect.value(u"dispute"_s).toObject());
         else if (m_head.kind == u"apply_settlement"_s)
             settlementRows();
         else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
@@ -135,6 +140,12 @@ private:
             return Words::tr("suspense");
         if (purpose == u"loss"_s)
             return Words::tr("losses");
+        if (purpose == u"fees"_s)
+            return Words::tr("provider fees");
+        if (purpose == u"bank"_s)
+            return Words::tr("bank");
+        if (purpose == u"receivable"_s)
+            return Words::tr("receivables");
         return owner.isEmpty() ? u"–"_s : owner;
     }
 
@@ -233,6 +244,40 @@ private:
         if (ends.size() > kMostEnds)
             m_view.changes << ChangeRow{
                 Words::tr("and %n more", nullptr, static_cast<int>(ends.size() - kMostEnds)), {}, true};
+    }
+
+    void voidRows(const QJsonObject& counts)
+    {
+        const QString removed = Words::tr("removed"), unmatched = Words::tr("unmatched");
+        m_view.changes << ChangeRow{Words::tr("File results"), {Words::tr("applied"), Words::tr("voided")}};
+        for (const auto& [member, label, after] :
+             {std::tuple(u"lines"_s, Words::tr("Lines"), removed),
+              {u"inheritedLines"_s, Words::tr("Lines also in other files"), Words::tr("kept")},
+              {u"matches"_s, Words::tr("Matched lines"), unmatched},
+              {u"chargebacks"_s, Words::tr("Chargeback lines"), removed},
+              {u"payouts"_s, Words::tr("Payouts"), removed},
+              {u"deposits"_s, Words::tr("Bank entries"), removed},
+              {u"arrivals"_s, Words::tr("Matched deposits"), unmatched},
+              {u"cases"_s, Words::tr("Open cases"), Words::tr("resolved")},
+              {u"outcomes"_s, Words::tr("Outcomes that it decided"), Words::tr("kept, with a case")}})
+            if (const std::int64_t count = int64Of(counts.value(member)); count > 0)
+                m_view.changes << ChangeRow{label, {formatter().count(count), after}};
+    }
+
+    void disputeRows(const QJsonObject& dispute)
+    {
+        const QString status = dispute.value(u"status"_s).toString();
+        const QString word = status == u"won"_s                        ? Words::tr("won")
+                             : status == u"lost"_s                     ? Words::tr("lost")
+                             : dispute.value(u"isAnswered"_s).toBool() ? Words::tr("evidence submitted")
+                                                                       : Words::tr("open");
+        m_view.changes << ChangeRow{
+            Words::tr("Dispute %1", "the provider's reference").arg(dispute.value(u"reference"_s).toString()).trimmed(),
+            {dispute.value(u"isNew"_s).toBool() ? u"–"_s : Words::tr("recorded"), word}};
+        if (const QDateTime due = QDateTime::fromString(dispute.value(u"evidenceDueAt"_s).toString(), Qt::ISODate);
+            due.isValid())
+            m_view.changes << ChangeRow{Words::tr("Evidence due"),
+                                        {u"–"_s, formatter().date(due.toMSecsSinceEpoch() * 1'000)}};
     }
 
     void bookingRows()

@@ -90,8 +90,14 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
     if (hasAmount())
         onAmount();
     askPreview();
+    showPreview();
     showAct();
     (m_amount ? static_cast<QWidget*>(m_amount) : m_reasonCode)->setFocus();
+}
+
+bool RequestDialog::hasAmount() const
+{
+    return m_subject.fields ? !m_subject.hasFixedAmount : !m_subject.words && m_kind != u"resolve_not_charged"_s;
 }
 
 void RequestDialog::build()
@@ -105,6 +111,11 @@ void RequestDialog::build()
     body()->addLayout(columns);
     if (hasAmount())
         addAmount(form);
+    if (m_subject.fields) {
+        m_fields = m_subject.fields();
+        form->addWidget(m_fields);
+        connect(m_fields, &RequestFields::changed, this, &RequestDialog::resetPreview);
+    }
     m_reasonCode->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_reasonCodeRow = new FormRow({}, m_reasonCode);
     form->addWidget(m_reasonCodeRow);
@@ -139,7 +150,9 @@ void RequestDialog::retranslate()
                 : tr("Invoice %1 from %2, %3 through %4.")
                       .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
     if (m_amountRow)
-        m_amountRow->setLabel(reverses ? tr("Refund amount") : tr("Charged amount"));
+        m_amountRow->setLabel(reverses ? tr("Refund amount") : m_fields ? tr("Amount") : tr("Charged amount"));
+    if (m_fields)
+        m_fields->updateTexts();
     m_reasonCodeRow->setLabel(tr("Reason"));
     m_reasonRow->setLabel(tr("Comment for the approver"));
     m_kindRow->setLabel(tr("Evidence"));
@@ -198,7 +211,7 @@ QWidget* RequestDialog::buildPreview()
     auto* preview = new QWidget;
     auto* effect = new QVBoxLayout(preview);
     effect->setContentsMargins(0, 0, 0, 0);
-    setSteadyHeight(660);
+    setSteadyHeight(m_subject.fields ? 800 : 660);
     effect->setSpacing(px(8));
     effect->addWidget(m_effectTitle);
     m_effectNote->setWordWrap(true);
@@ -265,6 +278,13 @@ void RequestDialog::onAmount()
     case AmountReading::Kind::Zero: wrong(tr("Enter an amount above zero.")); break;
     case AmountReading::Kind::TooLarge: wrong(tr("The amount is too large.")); break;
     }
+    resetPreview();
+}
+
+void RequestDialog::resetPreview()
+{
+    if (m_fields)
+        m_fields->updateTexts();
     m_preview = {};
     m_session->cancel(m_previewRequest);
     m_previewSoon.start();
@@ -305,13 +325,13 @@ Wanted RequestDialog::wanted() const
     wanted.evidence.text = m_evidence->toPlainText().trimmed();
     for (const File& file : m_files)
         wanted.evidence.files << file.sha256;
-    wanted.evidence.beside = m_subject.beside;
+    wanted.evidence.beside = m_fields ? m_fields->members().value_or(QJsonObject()) : m_subject.beside;
     return wanted;
 }
 
 void RequestDialog::askPreview()
 {
-    if (hasAmount() && m_reading.kind != AmountReading::Kind::Read)
+    if ((hasAmount() && m_reading.kind != AmountReading::Kind::Read) || (m_fields && !m_fields->members()))
         return;
     if (m_frozen || !m_session->state().reads())
         return;
@@ -546,7 +566,7 @@ void RequestDialog::onAct(const ActState& state)
 void RequestDialog::freeze(bool frozen)
 {
     m_frozen = frozen;
-    const QVector<QWidget*> fields{m_amount, m_reasonCode, m_reason, m_evidenceKind, m_evidence, m_attach};
+    const QVector<QWidget*> fields{m_fields, m_amount, m_reasonCode, m_reason, m_evidenceKind, m_evidence, m_attach};
     for (QWidget* field : fields)
         if (field)
             field->setEnabled(!frozen);

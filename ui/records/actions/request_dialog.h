@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/records/actions/action_kinds.h"
+#include "ui/records/actions/request_fields.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/widgets/inputs/form_dialog.h"
 #include "ui/widgets/text/amount_reading.h"
@@ -39,6 +40,8 @@ struct RequestSubject {
     std::function<RequestWords()> words = {}; // asked for again in another language
     QJsonObject beside = {}; // what the kind wants to know beside its evidence: {"payment": "…"}
     std::optional<std::int64_t> limitValue = {}; // for change_limit; none removes the limit
+    std::function<RequestFields*()> fields = {}; // the form takes ownership; it then asks for an amount too
+    bool hasFixedAmount = false; // unless this is set
 };
 
 // For any object but a payment. `facts` is called again when the language changes.
@@ -51,6 +54,7 @@ public:
     RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over);
 
     QLineEdit* amountField() const { return m_amount; }
+    RequestFields* ownFields() const { return m_fields; }
     FormRow* amountRow() const { return m_amountRow; }
     QComboBox* reasonCodeField() const { return m_reasonCode; }
     QPlainTextEdit* reasonField() const { return m_reason; }
@@ -89,6 +93,7 @@ private:
     File* find(int id);
     void onAmount();
     void onEvidence();
+    void resetPreview();
     void askPreview();
     void takePreview(const Answer& got);
     void showPreview();
@@ -102,7 +107,7 @@ private:
     void freeze(bool frozen);
     Wanted wanted() const;
     QString actText() const;
-    bool hasAmount() const { return !m_subject.words && m_kind != QStringLiteral("resolve_not_charged"); }
+    bool hasAmount() const;
     bool needsEvidence() const { return actionKind(m_kind).needsEvidence; }
 
     Session* m_session;
@@ -119,6 +124,7 @@ private:
     bool m_frozen = false;
     bool m_previewFailed = false; // the band tells why
 
+    RequestFields* m_fields = nullptr;
     QLineEdit* m_amount = nullptr;
     FormRow *m_amountRow = nullptr, *m_reasonCodeRow, *m_reasonRow, *m_kindRow, *m_evidenceRow;
     QComboBox *m_reasonCode, *m_evidenceKind;

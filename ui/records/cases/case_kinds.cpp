@@ -17,7 +17,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 29> kKinds{{
+constexpr std::array<Kind, 30> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
@@ -126,6 +126,12 @@ constexpr std::array<Kind, 29> kKinds{{
      QT_TRANSLATE_NOOP(
          "CaseWords",
          "Ask the provider which is right. A chargeback in its next report is posted as usual. Then close the case.")},
+    {"voided_failure", QT_TRANSLATE_NOOP("CaseWords", "Failed by a voided file"),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "This payment or its refund was failed on the evidence of a file that is now voided."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Import the corrected file, which opens a case if the money moved after all. Then close this case.")},
 }};
 
 QString translated(const char* text)

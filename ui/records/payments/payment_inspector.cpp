@@ -2,7 +2,7 @@
 #include "ui/records/payments/payment_inspector.h"
 
 #include "ui/records/actions/action_words.h"
-#include "ui/records/actions/request_dialog.h"
+#include "ui/records/actions/dispute_fields.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/notes_block.h"
@@ -253,8 +253,8 @@ void PaymentInspector::build()
     historyColumn->addStretch(1);
     m_pages->addWidget(scrolled(history));
     column->addWidget(m_pages, 1);
-    for (const QString& act :
-         {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s, u"customer"_s, u"copy"_s})
+    for (const QString& act : {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s, u"customer"_s,
+                               u"copy"_s, u"record_dispute"_s})
         m_acts->add(act, {});
     column->addWidget(m_acts);
 }
@@ -525,6 +525,8 @@ void PaymentInspector::showActs()
         why = tr("Not connected. Requests are unavailable.");
     if (why.isEmpty() && m_record->request)
         why = tr("A request for this payment is already open.");
+    m_acts->setOffered(u"record_dispute"_s, completed);
+    m_acts->setAllowed(u"record_dispute"_s, why.isEmpty());
     if (why.isEmpty() && completed && m_record->cost.refundableMinor <= 0)
         why = m_record->cost.refundedMinor >= m_record->cost.chargedMinor && m_record->cost.refundedMinor > 0
                   ? tr("The payment is fully refunded.")
@@ -556,7 +558,8 @@ void PaymentInspector::requestFor(const QString& operationId, const QString& kin
                                           record.cost.refundableMinor,
                                           record.accountId,
                                           record.collectionAccountId};
-    auto* dialog = new actions::RequestDialog(m_session, kind, subject, this);
+    auto* dialog = new actions::RequestDialog(
+        m_session, kind, kind == u"record_dispute"_s ? actions::disputeSubject(subject) : subject, this);
     connect(dialog, &actions::RequestDialog::requested, this, &PaymentInspector::refresh);
     dialog->open();
 }
@@ -580,6 +583,7 @@ void PaymentInspector::retranslate()
     m_acts->button(u"reverse_payment"_s)->setText(tr("Request refund…"));
     m_acts->button(u"resolve_charged"_s)->setText(tr("Mark as charged…"));
     m_acts->button(u"resolve_not_charged"_s)->setText(tr("Mark as not charged…"));
+    m_acts->button(u"record_dispute"_s)->setText(tr("Record dispute…"));
     m_showRequest->setText(tr("Show"));
     m_openCase->setText(tr("Open case"));
     m_showRaw->setText(m_showRaw->isChecked() ? tr("Hide raw fields") : tr("Show raw fields"));

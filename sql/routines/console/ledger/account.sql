@@ -10,7 +10,8 @@ select a.account_id, a.kind, a.purpose,
        a.currency, c.exponent, a.normal_side, a.may_overdraw, a.status, a.posting_mode, a.shards,
        b.available_minor::numeric + b.reserved_minor as posted_minor, b.reserved_minor, b.available_minor, b.unfolded_minor,
        v.name as provider, (extract(epoch from a.created_at) * 1000000)::bigint as created_us,
-       (extract(epoch from a.closed_at) * 1000000)::bigint as closed_us
+       (extract(epoch from a.closed_at) * 1000000)::bigint as closed_us,
+       coalesce((select d.owed_minor from tekil.debt d where d.account_id = a.account_id), 0) as owed_minor
   from tekil.account a
   cross join lateral (select x.* from tekil.account_balance x where x.account_id = a.account_id offset 0) b
   join tekil.currency c on c.code = a.currency

@@ -14,7 +14,7 @@ select t.transaction_id, t.kind, t.posted_at, (extract(epoch from t.posted_at) *
   from tekil.ledger_transaction t
  cross join lateral (
        select min(x.currency) as currency, (sum(x.amount_minor) filter (where x.amount_minor > 0))::bigint as credited,
-              coalesce(sum(x.amount_minor) filter (where a.purpose = 'clearing'), 0)::bigint as cleared
+              coalesce(sum(x.amount_minor) filter (where a.purpose in ('clearing', 'receivable')), 0)::bigint as cleared
          from tekil.ledger_entry x join tekil.account a on a.account_id = x.account_id
         where x.transaction_id = t.transaction_id) e
   join tekil.currency c on c.code = e.currency
