@@ -74,6 +74,7 @@ public:
         addRefunds();
         addUnknownPayments();
         addCases();
+        addDisputes();
         for (const auto& [age, step] : m_steps) {
             m_writer.beginStep(us(age));
             step();
@@ -143,6 +144,7 @@ private:
     void addRefunds();
     void addUnknownPayments();
     void addCases();
+    void addDisputes();
 
     HistoryWriter& m_writer;
     std::int64_t m_nowUs;
@@ -299,6 +301,33 @@ void Story::addCases()
     });
 }
 
+// One is won, one is open, and one is lost after the wallet was spent, which leaves a debt.
+void Story::addDisputes()
+{
+    const auto pay = [this](Age age, const char* invoice, std::int64_t minor,
+                            const std::optional<std::string>& customer) {
+        at(age, [=, this] {
+            m_writer.run(history::cardPayment,
+                         db::Params().add(m_writer.engine()).add(invoice).add(minor).add(customer));
+        });
+    };
+    const auto report = [this](Age age, const char* invoice, const char* status, const char* reason) {
+        at(age, [=, this] {
+            const std::string event = m_writer.textOf(history::disputeEvent,
+                                                      db::Params().add(invoice).add(status).add(reason));
+            m_writer.run(history::applyDisputeEvent, db::Params().add(event).add(m_writer.engine()));
+        });
+    };
+    pay(Days(26) + 5h, "WEB-7104", 124'900, {});
+    report(Days(21) + 2h, "WEB-7104", "disputed", "product_not_received");
+    report(Days(7) + 3h, "WEB-7104", "dispute_won", "product_not_received");
+    pay(Days(19) + 7h, "TOP-7322", 75'000, "C-20417");
+    report(Days(12) + 4h, "TOP-7322", "disputed", "fraudulent");
+    report(Days(2) + 5h, "TOP-7322", "dispute_lost", "fraudulent");
+    pay(Days(8) + 9h, "WEB-7589", 289'000, {});
+    report(Days(1) + 3h, "WEB-7589", "disputed", "product_unacceptable");
+}
+
 db::Params planParams(const Story& story, const DemoWorld& world)
 {
     std::vector<std::int64_t> accounts, typical;
@@ -350,7 +379,7 @@ Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::pat
     HistoryWriter writer(*std::move(owner), ownerDsn, world);
     Story story(writer, worldBeganUs / 1'000'000 * 1'000'000);
     for (const sql::Statement& statement :
-         {history::rhythm, history::rewriteTimes, history::timeline, history::planTable})
+         {history::rhythm, history::rewriteTimes, history::timeline, history::planTable, history::cardPayments})
         writer.run(statement);
     writer.run(history::beginStep, db::Params().add(story.time(Days(kHistoryDays) + 5h)).add(rfc3339(worldBeganUs)));
     writer.run(history::engine, db::Params().add(writer.engine()).add(story.time({})).add(TEKIL_VERSION));
