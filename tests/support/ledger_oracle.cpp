@@ -168,7 +168,7 @@ void Bookkeeper::judgeLedger()
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
         if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
             || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout"
-            || row[1] == "debt" || row[1] == "suspense")
+            || row[1] == "debt" || row[1] == "suspense" || row[1] == "void")
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);

@@ -16,6 +16,7 @@ as $$
         ('move_suspense',        'preview_suspense_move(object_id, amount_minor, evidence)',         'run_suspense_move(held, posted_by)'),
         ('record_dispute',       'preview_dispute_entry(object_id, amount_minor, evidence)',         'run_dispute_entry(held, posted_by)'),
         ('apply_settlement',     'look_at_settlement(object_id)',                                    'run_settlement(held)'),
+        ('void_settlement',      'preview_void(object_id)',                                          'run_void(held, posted_by)'),
         ('force_match',          'preview_manual_match(object_id, evidence)',                        'run_match(held, posted_by)'),
         ('write_off',            'look_at_write_off(object_id, amount_minor)',                       'run_write_off(held, posted_by)'),
         ('return_charge',        'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),

@@ -1,3 +1,4 @@
+-- needs: settlement/void/verify_voids
 -- Every request came to its state by allowed steps and other people's decisions, and what was executed has happened. A row
 -- names what does not hold.
 create or replace function tekil.verify_actions() returns table (subject text, problem text)
@@ -46,6 +47,8 @@ as $$
       from tekil.action_request r
       join tekil.reconciliation_case c on c.case_id = case when r.object_id ~ '^[0-9]{1,18}$' then r.object_id::bigint end
      where r.kind in ('return_charge', 'close_case') and r.state = 'executed' and c.state = 'open'
+    union all
+    select * from tekil.verify_voids()
     union all
     select 'object ' || r.kind || ' ' || r.object_id, count(*) || ' requests are open'
       from tekil.action_request r join tekil.action_state s on s.state = r.state and s.is_open

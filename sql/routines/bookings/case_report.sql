@@ -16,7 +16,7 @@ select f.case_id, f.kind, f.subject, f.truth, f.facts,
   from tekil.reconciliation_case_fact f
   join tekil.reconciliation_case c on c.case_id = f.case_id
   left join lateral tekil.reported_money(f.facts ->> 'answer') m on true
- where f.kind not in ('late_capture', 'duplicate_charge') or not exists (
+ where not f.is_voided and (f.kind not in ('late_capture', 'duplicate_charge') or not exists (
        select from tekil.reconciliation_case_fact e
         where e.kind = f.kind and e.subject = f.subject and (e.at, e.truth) < (f.at, f.truth)
-          and tekil.charge_reference(e.subject, e.truth) = tekil.charge_reference(f.subject, f.truth));
+          and tekil.charge_reference(e.subject, e.truth) = tekil.charge_reference(f.subject, f.truth)));

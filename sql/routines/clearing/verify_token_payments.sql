@@ -29,8 +29,9 @@ as $$
             select 'dispute ' || p.dispute_id, p.transaction_id, p.amount_minor + p.fee_minor from tekil.dispute_posting p) w
       full join (select x.transaction_id, sum(e.amount_minor) filter (where a.purpose = 'clearing') as amount_minor
                    from tekil.ledger_transaction x join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
-                  where x.kind = 'fee' or (x.kind = 'chargeback' or x.kind = 'adjustment' and x.posted_by like 'engine %' and x.operation_id is null)
-                        and not exists (select from tekil.case_booking b where b.transaction_id = x.transaction_id)
+                  where (x.kind in ('fee', 'chargeback') or x.kind = 'adjustment' and x.posted_by like 'engine %' and x.operation_id is null)
+                    and not exists (select from tekil.case_booking b where b.transaction_id = x.transaction_id)
+                    and not exists (select from tekil.voided_posting v where v.transaction_id = x.transaction_id)
                   group by x.transaction_id) t on t.transaction_id = w.id
      where w.amount_minor is distinct from t.amount_minor
     union all
@@ -38,12 +39,14 @@ as $$
       from tekil.clearing_payout c join tekil.payout p using (payout_id)
      cross join lateral (select coalesce(sum(x.amount_minor), 0) as posted_minor
                            from generate_series(1, c.postings) n
-                           join tekil.ledger_entry x on x.transaction_id = tekil.clearing_id('payout', c.payout_id || ' ' || n) and x.line = 2) e
+                           join tekil.ledger_entry x on x.transaction_id = tekil.clearing_id('payout', c.payout_id || ' ' || n) and x.line = 2
+                          where not exists (select from tekil.voided_posting v where v.transaction_id = x.transaction_id)) e
      where e.posted_minor <> c.posted_minor or not c.is_due and tekil.payout_share(p) <> c.posted_minor
     union all
-    select 'payouts', 'have postings that belong to no payout'
-     where (select count(*) from tekil.ledger_transaction t where t.kind = 'payout')
-           <> (select coalesce(sum(c.postings), 0) from tekil.clearing_payout c)
+    select 'transaction ' || t.transaction_id, 'is the posting of no payout'
+      from (select x.transaction_id from tekil.ledger_transaction x where x.kind = 'payout'
+            except select v.transaction_id from tekil.voided_posting v
+            except select tekil.clearing_id('payout', c.payout_id || ' ' || n) from tekil.clearing_payout c, generate_series(1, c.postings) n) t
 $$;
 revoke all on function tekil.verify_token_payments() from public;
 grant execute on function tekil.verify_token_payments() to tekil_engine;

@@ -1,7 +1,9 @@
 -- needs: settlement/files/told_elsewhere payments/charge_reference
 -- The evidence about a payment's disputes: one row for the reports of each source and reference, and one for each chargeback or
--- reversal line. `pending` is a report that a preview adds. Nothing depends on the order or repetition of reports.
-create or replace function tekil.dispute_facts(paid tekil.payment, pending tekil.dispute_report) returns setof tekil.dispute_fact
+-- reversal line. `pending` is a report that a preview adds, and `without_lines` what it removes.
+-- Nothing depends on the order or repetition of reports.
+create or replace function tekil.dispute_facts(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
+    returns setof tekil.dispute_fact
     language sql stable rows 3
     set search_path = pg_catalog
     set enable_seqscan = off
@@ -66,6 +68,6 @@ as $$
       join tekil.settlement_file f on f.file_id = l.file_id and f.consequences <> 'held'
      cross join lateral (select l.amount_minor > 0 as is_return) s
      where l.payment_id = (paid).operation_id and l.kind in ('chargeback', 'chargeback_reversal') and l.is_booked and l.amount_minor <> 0
-       and not exists (select from tekil.told_elsewhere(l))
+       and l.line_id <> all (without_lines) and not exists (select from tekil.told_elsewhere(l))
 $$;
-revoke all on function tekil.dispute_facts(tekil.payment, tekil.dispute_report) from public;
+revoke all on function tekil.dispute_facts(tekil.payment, tekil.dispute_report, bigint[]) from public;

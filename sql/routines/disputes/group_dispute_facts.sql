@@ -4,13 +4,14 @@
 --   2. an equal amount, with a dispute that this source has not described yet;
 --   3. such a dispute with another amount, if a line has no dispute reference or the two together exceed the payment.
 -- What is left starts a dispute. A reversal line without its chargeback gets no number, and so has no effect yet.
-create or replace function tekil.group_dispute_facts(paid tekil.payment, pending tekil.dispute_report) returns tekil.dispute_fact[]
+create or replace function tekil.group_dispute_facts(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
+    returns tekil.dispute_fact[]
     language plpgsql stable
     set search_path = pg_catalog
     set jit = off
 as $$
 declare
-    facts tekil.dispute_fact[] := array(select f from tekil.dispute_facts(paid, pending) f
+    facts tekil.dispute_fact[] := array(select f from tekil.dispute_facts(paid, pending, without_lines) f
                                          order by f.reference, f.amount_minor desc, f.line_id);
     charged constant bigint := coalesce(paid.captured_minor, paid.amount_minor);
     fact tekil.dispute_fact;
@@ -55,4 +56,4 @@ begin
     return facts;
 end
 $$;
-revoke all on function tekil.group_dispute_facts(tekil.payment, tekil.dispute_report) from public;
+revoke all on function tekil.group_dispute_facts(tekil.payment, tekil.dispute_report, bigint[]) from public;

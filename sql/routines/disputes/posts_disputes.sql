@@ -6,7 +6,8 @@ create or replace function tekil.posts_disputes(paid tekil.payment, disputes tek
     set search_path = pg_catalog
 as $$
     select (paid).source <> 'account' and (paid).status = 'Completed'
-       and not exists (select from tekil.reconciliation_case c where c.operation_id = (paid).operation_id and c.kind = 'duplicate_charge')
+       and not exists (select from tekil.reconciliation_case_fact f
+                        where f.kind = 'duplicate_charge' and f.subject = (paid).operation_id and not f.is_voided)
        and not exists (select from tekil.case_booking b where b.operation_id = (paid).operation_id and b.kind = 'chargeback')
        and not exists (select from tekil.case_booking b join tekil.reconciliation_case c using (case_id), unnest(disputes) d
                         where b.provider_id = (paid).provider_id and b.kind = 'chargeback' and c.line_id = any (d.line_ids))

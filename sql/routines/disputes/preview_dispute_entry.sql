@@ -1,4 +1,4 @@
--- needs: disputes/entered_dispute disputes/reported_disputes disputes/posts_disputes actions/effect_json debts/debt_warning
+-- needs: disputes/entered_dispute disputes/reported_disputes disputes/posts_disputes actions/effect_json debts/debt_warning disputes/dispute_entries
 -- The effect of record_dispute: the difference that the entry makes to the payment's disputes.
 create or replace function tekil.preview_dispute_entry(object_id text, amount_minor bigint, evidence jsonb) returns tekil.action_look
     language plpgsql stable
@@ -30,20 +30,7 @@ begin
     end if;
     disputes := array(select d from tekil.reported_disputes(paid, report) d);
     is_posted := tekil.posts_disputes(paid, disputes);
-    with change as (
-        select d.currency, d.taken_minor * s.sign as taken, d.fee_currency, d.fee_minor * s.sign as fee
-          from (values (1, disputes), (-1, array(select x from tekil.reported_disputes(paid) x))) s (sign, disputes), unnest(s.disputes) d),
-    posting (place, account_id, purpose, minor, currency) as (
-        select 1, (select a.account_id from tekil.account a where a.account_id = paid.collection_account_id and a.status = 'open'), 'suspense',
-               sum(c.taken), paid.currency from change c where is_posted and c.currency = paid.currency
-        union all
-        select 2, null, 'fees', sum(c.fee), c.fee_currency from change c where paid.source <> 'account' group by c.fee_currency)
-    select array_agg(row (null, 'entry', e.line, e.account_id, e.minor, e.currency, null, jsonb_build_object('purpose', e.purpose))::tekil.effect_preview)
-      into entries
-      from (select row_number() over (order by p.place, p.currency, s.minor) as line, s.account_id, s.purpose, s.minor, p.currency
-              from posting p
-             cross join lateral (values (p.account_id, p.purpose, -p.minor), (null, 'clearing', p.minor)) s (account_id, purpose, minor)
-             where p.minor <> 0) e;
+    entries := tekil.dispute_entries(paid, report, '{}');
     look.effect := tekil.effect_json(entries) || jsonb_build_object('dispute', jsonb_strip_nulls(jsonb_build_object(
         'status', report.status, 'reference', report.reference, 'reason', report.reason, 'isAnswered', report.is_answered,
         'evidenceDueAt', tekil.utc_text(report.evidence_due_at), 'feeMinor', report.fee_minor,

@@ -1,8 +1,8 @@
 -- needs: disputes/group_dispute_facts
 -- A payment's disputes as the evidence has them now, without their ids. Lines and the provider's movements outrank a bare
 -- status, and a win outranks a loss, because a lost dispute can still be won on appeal.
-create or replace function tekil.reported_disputes(paid tekil.payment, pending tekil.dispute_report default null)
-    returns setof tekil.dispute
+create or replace function tekil.reported_disputes(paid tekil.payment, pending tekil.dispute_report default null,
+    without_lines bigint[] default '{}') returns setof tekil.dispute
     language sql stable security definer rows 1
     set search_path = pg_catalog
     set jit = off
@@ -10,7 +10,7 @@ as $$
     with fact as (
         -- The money is counted in the payment's currency if any source has that.
         select f.*, first_value(f.currency) over best as counted_currency, first_value(f.amount_minor) over best as disputed_minor
-          from unnest(tekil.group_dispute_facts(paid, pending)) f where f.dispute_no is not null
+          from unnest(tekil.group_dispute_facts(paid, pending, without_lines)) f where f.dispute_no is not null
         window best as (partition by f.dispute_no
                         order by f.is_return, f.currency <> (paid).currency, f.source <> 'line', f.source, f.amount_minor desc)),
     counted as (select f.*, case f.currency when f.counted_currency then f.amount_minor else f.disputed_minor end as minor,
@@ -46,5 +46,5 @@ as $$
                                                                else s.returned end) as taken) t
      order by s.dispute_no
 $$;
-revoke all on function tekil.reported_disputes(tekil.payment, tekil.dispute_report) from public;
-grant execute on function tekil.reported_disputes(tekil.payment, tekil.dispute_report) to tekil_engine;
+revoke all on function tekil.reported_disputes(tekil.payment, tekil.dispute_report, bigint[]) from public;
+grant execute on function tekil.reported_disputes(tekil.payment, tekil.dispute_report, bigint[]) to tekil_engine;

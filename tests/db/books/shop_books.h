@@ -15,11 +15,31 @@ public:
         : ActionDesk("shop" + Uuid::next().text().substr(24)),
           wallet(std::to_string(must(
               ledger::openAccount(owner, must(Currency::fromCode("TRY")), "A wallet", ledger::AccountKind::Customer)))),
-          m_importer(must(reconciliation::connectForImport(database.dsn("tekil_engine"))))
+          importer(must(reconciliation::connectForImport(database.dsn("tekil_engine"))))
     {
         sql("insert into tekil.merchant_account (merchant_id, account_id) values (" + std::to_string(merchant) + ", "
             + wallet + ")");
     }
+
+    // From here on payments, events and files are those of a Stripe provider that is fetched from today.
+    void useStripe()
+    {
+        m_providerName = "psp";
+        provider = std::stoll(
+            sql("insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry) values "
+                "('psp', 'stripe', 'http://127.0.0.1:1', true, true) returning provider_id"));
+        sql("insert into tekil.provider_credential (provider_id, name, value, set_at) values ("
+            + std::to_string(provider) + ", 'apiSecret', 'unused', now())");
+        sql("insert into tekil.settlement_fetch (provider_id, starts_on, next_at) values (" + std::to_string(provider)
+            + ", " + quoted(day()) + ", 'infinity')");
+    }
+    // In seconds: the start of the UTC day on which the test began.
+    static std::int64_t dayStart()
+    {
+        static const std::int64_t start = wallClockMs() / 86'400'000 * 86'400;
+        return start;
+    }
+    static std::string day() { return rfc3339(dayStart() * 1'000'000).substr(0, 10); }
 
     // Its reference is "pi_" and the invoice. Any proof but "captured" leaves it Unknown.
     Wanted topUp(const std::string& invoice, std::int64_t amountMinor, const std::string& proof = "captured")
@@ -27,8 +47,9 @@ public:
         const Wanted wanted{.key = "key-" + invoice, .invoice = invoice, .amountMinor = amountMinor};
         claim({wanted});
         sql(R"(update tekil.idempotency_record set account_id = null, payment_method = '{"token":"t"}', )"
-            "credit_account_id = "
-            + wallet + " where operation_id = " + quoted(wanted.id.text()));
+            "provider_id = "
+            + std::to_string(provider) + ", credit_account_id = " + wallet
+            + " where operation_id = " + quoted(wanted.id.text()));
         accept({wanted});
         openAttempt(wanted.id);
         finish(proof == "captured"
@@ -80,7 +101,7 @@ public:
                            std::int64_t feeMinor = 0, const std::string& source = {})
     {
         const bool isNamed = !payment.invoice.empty();
-        return "txn_" + std::to_string(id) + "," + rfc3339((1'772'700'000LL + id) * 1'000'000) + ",2026-03-07,try,"
+        return "txn_" + std::to_string(id) + "," + rfc3339((dayStart() + id) * 1'000'000) + "," + day() + ",try,"
                + decimalFromMinor(grossMinor, 2) + "," + decimalFromMinor(feeMinor, 2) + ","
                + decimalFromMinor(grossMinor - feeMinor, 2) + "," + category + "," + source + ","
                + (isNamed ? "pi_" + payment.invoice + "," + payment.id.text() : ",") + "\n";
@@ -92,16 +113,23 @@ public:
                "payment_intent_id,payment_metadata[operation_id]\n"
                + rows;
     }
+    static std::string statementOf(const std::string& amount, const std::string& text)
+    {
+        return "Booking Date;Amount;Currency;Reference;Details\n" + day() + ";" + amount + ";TRY;B7000001;" + text
+               + "\n";
+    }
     // Imports and applies a file, and returns its id.
     std::string load(const std::string& content, reconciliation::ImportOptions options = {})
     {
-        const auto report = must(SettlementBooks::importWith(m_importer, content, std::move(options)));
+        options.provider = m_providerName;
+        const auto report = must(SettlementBooks::importWith(importer, content, std::move(options)));
         apply();
         return std::to_string(report.fileId);
     }
     std::string report(const std::string& rows) { return load(reportOf(rows)); }
     void apply()
     {
+        sql("update tekil.payout set next_at = clock_timestamp() where next_at is not null");
         must(engine.run(sql::disputes::followWaiting, db::Params().add(instance)));
         while (must(reconciliation::applyConsequences(engine, instance)).more) {}
     }
@@ -162,6 +190,7 @@ public:
     }
 
     const std::string wallet;
+    db::Connection importer;
     QJsonObject previewed; // by the last act()
 
 private:
@@ -173,7 +202,7 @@ private:
         return sql("select max(event_id) from tekil.provider_event");
     }
 
-    db::Connection m_importer;
+    std::string m_providerName = "bank";
 };
 
 } // namespace tekil::test

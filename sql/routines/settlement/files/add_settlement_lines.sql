@@ -109,6 +109,20 @@ begin
           from given g order by g.place
         on conflict (provider_id, line_key, occurrence) do nothing
         returning line_id, line_key, occurrence),
+    -- A void of the file that stored a line first must not lose this file's.
+    repeated as (
+        insert into tekil.settlement_repeat (line_id, file_id, record_no, physical_line, replacement)
+        select l.line_id, file, g.record_no, g.physical_line, case when l.line_hash <> g.line_hash then jsonb_strip_nulls(
+                   to_jsonb(g) - '{other_refs,operation_ref}'::text[] || jsonb_build_object('provider_id', provider, 'file_id', file,
+                   'amount_minor', g.amount, 'settled_minor', g.settled, 'fee_minor', g.fee, 'net_minor', g.net, 'other_refs', g.other_refs::jsonb,
+                   'operation_ref', case when g.own_id is null and g.refund_id is null then g.operation_ref end,
+                   'event_at', timestamptz 'epoch' + g.event_us * interval '1 microsecond',
+                   'unread_column', case when g.kind in ('sale', 'refund', 'void') then add_settlement_lines.unread_column end)) end
+          from given g
+         cross join lateral (select x.line_id, x.file_id, x.line_hash from tekil.settlement_line x
+                              where x.provider_id = provider and x.line_key = g.line_key and x.occurrence = g.occurrence offset 0) l
+         where (select count(*) from stored) < cardinality(line_keys) and l.file_id <> file
+        on conflict do nothing),
     -- Nearly every line is the whole of a Completed payment: it is matched while that is at hand, as tekil.match_lines would.
     matched as (
         insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at)

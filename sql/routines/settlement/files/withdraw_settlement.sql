@@ -23,6 +23,7 @@ begin
     delete from tekil.payout_line i where i.file_id = any (held);
     delete from tekil.payout_failure x where x.file_id = any (held);
     delete from tekil.payout p where p.file_id = any (held);
+    delete from tekil.settlement_repeat r where r.file_id = any (held);
     delete from tekil.settlement_line l where l.file_id = any (held);
     update tekil.settlement_file f
        set state = 'withdrawn', inserted_count = 0, covers_from = null, covers_to = null, version = f.version + 1

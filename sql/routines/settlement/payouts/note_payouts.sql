@@ -28,7 +28,8 @@ begin
        and (l.provider_type = 'payout_reversal' or l.kind = 'payout' and l.amount_minor > 0 and (
                 l.provider_type ~* 'revers|fail|cancel|return'
                 or exists (select from tekil.payout p
-                            where p.names[1] = r.reference and p.provider_id = l.provider_id and p.amount_minor = l.amount_minor)));
+                            where p.names[1] = r.reference and p.provider_id = l.provider_id and p.amount_minor = l.amount_minor)))
+    on conflict do nothing;
     insert into tekil.payout (payout_id, provider_id, file_id, line_id, names, merchant_no, amount_minor, currency, pays_on, next_at)
     select gen_random_uuid(), file.provider_id, file.file_id, l.line_id,
            array(select n.name from unnest(array[m.first_name, nullif(l.other_refs ->> 'payout', m.first_name),
@@ -47,8 +48,9 @@ begin
                                  coalesce(l.value_date, l.booking_date,
                                           (l.event_at at time zone coalesce(v.settlement_zone, 'Europe/Istanbul'))::date) as pays_on) m
      where l.file_id = file.file_id and l.kind = 'payout' and l.is_booked and m.moved <> 0 and m.pays_on is not null
-       and not exists (select from tekil.payout_failure x where x.line_id = l.line_id);
-    if not found and file.kind = 'settlement' then
+       and not exists (select from tekil.payout_failure x where x.line_id = l.line_id)
+    on conflict do nothing; -- a void notes the files that remain again
+    if file.kind = 'settlement' and not exists (select from tekil.payout p where p.file_id = file.file_id) then
         insert into tekil.payout (payout_id, provider_id, file_id, names, merchant_no, card_scheme, amount_minor, remainder, currency,
                                   pays_on, next_at)
         select gen_random_uuid(), file.provider_id, file.file_id, array_remove(array[s.reference], null), s.merchant_no, s.card_scheme,

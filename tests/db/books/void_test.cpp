@@ -1,0 +1,162 @@
+// void_settlement leaves the books as if the file had never been imported, and keeps final states with a case.
+#include "tests/db/books/shop_books.h"
+#include "tests/db/reconciliation/bank_account.h"
+#include "tests/support/test_main.h"
+
+#include <QTest>
+
+using namespace tekil;
+using namespace tekil::test;
+
+namespace {
+
+class VoidTest : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<ShopBooks> m_shop;
+    Wanted m_paid;
+
+    std::string voidFile(const std::string& file) { return m_shop->act("void_settlement", file); }
+    std::string count(const std::string& table) const { return m_shop->sql("select count(*) from tekil." + table); }
+    std::string previewedEntries() const
+    {
+        std::string text;
+        const QJsonArray entries = m_shop->previewed["entries"_L1].toArray();
+        for (const QJsonValue entry : entries)
+            text += (text.empty() ? "" : ", ") + entry["purpose"_L1].toString().toStdString() + " "
+                    + std::to_string(entry["amountMinor"_L1].toInteger());
+        return text;
+    }
+    std::string charge(std::int64_t feeMinor) const { return ShopBooks::row(1, "charge", m_paid, 10'000, feeMinor); }
+    static std::string payout() { return ShopBooks::row(9, "payout", {}, -9'700, 0, "po_1000001"); }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_shop = std::make_unique<ShopBooks>();
+        m_paid = m_shop->topUp("A", 10'000);
+    }
+    void cleanup() { QCOMPARE(m_shop->complaints(), ""s); }
+
+    void thePreviewedEntriesAreReversedAndTheFileCanBeImportedAgain()
+    {
+        const std::string rows = charge(300) + ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1")
+                                 + ShopBooks::row(3, "other_adjustment", {}, -100)
+                                 + ShopBooks::row(4, "charge", {}, 700, 0, "ch_stray");
+        const std::string file = m_shop->report(rows);
+        const std::string imported = m_shop->system() + m_shop->walletHas() + m_shop->openCases();
+        QCOMPARE(voidFile(file), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -2900, adjustments 100, fees 800, general 2000"s);
+        QCOMPARE(m_shop->system() + " " + m_shop->walletHas() + m_shop->openCases(), "clearing -10000 10000/0"s);
+        QCOMPARE(count("settlement_line") + count("settlement_match") + " " + m_shop->disputes(),
+                 "00 du_1 voided 2000"s);
+        QCOMPARE(voidFile(file), "object_state"s);
+        m_shop->report(rows);
+        QCOMPARE(m_shop->system() + m_shop->walletHas() + m_shop->openCases(), imported);
+        QCOMPARE(m_shop->disputes() + " " + m_shop->messages(),
+                 "du_1 open 2000 dispute.opened dispute.voided dispute.opened"s);
+    }
+
+    void aPaymentThatItCompletedStaysCompletedWithACase()
+    {
+        const Wanted unknown = m_shop->topUp("B", 4'000, "unknown");
+        QCOMPARE(voidFile(m_shop->report(ShopBooks::row(2, "charge", unknown, 4'000))), "executed"s);
+        QCOMPARE(m_shop->statusOf(unknown.id) + " " + m_shop->openCases(), "Completed missing_charge 4000"s);
+        m_shop->report(ShopBooks::row(2, "charge", unknown, 4'000, 100));
+        QCOMPARE(m_shop->openCases(), ""s);
+    }
+
+    void aLineThatAnotherFileListsStays()
+    {
+        const std::string first = m_shop->report(charge(300) + ShopBooks::row(2, "fee", {}, -40));
+        const std::string second = m_shop->report(charge(300) + ShopBooks::row(3, "fee", {}, -5));
+        QCOMPARE(voidFile(first), "executed"s);
+        QCOMPARE(m_shop->system() + " " + count("settlement_match"), "clearing -9695, fees -305 1"s);
+        QCOMPARE(voidFile(second), "executed"s);
+        QCOMPARE(m_shop->system() + " " + count("settlement_match"), "clearing -10000 0"s);
+    }
+
+    void aCorrectionThatCameFirstTakesEffect()
+    {
+        const std::string wrong = m_shop->report(charge(3'000));
+        m_shop->report(charge(300));
+        QCOMPARE(m_shop->system(), "clearing -7000, fees -3000"s);
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(m_shop->system() + " " + count("settlement_match") + m_shop->openCases(),
+                 "clearing -9700, fees -300 1"s);
+    }
+
+    void aWrongCorrectionLeavesNoCase()
+    {
+        m_shop->report(charge(300));
+        const std::string wrong = m_shop->report(ShopBooks::row(1, "charge", m_paid, 11'000, 300));
+        QCOMPARE(m_shop->openCases(), "corrected_line 1000"s);
+        QCOMPARE(voidFile(wrong), "executed"s);
+        QCOMPARE(m_shop->system() + m_shop->openCases(), "clearing -9700, fees -300"s);
+    }
+
+    void aBookingOfItsCaseIsReversed()
+    {
+        const std::string file = m_shop->report(ShopBooks::row(4, "charge", {}, 700, 0, "ch_stray"));
+        QCOMPARE(m_shop->act("book_difference", m_shop->caseOf("unexpected_charge")), "executed"s);
+        QCOMPARE(voidFile(file), "executed"s);
+        QCOMPARE(previewedEntries(), "suspense -700, clearing 700"s);
+        QCOMPARE(m_shop->system() + m_shop->openCases(), "clearing -10000"s);
+    }
+
+    void aDisputeThatAnEventReportedStays()
+    {
+        const std::string file = m_shop->report(ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1"));
+        m_shop->event(m_paid, "disputed", "du_1", "20.00");
+        QCOMPARE(voidFile(file), "executed"s);
+        QCOMPARE(previewedEntries(), "clearing -500, fees 500"s);
+        QCOMPARE(m_shop->disputes() + " " + m_shop->walletHas(), "du_1 open 2000 8000/0"s);
+    }
+
+    void aPayoutAndItsDepositAreUnmatchedByEitherVoid_data() // NOLINT(readability-identifier-naming): QTest's name
+    {
+        QTest::addColumn<bool>("voidsStatement");
+        QTest::newRow("report") << false;
+        QTest::newRow("statement") << true;
+    }
+    void aPayoutAndItsDepositAreUnmatchedByEitherVoid()
+    {
+        QFETCH(bool, voidsStatement);
+        const std::array files{ShopBooks::reportOf(charge(300) + payout()),
+                               ShopBooks::statementOf("97,00", "po_1000001")};
+        const std::array ids{m_shop->load(files[0]), m_shop->load(files[1])};
+        QCOMPARE(m_shop->system(), "bank -9700, fees -300"s);
+        QCOMPARE(voidFile(ids.at(voidsStatement ? 1 : 0)), "executed"s);
+        QCOMPARE(m_shop->system(), voidsStatement ? "clearing -9700, fees -300"s : "clearing -10000"s);
+        QCOMPARE(m_shop->complaints(), ""s);
+        m_shop->load(files.at(voidsStatement ? 1 : 0));
+        QCOMPARE(m_shop->system(), "bank -9700, fees -300"s);
+    }
+
+    void aPayoutThatTwoFilesMakeUpKeepsTheOthersShare()
+    {
+        const std::string first = m_shop->load(breakdownRow("Capture", "act_1", "A", "po_1", "100.00"));
+        const std::string second = m_shop->load(breakdownRow("Capture", "act_2", "1", "po_1", "100.00"));
+        const std::string third = m_shop->load(breakdownRow("Refund", "act_3", "A", "po_1", "-30.00"));
+        const std::string payouts = "select string_agg(amount_minor::text, ' ') from tekil.payout";
+        QCOMPARE(m_shop->sql(payouts), "17000"s);
+        QCOMPARE(voidFile(first), "executed"s);
+        QCOMPARE(m_shop->sql(payouts), "7000"s);
+        QCOMPARE(voidFile(third), "executed"s);
+        QCOMPARE(m_shop->sql(payouts), "10000"s);
+        QCOMPARE(voidFile(second), "executed"s);
+        QCOMPARE(m_shop->sql(payouts) + m_shop->openCases(), ""s);
+    }
+
+    void aHeldFileIsRejectedInstead()
+    {
+        QCOMPARE(voidFile(m_shop->load(ShopBooks::reportOf(charge(300)), {.channel = reconciliation::Channel::Hand})),
+                 "object_state"s);
+    }
+};
+
+TEKIL_TEST(VoidTest)
+
+} // namespace
+
+#include "void_test.moc"
