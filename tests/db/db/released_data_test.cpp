@@ -54,6 +54,31 @@ const std::string kTokenRows = R"(
     insert into tekil.reconciliation_case_fact (case_id, kind, subject, instance_id, truth, facts, at)
     select 1, 'late_capture', gen_random_uuid(), gen_random_uuid(), 'R1', jsonb_build_object('answer', body), now() from tekil.provider_event)";
 
+// A top-up of 100.00 whose chargeback took 20.00 from the wallet (account 1) and 80.00 from suspense (3). Its case was
+// closed.
+const std::string kChargebackRows = R"(
+    set session_replication_role = replica;
+    insert into tekil.provider (name, kind, base_url, can_idempotent, can_inquiry) values ('cards', 'stripe', 'http:' || '/' || '/a', true, true);
+    insert into tekil.account (account_id, kind, purpose, currency, normal_side, may_overdraw, provider_id, available_minor)
+    overriding system value values (1, 'customer', 'general', 'TRY', 'credit', false, null, 0),
+        (2, 'system', 'clearing', 'TRY', 'debit', true, 1, -10000), (3, 'system', 'suspense', 'TRY', 'credit', true, null, -8000);
+    insert into tekil.merchant (name, api_key_hash, default_account_id, default_provider_id) values ('shop', sha256(''), 1, 1);
+    insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_id, collection_account_id, provider_id, source,
+        payment_type, invoice_id, invoice_is_number, amount_minor, charged_back_minor, currency, status, created_at, updated_at, completed_at)
+    values (gen_random_uuid(), 1, 'K', 2, 1, 1, 'top_up', 'sale', '1', true, 10000, 10000, 'TRY', 'Completed', now(), now(), now());
+    insert into tekil.settlement_file (provider_id, profile, format, kind, name, channel, raw_sha256, content_sha256, content_bytes, proof,
+        completeness, findings, sums, read_count, inserted_count, skipped_count, rejected_count, state, consequences, imported_by, imported_at)
+    values (1, 'p', 'csv', 'transactions', 'f', 'command', sha256(''), sha256(''), 1, 'unproved', 'unknown', '[]', '[]', 1, 1, 0, 0,
+        'imported', 'at_once', 'x', now());
+    insert into tekil.settlement_line (provider_id, line_key, occurrence, line_hash, file_id, record_no, physical_line, kind, is_booked,
+        amount_minor, currency, is_computed, payment_id, named_by)
+    select 1, operation_id, 1, operation_id, 1, 1, 2, 'chargeback', true, -10000, 'TRY', false, operation_id, 'operation' from tekil.payment;
+    insert into tekil.ledger_transaction (transaction_id, kind, operation_id, posted_by, posted_at)
+    select md5('clearing chargeback 1')::uuid, 'chargeback', operation_id, 'engine 1', now() from tekil.payment;
+    insert into tekil.ledger_entry
+    select transaction_id, n, n, (array[-2000, 10000, -8000])[n], 'TRY', now() from tekil.ledger_transaction, generate_series(1, 3) n;
+    insert into tekil.clearing_chargeback select 1, operation_id, 2000, 8000 from tekil.payment)";
+
 db::Schema schemaOfRelease(int version)
 {
     db::Schema released = db::embeddedSchema();
@@ -84,6 +109,33 @@ private Q_SLOTS:
         QCOMPARE(database.sql("select code from tekil.provider_report"), "pending"s);
         QCOMPARE(database.sql("select count(*) from tekil.reevaluation"), "1"s);
         QCOMPARE(database.sql("select num_nulls(provider_bodies, uploads) from tekil.storage"), "2"s); // kept for ever
+    }
+
+    void aPostedChargebackBecomesADisputeAndItsSuspenseGetsACase()
+    {
+        const test::TestDatabase database(test::TestDatabase::Content::Empty);
+        auto owner = db::Connection::open(database.dsn("tekil_owner"));
+        QVERIFY(db::migrate(*owner, schemaOfRelease(43)).ok());
+        database.sql(kChargebackRows);
+
+        const auto migrated = db::migrate(*owner, db::embeddedSchema());
+        QVERIFY2(migrated.ok(), migrated.ok() ? "" : migrated.error().detail.c_str());
+        const std::string cases
+            = "select string_agg(kind || ' ' || at_risk_minor, ', ') from tekil.reconciliation_case "
+              "where state = 'open'";
+        QCOMPARE(database.sql("select status || ' ' || taken_minor || ' ' || is_waiting from tekil.dispute"),
+                 "open 10000 false"s);
+        QCOMPARE(database.sql(cases), "suspense 8000"s);
+        QCOMPARE(database.sql("select count(*) from tekil.outbox_message"), "0"s);
+        QCOMPARE(database.sql("select count(*) from tekil.verify() where subject is not null and check_name in "
+                              "('disputes', 'suspense', 'token payments')"),
+                 "0"s);
+        database.sql(R"(insert into tekil.provider_event (provider_id, content_hash, body, received_at, next_at)
+            select 1, sha256(''), jsonb_build_object('status', 'dispute_won', 'operationId', operation_id), now(), now() from tekil.payment;
+            select tekil.apply_dispute_event(event_id, gen_random_uuid()) from tekil.provider_event)");
+        QCOMPARE(database.sql("select array_agg(available_minor order by account_id) from tekil.account")
+                     + database.sql(cases),
+                 "{2000,0,0}"s);
     }
 
     void usedProvidersAreGrantedAndOnlyOpenPaymentsKeepTheirToken()
