@@ -3428,10 +3428,6 @@
         <translation>İtirazı bildiren mutabakat satırı iptal edildi veya eşleşmesi kaldırıldı. Kayıtları geri alındı.</translation>
     </message>
     <message>
-        <source>The ledger does not match the provider yet. Post the difference from its case.</source>
-        <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
-    </message>
-    <message>
         <source>The inquiry closed without a chargeback.</source>
         <translation>Bilgi talebi ters ibraz olmadan kapandı.</translation>
     </message>
@@ -12359,6 +12355,10 @@
     <message>
         <source>Select one in the list.</source>
         <translation>Listeden birini seçin.</translation>
+    </message>
+    <message>
+        <source>The ledger does not match the provider yet. Post the difference from its case.</source>
+        <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
     </message>
 </context>
 <context>

@@ -111,7 +111,9 @@ std::string PaymentSeed::request(const std::string& login, const std::string& ki
     const std::string amount = amountMinor == 0 ? "null" : std::to_string(amountMinor);
     const std::string evidence = kind == "reverse_payment" ? "'{}'"
                                                            : R"('{"kind":"provider_statement","text":"letter 12"}')";
-    const std::string reason = kind == "reverse_payment" ? "customer_request" : "provider_answer";
+    const std::string reason = kind == "reverse_payment"   ? "customer_request"
+                               : kind == "book_difference" ? "investigated"
+                                                           : "provider_answer";
     const std::string id = m_database.sql(
         "set session authorization " + login + "; select console.request_action(gen_random_uuid(), '" + kind + "', '"
         + payment + "', (p ->> 'objectVersion')::bigint, p ->> 'effectHash', " + amount + ", '" + reason

@@ -79,6 +79,8 @@ void DisputeDetail::showRecord()
                      dispute.merchant + u" · "_s + dispute.provider,
                      dispute.amount});
     QString advice = disputeAdvice(dispute, session()->serverNowUs());
+    if (dispute.caseId != 0)
+        advice += u' ' + tr("The ledger does not match the provider yet. Post the difference from its case.");
     if (dispute.isOfExtraCharge)
         advice += u' ' + tr("It concerns an extra charge, so the merchant does not see it.");
     m_advice->setText(advice);

@@ -80,8 +80,6 @@ QString disputeAdvice(const DisputeRecord& dispute, std::int64_t nowUs)
 {
     if (dispute.status == u"voided"_s)
         return Words::tr("The settlement line that reported it was voided or unmatched. Its postings were reversed.");
-    if (dispute.caseId != 0)
-        return Words::tr("The ledger does not match the provider yet. Post the difference from its case.");
     if (dispute.status == u"won"_s)
         return dispute.isInquiry ? Words::tr("The inquiry closed without a chargeback.")
                                  : Words::tr("The dispute was decided for the merchant.");

@@ -106,7 +106,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows(m_window->findChild<reconciliation::CaseDetail*>(),
                                        u"Post the difference: requested by operations1, approved by finance1"_s),
                                  kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->badge(), 1, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->page()->badge(), 2, kWait); // and the case of its money in suspense
 
         actOnCase(u"refund_charge"_s, {u"Refund the extra charge of 777.01 TRY on invoice 77"_s});
         m_console->seed().endRefunds("refunded");

@@ -52,6 +52,7 @@ class BooksFormsTest : public ConsoleTest {
         QTest::keyClicks(form->evidenceField(), u"ticket 12"_s);
         QTRY_VERIFY_WITH_TIMEOUT(form->hasPreview() && form->actButton()->isEnabled(), kWait);
         shootScreens(*form, screen);
+        QTRY_VERIFY_WITH_TIMEOUT(form->actButton()->isEnabled(), kWait); // another language reloads the preview
         QTest::mouseClick(form->actButton(), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!form || !form->isVisible(), kWait);
         m_console->seed().approve(

@@ -80,4 +80,4 @@ as $$
       from unpaid u where not exists (select from covering c where (c.provider_id, c.currency) = (u.provider_id, u.currency) and c.oldest_id is not null)
 $$;
 revoke all on function tekil.live_clearing_items() from public;
-grant execute on function tekil.live_clearing_items() to tekil_engine, tekil_support, tekil_auditor, tekil_admin;
+grant execute on function tekil.live_clearing_items() to tekil_engine;
