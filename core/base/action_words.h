@@ -100,7 +100,7 @@ static_assert(actionLawsHold());
 
 // What an answer's code can be; the first ones are of what was done, all others of what was refused.
 inline constexpr std::size_t kDoneCodes = 2;
-inline constexpr std::array<std::string_view, 62> kActionCodes{"done",
+inline constexpr std::array<std::string_view, 66> kActionCodes{"done",
                                                                "one_more_decider",
                                                                "id_missing",
                                                                "other_content",
@@ -161,6 +161,10 @@ inline constexpr std::array<std::string_view, 62> kActionCodes{"done",
                                                                "contrary_evidence",
                                                                "refund_at_provider",
                                                                "refund_reported",
-                                                               "account_unusable"};
+                                                               "account_unusable",
+                                                               "day_closed",
+                                                               "day_not_ended",
+                                                               "items_open",
+                                                               "postings_open"};
 
 } // namespace tekil

@@ -36,8 +36,10 @@ Result<jobs::NextRun> Upkeep::foldAndSeal(db::Connection& connection)
         if (outcome && !part)
             outcome = part.error();
     };
-    if (m_runs++ % kFoldLooks == 0)
+    if (m_runs++ % kFoldLooks == 0) {
         keepFirstError(connection.run(sql::overview::foldFlow, db::Params().add(kDrawn)));
+        keepFirstError(connection.run(sql::days::noteActivity));
+    }
     keepFirstError(ledger::foldCredits(connection));
     keepFirstError(m_sealer.seal(connection));
     return outcome;

@@ -23,6 +23,7 @@ as $$
         ('close_case',           'look_at_closing(kind, object_id, amount_minor)',                   'run_closing(held)'),
         ('undo_arrival',         'look_at_undoing(object_id)',                                       'run_undoing(held)'),
         ('undo_match',           'look_at_unmatching(object_id)',                                    'run_unmatching(held)'),
+        ('close_day',            'preview_day_close(object_id)',                                     'run_day_close(held)'),
         ('change_limit',         'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('change_operator',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('change_merchant',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),

@@ -50,6 +50,10 @@ as $$
     union all
     select * from tekil.verify_voids()
     union all
+    select 'request ' || r.request_id, 'is executed, and its day is open'
+      from tekil.action_request r
+     where r.kind = 'close_day' and r.state = 'executed' and not exists (select from tekil.closed_day d where d.request_id = r.request_id)
+    union all
     select 'object ' || r.kind || ' ' || r.object_id, count(*) || ' requests are open'
       from tekil.action_request r join tekil.action_state s on s.state = r.state and s.is_open
      group by r.kind, r.object_id having count(*) > 1

@@ -1,4 +1,4 @@
--- needs: ledger/lock_for_posting ledger/move_accounts ledger/system_account
+-- needs: ledger/posting_time ledger/lock_for_posting ledger/move_accounts ledger/system_account
 -- Posts one transaction per id: debit the system account of `purpose`, credit the provider's clearing account. A negative
 -- amount posts the reverse.
 create or replace function tekil.post_clearing(kind text, purpose text, provider_id bigint, ids uuid[], payment_ids uuid[],
@@ -21,7 +21,7 @@ begin
       join accounts a on a.currency = i.currency
      cross join lateral (values (1, a.debited, -i.amount_minor), (2, a.credited, i.amount_minor)) e (line, account_id, amount_minor);
     apart := tekil.lock_for_posting(effects);
-    moment := clock_timestamp();
+    moment := tekil.posting_time(clock_timestamp());
     perform tekil.move_accounts(effects, apart, moment);
     insert into tekil.ledger_transaction (transaction_id, kind, operation_id, posted_by, posted_at)
     select i.id, kind, i.payment_id, posted_by, moment from unnest(ids, payment_ids) i (id, payment_id);

@@ -1,4 +1,4 @@
--- needs: ledger/effect_row ledger/lock_for_posting ledger/move_accounts
+-- needs: ledger/posting_time ledger/effect_row ledger/lock_for_posting ledger/move_accounts
 -- Writes what effect functions returned: reservations end, accounts move by netted deltas, entries are posted.
 -- The caller holds the records and payments, which guard their reservations. Accounts are locked here, in their order.
 -- No condition is one that a partial index has: such an index looks small, and read whole a row it is not.
@@ -10,6 +10,7 @@ as $$
 declare
     missing bigint;
 begin
+    posted_at := tekil.posting_time(posted_at);
     with ended as (
         update tekil.balance_reservation r
            set status = e.reservation_status, ended_at = posted_at, is_indexed = false

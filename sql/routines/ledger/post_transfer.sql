@@ -1,4 +1,4 @@
--- needs: ledger/transfer_told ledger/lock_for_posting ledger/reserve ledger/move_accounts
+-- needs: ledger/posting_time ledger/transfer_told ledger/lock_for_posting ledger/reserve ledger/move_accounts
 -- Writes a transfer: done | repeated | other (somebody had the id just now) | insufficient: the caller takes back what this wrote.
 create or replace function tekil.post_transfer(transaction_id uuid, kind text, source bigint, target bigint,
     amount_minor bigint, posted_by text, payment uuid default null) returns text
@@ -8,7 +8,7 @@ as $$
 #variable_conflict use_variable
 declare
     currency text := (select a.currency from tekil.account a where a.account_id = source);
-    moment timestamptz := clock_timestamp();
+    moment timestamptz := tekil.posting_time(clock_timestamp());
     effects tekil.effect_row[] := array[row (transaction_id, 'entry', 1, source, -amount_minor, currency, null)::tekil.effect_row,
                                         row (transaction_id, 'entry', 2, target, amount_minor, currency, null)::tekil.effect_row];
     apart bigint[];

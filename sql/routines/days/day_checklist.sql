@@ -1,0 +1,47 @@
+-- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item
+-- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
+-- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, case, file
+-- or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
+create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
+    language sql stable rows 100
+    set search_path = pg_catalog
+    set jit = off
+as $$
+    with days as materialized (select * from tekil.days_to_close(last_day)),
+    period as materialized (select min(d.starts_at) as starts_at, max(d.ends_at) as ends_at from days d),
+    items (item, kind, object_id, provider_id, detail, amount_minor, currency, since) as (
+        select concat_ws('/', 'missing_file', u.provider_id, to_char(d.day, 'YYYY-MM-DD')), 'missing_file', u.provider_id::text, u.provider_id,
+               to_char(d.day, 'YYYY-MM-DD'), null::numeric, null::text, u.since
+          from days d cross join lateral tekil.unreported_activity(tstzrange(d.starts_at, d.ends_at)) u
+        union all
+        select 'file/' || f.file_id, 'held_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
+          from tekil.settlement_file f where f.state = 'imported' and f.consequences = 'held' and f.imported_at < (select p.ends_at from period p)
+        union all
+        select 'file/' || f.file_id, 'quarantined_file', f.file_id::text, f.provider_id, f.name, null, null, f.imported_at
+          from period p join tekil.settlement_file f on f.imported_at >= p.starts_at and f.imported_at < p.ends_at
+         where f.state = 'quarantined'
+           and not exists (select from tekil.settlement_file g
+                            where g.provider_id = f.provider_id and g.state = 'imported'
+                              and (g.content_sha256 = f.content_sha256 or g.name = f.name and g.file_id > f.file_id))
+        union all
+        select 'payment/' || r.operation_id, 'unknown_payment', r.operation_id::text, r.provider_id, r.invoice_id, r.amount_minor, r.currency,
+               r.created_at
+          from tekil.idempotency_record r where r.status = 'Unknown' and r.created_at < (select p.ends_at from period p)
+        union all
+        select 'refund/' || r.refund_id, 'unknown_refund', r.operation_id::text, r.provider_id,
+               (select p.invoice_id from tekil.payment p where p.operation_id = r.operation_id), r.amount_minor, r.currency, r.created_at
+          from tekil.refund r where r.status = 'Unknown' and r.created_at < (select p.ends_at from period p)
+        union all
+        select 'case/' || c.case_id, case when c.kind in ('suspense', 'debt') then c.kind else 'case' end, c.case_id::text, c.provider_id,
+               c.kind, c.at_risk_minor, c.currency, c.opened_at
+          from tekil.reconciliation_case c where c.state = 'open' and c.opened_at < (select p.ends_at from period p)
+        union all
+        select concat_ws('/', 'clearing', i.provider_id, i.currency), 'clearing', i.provider_id::text, i.provider_id, null,
+               sum(i.amount_minor), i.currency, min(i.since)
+          from tekil.clearing_item i where i.since < (select p.ends_at from period p) group by i.provider_id, i.currency)
+    select last_day, i.*, c.note, c.operator_id, c.carried_at
+      from items i
+      left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day in (select d.day from days d)
+                          order by x.carried_at desc limit 1) c on true
+$$;
+revoke all on function tekil.day_checklist(date) from public;
