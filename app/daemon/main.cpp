@@ -434,6 +434,7 @@ int main(int argc, char** argv)
     addWorkspace(app, options, chosen);
     addServer(app, options, chosen);
     addSettlement(app, options, chosen);
+    addDayCommands(app, {options.target, options.json, chosen});
     CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits, "
                                                   "webhooks and storage, in an existing workspace or database.");
     admin->require_subcommand(1);

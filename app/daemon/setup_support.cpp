@@ -66,6 +66,8 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
+        {"day", {"day", "status", "timeZone", "entries", "carried", "approvedBy", "closedAt"}},
+        {"item", {"item", "kind", "provider", "detail", "amount", "currency", "carriedBy", "note"}},
         {"limit", {"limitId", "value", "unit"}},
         {"account", {"accountId", "kind", "purpose", "status", "currency", "available", "reserved", "owner"}}};
     const std::vector<std::string>& names = columns.at(noun);
@@ -152,6 +154,12 @@ Result<std::string> firstLineOf(const std::string& file)
     if (line.empty())
         return Error{ErrorCode::IoFailed, "the first line of " + file + " is empty or cannot be read"};
     return line;
+}
+
+int printEntries(const std::string& noun, const Result<std::vector<std::string>>& entries, bool json)
+{
+    const auto table = entries ? tableOf(noun, *entries) : entries.error();
+    return table ? tell(json, JsonWriter().raw(noun + "s", arrayOf(*entries)).take(), *table) : fail(table.error());
 }
 
 int printList(const TargetOptions& target, const std::string& noun, bool json, std::int64_t after, std::int64_t limit)

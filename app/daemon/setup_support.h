@@ -29,6 +29,8 @@ Result<std::string> firstLineOf(const std::string& file);
 // Prints a list as {"<noun>s":[…]} or as a table. Accounts are listed in pages.
 int printList(const TargetOptions& target, const std::string& noun, bool json, std::int64_t after = 0,
               std::int64_t limit = 0);
+// The same for entries that are JSON objects.
+int printEntries(const std::string& noun, const Result<std::vector<std::string>>& entries, bool json);
 // The same for the providers that can fetch settlement data, with the state of their fetch.
 int printFetches(const TargetOptions& target, bool json);
 

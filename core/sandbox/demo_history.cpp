@@ -328,6 +328,19 @@ void Story::addDisputes()
     report(Days(1) + 3h, "WEB-7589", "disputed", "product_unacceptable");
 }
 
+// After the rows have been moved back in time, which a closed day would not survive. Yesterday stays open.
+void closePastDays(HistoryWriter& writer)
+{
+    for (const auto& [daysAgo, reason] : {std::pair(8, "First close. The opening balances agree with the bank."),
+                                          std::pair(2, "Catching up on the past week.")}) {
+        const std::string day = writer.textOf(sql::demo::days::name, db::Params().add(daysAgo));
+        writer.carry("finance1", day, "{unknown_payment,unknown_refund,missing_file,quarantined_file}",
+                     "Waiting for the bank to send its file again.");
+        writer.carry("finance1", day, std::nullopt, "Under investigation; reviewed with operations.");
+        writer.closeDay(day, "finance1", "finance2", reason);
+    }
+}
+
 db::Params planParams(const Story& story, const DemoWorld& world)
 {
     std::vector<std::int64_t> accounts, typical;
@@ -396,6 +409,7 @@ Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::pat
     writer.run(history::backdateSteps);
     writer.run(history::parkWebhooks, db::Params().add(story.time({})));
     writer.run(history::alarms, outageParams(story));
+    closePastDays(writer);
     for (const Result<void>& done :
          {writer.result(), metricsWritten.get(),
           SettlementFeed::skipTo(settlementFolder(directory), kModernBank, story.us(Story::kLastCutOff)),

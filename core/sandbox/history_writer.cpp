@@ -207,6 +207,23 @@ void HistoryWriter::approve(const std::string& requestId, const std::string& by)
     run(sql::actions::follow, db::Params().add(1));
 }
 
+void HistoryWriter::carry(const std::string& by, const std::string& day, const std::optional<std::string>& kinds,
+                          const std::string& note)
+{
+    act(by, sql::demo::days::carry, db::Params().add(day).add(kinds).add(note));
+}
+
+void HistoryWriter::closeDay(const std::string& day, const std::string& by, const std::string& approver,
+                             const std::string& reason)
+{
+    constexpr int kMostSteps = 100;
+    approve(request({.by = by, .kind = "close_day", .object = day, .reasonCode = "reviewed", .reason = reason}),
+            approver);
+    for (int step = 0; step < kMostSteps; ++step)
+        if (textOf(sql::demo::days::continueClose, db::Params().add(m_engine)) != "later")
+            return;
+}
+
 void HistoryWriter::reject(const std::string& requestId, const std::string& by, const std::string& reason)
 {
     act(by, sql::demo::operators::decide, db::Params().add(requestId).add("reject").add(reason));

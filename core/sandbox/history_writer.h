@@ -50,6 +50,11 @@ public:
     std::string request(const HistoryRequest& request); // returns its id
     void approve(const std::string& requestId, const std::string& by); // also executes it
     void reject(const std::string& requestId, const std::string& by, const std::string& reason);
+    // kinds: an array literal of checklist kinds; none for all items that are not carried yet.
+    void carry(const std::string& by, const std::string& day, const std::optional<std::string>& kinds,
+               const std::string& note);
+    void closeDay(const std::string& day, const std::string& by, const std::string& approver,
+                  const std::string& reason);
     void take(const std::string& by, const std::string& caseId);
     void note(const std::string& by, const std::string& kind, const std::string& id, const std::string& text);
 

@@ -874,6 +874,38 @@
         <source>Enter the number of an open customer or merchant account in the same currency.</source>
         <translation>Aynı para biriminde, açık bir müşteri veya işyeri hesabının numarasını girin.</translation>
     </message>
+    <message>
+        <source>This day is already closed.</source>
+        <translation>Bu gün zaten kapatılmış.</translation>
+    </message>
+    <message>
+        <source>Post any correction in the open day.</source>
+        <translation>Düzeltmeleri açık güne kaydedin.</translation>
+    </message>
+    <message>
+        <source>This day has not ended yet.</source>
+        <translation>Bu gün henüz bitmedi.</translation>
+    </message>
+    <message>
+        <source>Try again after midnight in the ledger&apos;s time zone.</source>
+        <translation>Defterin saat diliminde gece yarısından sonra yeniden deneyin.</translation>
+    </message>
+    <message>
+        <source>The day&apos;s checklist has open items.</source>
+        <translation>Günün kontrol listesinde açık kalemler var.</translation>
+    </message>
+    <message>
+        <source>Resolve or carry them, then request the close.</source>
+        <translation>Bunları çözün veya devredin, ardından kapanışı talep edin.</translation>
+    </message>
+    <message>
+        <source>The close is waiting for an open ledger transaction.</source>
+        <translation>Kapanış, deftere yazan açık bir işlemi bekliyor.</translation>
+    </message>
+    <message>
+        <source>If this lasts, ask the administrator to end that transaction.</source>
+        <translation>Uzun sürerse yöneticiden o işlemi sonlandırmasını isteyin.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -1252,6 +1284,28 @@
     <message>
         <source>%1 from %2. Its postings and matches are reversed. You can then import the corrected file.</source>
         <translation>%1, %2. Kayıtları ve eşleşmeleri geri alınır. Ardından doğru dosyayı içe aktarabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Day close</source>
+        <translation>Gün sonu</translation>
+    </message>
+    <message>
+        <source>Close the ledger through %1. A closed day cannot be changed or reopened.</source>
+        <translation>Defteri %1 gününün sonuna kadar kapat. Kapatılan gün değiştirilemez ve yeniden açılamaz.</translation>
+    </message>
+    <message>
+        <source>the close of %1</source>
+        <comment>a day</comment>
+        <translation>%1 gününün kapanışı</translation>
+    </message>
+    <message>
+        <source>Request to close %1</source>
+        <comment>a day</comment>
+        <translation>%1 için kapanış talebi</translation>
+    </message>
+    <message>
+        <source>A closed day cannot be changed or reopened. Later corrections fall in the open day.</source>
+        <translation>Kapatılan gün değiştirilemez ve yeniden açılamaz. Sonraki düzeltmeler açık güne yazılır.</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1823,10 @@
     <message>
         <source>The amount of this payment&apos;s disputes is posted from a case, with its own approval.</source>
         <translation>Bu ödemenin itiraz tutarı, ayrı bir onayla vakadan muhasebeleştirilir.</translation>
+    </message>
+    <message>
+        <source>Checklist reviewed</source>
+        <translation>Kontrol listesi incelendi</translation>
     </message>
 </context>
 <context>
@@ -2417,6 +2475,18 @@
     <message>
         <source>%1 rotated the secrets key</source>
         <translation>%1 şifreleme anahtarını yeniledi</translation>
+    </message>
+    <message>
+        <source>%1 carried checklist items of %2</source>
+        <translation>%1, %2 gününün kalemlerini devretti</translation>
+    </message>
+    <message>
+        <source>%1 closed the day %2</source>
+        <translation>%1, %2 gününü kapattı</translation>
+    </message>
+    <message>
+        <source>%1 set the ledger&apos;s time zone to %2</source>
+        <translation>%1, defterin saat dilimini %2 yaptı</translation>
     </message>
 </context>
 <context>
@@ -3230,6 +3300,163 @@
     <message>
         <source>A refund of %1 is being processed.</source>
         <translation>%1 tutarındaki iade işleniyor.</translation>
+    </message>
+</context>
+<context>
+    <name>DayExport</name>
+    <message>
+        <source>This day is not closed.</source>
+        <translation>Bu gün kapatılmamış.</translation>
+    </message>
+    <message>
+        <source>CSV with control totals (*.csv)</source>
+        <translation>Kontrol toplamlı CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>CSV without control totals (*.csv)</source>
+        <translation>Kontrol toplamsız CSV (*.csv)</translation>
+    </message>
+</context>
+<context>
+    <name>DayTables</name>
+    <message>
+        <source>Closed</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Requested</source>
+        <translation>Talep edildi</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Not ended</source>
+        <translation>Bitmedi</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>Gün</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>Kayıtlar</translation>
+    </message>
+    <message>
+        <source>Carried</source>
+        <translation>Devredilen</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>Saat dilimi</translation>
+    </message>
+    <message>
+        <source>Approved by</source>
+        <translation>Onaylayan</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Kalem</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Konu</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Carried by</source>
+        <translation>Devreden</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Not</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Opening</source>
+        <translation>Açılış</translation>
+    </message>
+    <message>
+        <source>Debit</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Credit</source>
+        <translation>Alacak</translation>
+    </message>
+    <message>
+        <source>Closing</source>
+        <translation>Kapanış</translation>
+    </message>
+</context>
+<context>
+    <name>DayWords</name>
+    <message>
+        <source>Missing file</source>
+        <translation>Eksik dosya</translation>
+    </message>
+    <message>
+        <source>Held file</source>
+        <translation>Bekletilen dosya</translation>
+    </message>
+    <message>
+        <source>Quarantined file</source>
+        <translation>Karantinadaki dosya</translation>
+    </message>
+    <message>
+        <source>Unknown payment</source>
+        <translation>Belirsiz ödeme</translation>
+    </message>
+    <message>
+        <source>Unknown refund</source>
+        <translation>Belirsiz iade</translation>
+    </message>
+    <message>
+        <source>Open case</source>
+        <translation>Açık vaka</translation>
+    </message>
+    <message>
+        <source>Suspense</source>
+        <translation>Askı hesabı</translation>
+    </message>
+    <message>
+        <source>Debt</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Clearing</source>
+        <translation>Takas</translation>
+    </message>
+    <message>
+        <source>open</source>
+        <translation>açık</translation>
+    </message>
+    <message>
+        <source>closed</source>
+        <translation>kapalı</translation>
+    </message>
+    <message>
+        <source>Carried items</source>
+        <translation>Devredilen kalemler</translation>
+    </message>
+    <message>
+        <source>carried</source>
+        <translation>devredildi</translation>
+    </message>
+    <message>
+        <source>This is the first close. All earlier entries become its opening balances, and earlier days cannot be closed separately.</source>
+        <translation>Bu ilk kapanıştır. Önceki tüm kayıtlar açılış bakiyesi olur; önceki günler ayrıca kapatılamaz.</translation>
     </message>
 </context>
 <context>
@@ -11796,6 +12023,10 @@
         <source>Unchanged since requested</source>
         <translation>Talepten sonra değişmedi</translation>
     </message>
+    <message>
+        <source>Open day</source>
+        <translation>Günü aç</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
@@ -12260,6 +12491,156 @@
     <message>
         <source>Time range</source>
         <translation>Zaman aralığı</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::days::DayDetail</name>
+    <message>
+        <source>This day is not in the list.</source>
+        <translation>Bu gün listede yok.</translation>
+    </message>
+    <message>
+        <source>Select a day in the list.</source>
+        <translation>Listeden bir gün seçin.</translation>
+    </message>
+    <message>
+        <source>Carried items</source>
+        <translation>Devredilen kalemler</translation>
+    </message>
+    <message>
+        <source>Checklist</source>
+        <translation>Kontrol listesi</translation>
+    </message>
+    <message>
+        <source>Closed at %1. Requested by %2, approved by %3. Digest %4.</source>
+        <translation>Kapanış: %1. Talep eden: %2, onaylayan: %3. Özet değeri: %4.</translation>
+    </message>
+    <message>
+        <source>This day can be closed after it ends.</source>
+        <translation>Bu gün, bittikten sonra kapatılabilir.</translation>
+    </message>
+    <message>
+        <source>%1 has requested its close.</source>
+        <translation>%1 kapanışı talep etti.</translation>
+    </message>
+    <message>
+        <source>This day is ready to close.</source>
+        <translation>Bu gün kapanışa hazır.</translation>
+    </message>
+    <message>
+        <source>Items to resolve or carry: %1.</source>
+        <translation>Çözülecek veya devredilecek kalem: %1.</translation>
+    </message>
+    <message>
+        <source>The first close takes all earlier entries as opening balances.</source>
+        <translation>İlk kapanış, önceki tüm kayıtları açılış bakiyesi olarak alır.</translation>
+    </message>
+    <message>
+        <source>The checklist and the close include the open days since %1.</source>
+        <translation>Kontrol listesi ve kapanış, %1 tarihinden beri açık olan günleri kapsar.</translation>
+    </message>
+    <message>
+        <source>Debit balances are positive, credit balances negative.</source>
+        <translation>Borç bakiyeleri artı, alacak bakiyeleri eksidir.</translation>
+    </message>
+    <message>
+        <source>Carried by %1 at %2. %3</source>
+        <translation>Devreden: %1, %2. %3</translation>
+    </message>
+    <message>
+        <source>Note at the last close: %1</source>
+        <translation>Son kapanıştaki not: %1</translation>
+    </message>
+    <message>
+        <source>The first %1 items are shown.</source>
+        <translation>İlk %1 kalem gösteriliyor.</translation>
+    </message>
+    <message>
+        <source>Carry to the next day</source>
+        <translation>Ertesi güne devret</translation>
+    </message>
+    <message>
+        <source>Items of %1: %2. Say why they stay open; the approver reads this note.</source>
+        <translation>%1 gününün kalemleri: %2. Neden açık kaldıklarını yazın; onaycı bu notu okur.</translation>
+    </message>
+    <message>
+        <source>Carry</source>
+        <translation>Devret</translation>
+    </message>
+    <message>
+        <source>carry items of %1</source>
+        <translation>%1 gününün kalemlerini devretme</translation>
+    </message>
+    <message>
+        <source>Open item</source>
+        <translation>Kalemi aç</translation>
+    </message>
+    <message>
+        <source>Carry…</source>
+        <translation>Devret…</translation>
+    </message>
+    <message>
+        <source>Carry all…</source>
+        <translation>Tümünü devret…</translation>
+    </message>
+    <message>
+        <source>Request close…</source>
+        <translation>Kapanış talep et…</translation>
+    </message>
+    <message>
+        <source>Open request</source>
+        <translation>Talebi aç</translation>
+    </message>
+    <message>
+        <source>Export trial balance</source>
+        <translation>Mizanı dışa aktar</translation>
+    </message>
+    <message>
+        <source>Export journal</source>
+        <translation>Yevmiyeyi dışa aktar</translation>
+    </message>
+    <message>
+        <source>Export detailed journal</source>
+        <translation>Ayrıntılı yevmiyeyi dışa aktar</translation>
+    </message>
+    <message>
+        <source>Day tabs</source>
+        <translation>Gün sekmeleri</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+    <message>
+        <source>No open items.</source>
+        <translation>Açık kalem yok.</translation>
+    </message>
+    <message>
+        <source>No balances and no entries.</source>
+        <translation>Bakiye ve kayıt yok.</translation>
+    </message>
+    <message>
+        <source>No day selected.</source>
+        <translation>Gün seçilmedi.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::days::DaysPage</name>
+    <message>
+        <source>No days to show.</source>
+        <translation>Gösterilecek gün yok.</translation>
+    </message>
+    <message>
+        <source>Check the database server&apos;s clock.</source>
+        <translation>Veritabanı sunucusunun saatini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Days: %1</source>
+        <translation>Gün: %1</translation>
+    </message>
+    <message>
+        <source>Day close</source>
+        <translation>Gün sonu</translation>
     </message>
 </context>
 <context>

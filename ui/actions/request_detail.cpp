@@ -371,6 +371,8 @@ void RequestDetail::connectParts()
         const RequestHead& head = m_record->head;
         if (actionKind(head.kind).object == ActionObject::File)
             Q_EMIT recordWanted(u"reconciliation"_s, u"file/"_s + head.objectId);
+        else if (actionKind(head.kind).object == ActionObject::Day)
+            Q_EMIT recordWanted(u"days"_s, head.objectId);
         else if (isAboutCase(head))
             Q_EMIT recordWanted(u"reconciliation"_s, u"case/"_s + head.objectId);
         else
@@ -492,7 +494,7 @@ void RequestDetail::showEffect()
     const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
     QStringList warnings = view.warnings + evidenceLines(m_record->facts) + evidenceLines(m_record->now)
                            + evidenceLines(factsNow);
-    if (m_record->code == u"needs_superuser"_s)
+    if (m_record->code == u"needs_superuser"_s || m_record->code == u"postings_open"_s)
         warnings << refusalWords(m_record->code, {}).sentence << refusalWords(m_record->code, {}).whatToDo;
     warnings.removeDuplicates();
     m_warnings->setText(warnings.value(0), warnings.mid(1).join(u' '));
@@ -514,8 +516,12 @@ void RequestDetail::showEffect()
     m_entriesWhen->setText(tense == Tense::Ahead ? view.when : QString());
     const QString& kind = m_record->head.kind;
     const bool isFile = actionKind(kind).object == ActionObject::File, isCase = isAboutCase(m_record->head);
-    m_openPayment->setText(isFile ? tr("Open file") : isCase ? tr("Open case") : tr("Open payment"));
-    m_openPayment->setVisible(isFile || isCase || !m_record->head.invoice.isEmpty());
+    const bool isDay = actionKind(kind).object == ActionObject::Day;
+    m_openPayment->setText(isFile   ? tr("Open file")
+                           : isDay  ? tr("Open day")
+                           : isCase ? tr("Open case")
+                                    : tr("Open payment"));
+    m_openPayment->setVisible(isFile || isDay || isCase || !m_record->head.invoice.isEmpty());
 }
 
 void RequestDetail::showSide()

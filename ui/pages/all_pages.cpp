@@ -3,6 +3,7 @@
 
 #include "ui/actions/approvals_page.h"
 #include "ui/audit/audit_page.h"
+#include "ui/days/days_page.h"
 #include "ui/disputes/disputes_page.h"
 #include "ui/engine/engines_page.h"
 #include "ui/ledger/accounts_page.h"
@@ -19,12 +20,19 @@ namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
-    return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
-            pageMaker<disputes::DisputesPage>(), pageMaker<messages::MessagesPage>(),
-            pageMaker<engine::EnginesPage>(),    pageMaker<metrics::MetricsPage>(),
-            pageMaker<reports::ReportsPage>(),   audit::makeAuditPage,
+    return {pageMaker<overview::OverviewPage>(),
+            pageMaker<recovery::UnknownPage>(),
+            pageMaker<actions::ApprovalsPage>(),
+            pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<payments::PaymentsPage>(),
+            pageMaker<ledger::AccountsPage>(),
+            pageMaker<disputes::DisputesPage>(),
+            pageMaker<messages::MessagesPage>(),
+            pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>(),
+            pageMaker<days::DaysPage>(),
+            pageMaker<reports::ReportsPage>(),
+            audit::makeAuditPage,
             pageMaker<setup::SetupPage>()};
 }
 

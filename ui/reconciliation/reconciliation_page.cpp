@@ -100,6 +100,8 @@ void ReconciliationPage::showFiltered(const QString& filter)
 {
     if (filter == QLatin1String("tab:files"))
         return showTab(Tab::Files);
+    if (filter == QLatin1String("tab:clearing"))
+        return showTab(Tab::Clearing);
     showTab(Tab::Cases);
     m_cases->showFiltered(filter);
 }

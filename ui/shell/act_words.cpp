@@ -26,7 +26,7 @@ struct Refusal {
 };
 
 // In the order of tekil.action_code.
-constexpr std::array<Refusal, 60> kRefusals{{
+constexpr std::array<Refusal, 64> kRefusals{{
     {"id_missing", QT_TRANSLATE_NOOP("ActWords", "The action has no ID."),
      QT_TRANSLATE_NOOP("ActWords", "This is a bug in Tekil. Please report it.")},
     {"other_content", QT_TRANSLATE_NOOP("ActWords", "The action's ID was already used for another action."),
@@ -148,6 +148,14 @@ constexpr std::array<Refusal, 60> kRefusals{{
     {"refund_reported",
      QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund or chargeback that may be for this charge."),
      QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the other case first.")},
+    {"day_closed", QT_TRANSLATE_NOOP("ActWords", "This day is already closed."),
+     QT_TRANSLATE_NOOP("ActWords", "Post any correction in the open day.")},
+    {"day_not_ended", QT_TRANSLATE_NOOP("ActWords", "This day has not ended yet."),
+     QT_TRANSLATE_NOOP("ActWords", "Try again after midnight in the ledger's time zone.")},
+    {"items_open", QT_TRANSLATE_NOOP("ActWords", "The day's checklist has open items."),
+     QT_TRANSLATE_NOOP("ActWords", "Resolve or carry them, then request the close.")},
+    {"postings_open", QT_TRANSLATE_NOOP("ActWords", "The close is waiting for an open ledger transaction."),
+     QT_TRANSLATE_NOOP("ActWords", "If this lasts, ask the administrator to end that transaction.")},
     {"account_unusable", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
      QT_TRANSLATE_NOOP("ActWords", "Enter the number of an open customer or merchant account in the same currency.")},
 }};

@@ -16,7 +16,7 @@ QStringList pageIds()
 {
     return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
            u"approvals "
-           "reconciliation settlement profiles payments refunds accounts disputes messages engines metrics reports audit setup workspace"_s
+           "reconciliation settlement profiles payments refunds accounts disputes messages engines metrics days reports audit setup workspace"_s
                .split(u' ');
 }
 

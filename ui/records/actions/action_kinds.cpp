@@ -220,6 +220,17 @@ ActionText voidSettlement(const ActionFacts& f)
             .formButton = Text::tr("Request approval")};
 }
 
+ActionText closeDay(const ActionFacts& f)
+{
+    return {
+        .name = Text::tr("Day close"),
+        .effect = Text::tr("Close the ledger through %1. A closed day cannot be changed or reopened.").arg(f.object),
+        .summary = Text::tr("the close of %1", "a day").arg(f.object),
+        .formTitle = Text::tr("Request to close %1", "a day").arg(f.object),
+        .formSubtitle = Text::tr("A closed day cannot be changed or reopened. Later corrections fall in the open day."),
+        .formButton = Text::tr("Request approval")};
+}
+
 ActionText changeLimit(const ActionFacts& f)
 {
     const bool isThreshold = !metricOfLimit(f.objectId).isEmpty();
@@ -289,6 +300,7 @@ const QVector<ActionKind>& actionKinds()
         {u"close_case"_s, Case, false, closeCase},
         {u"apply_settlement"_s, File, false, applySettlement},
         {u"void_settlement"_s, File, false, voidSettlement},
+        {u"close_day"_s, Day, false, closeDay},
         {u"change_limit"_s, Limit, false, changeLimit},
         {u"change_operator"_s, Operator, false, changeOperator},
         {u"change_merchant"_s, Setup, false, changeMerchant},

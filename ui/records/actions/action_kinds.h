@@ -6,7 +6,7 @@
 
 namespace tekil::ui::actions {
 
-enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Setup, Unknown };
+enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Setup, Day, Unknown };
 
 // What an action's texts may mention. A caller fills in what it has.
 struct ActionFacts {

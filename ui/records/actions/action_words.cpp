@@ -1,6 +1,7 @@
 // Every kind, state, reason and event that rows can hold has words; one that is not known is shown as it is written.
 #include "ui/records/actions/action_words.h"
 
+#include "ui/records/actions/day_words.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/shell/act_words.h"
@@ -55,6 +56,8 @@ QString invoiceOr(const RequestHead& head)
         return head.about.isEmpty() ? Words::tr("settlement file %1").arg(head.objectId) : fileText(head.about);
     if (isAboutCase(head))
         return Words::tr("case %1").arg(head.objectId);
+    if (object == ActionObject::Day)
+        return dayText(head.objectId);
     if (object == ActionObject::Arrival)
         return Words::tr("match …%1", "the end of an id").arg(head.objectId.right(8));
     if (object == ActionObject::Case)
@@ -282,6 +285,8 @@ QString reasonWord(const QString& code)
         return Words::tr("Notice from the provider");
     if (code == u"setup"_s)
         return Words::tr("Setup change");
+    if (code == u"reviewed"_s)
+        return Words::tr("Checklist reviewed");
     if (code == u"policy"_s)
         return Words::tr("Policy change");
     if (code == u"left"_s)

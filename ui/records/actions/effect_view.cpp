@@ -4,6 +4,7 @@
 
 #include "core/base/currency.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/day_words.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/widgets/text/format.h"
@@ -76,6 +77,8 @@ public:
             settlementRows();
         else if (m_head.kind == u"force_match"_s && !m_effect.contains(u"payouts"_s))
             matchRows();
+        else if (m_head.kind == u"close_day"_s)
+            m_view.changes = dayCloseRows(m_effect);
         else if (m_head.kind.startsWith(u"change_"_s))
             m_view.changes = setupRows(m_effect);
         else
@@ -84,7 +87,7 @@ public:
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
-        m_view.warnings << evidenceLines(m_effect) << setupNotes(m_effect);
+        m_view.warnings << evidenceLines(m_effect) << setupNotes(m_effect) << dayCloseNotes(m_effect);
         return m_view;
     }
 

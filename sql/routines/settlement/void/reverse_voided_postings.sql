@@ -1,4 +1,4 @@
--- needs: settlement/void/voided_bookings debts/post_or_owe ledger/lock_for_posting ledger/move_accounts
+-- needs: ledger/posting_time settlement/void/voided_bookings debts/post_or_owe ledger/lock_for_posting ledger/move_accounts
 -- Reverses the postings and bookings of a void's plan. The postings move only system accounts, so their sums are posted.
 create or replace function tekil.reverse_voided_postings(plan tekil.void_plan, request uuid, posted_by text) returns void
     language plpgsql
@@ -19,7 +19,7 @@ begin
     insert into tekil.voided_posting select t, request from unnest(plan.postings) t;
     if cardinality(effects) > 0 then
         perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), clock_timestamp());
-        moment := clock_timestamp();
+        moment := tekil.posting_time(clock_timestamp());
         insert into tekil.ledger_transaction (transaction_id, kind, description, posted_by, posted_at)
         select distinct e.operation_id, 'void', 'file ' || plan.file_id, posted_by, moment from unnest(effects) e;
         insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)

@@ -1,0 +1,29 @@
+// The ledger's days for commands: their list, checklists, exports and time zone. Operators close them in the console.
+#pragma once
+
+#include "core/db/connection.h"
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace tekil::ledger {
+
+// JSON objects. A day is written YYYY-MM-DD; otherwise InvalidArgument.
+Result<std::vector<std::string>> listDays(db::Connection& owner, std::int64_t limit);
+Result<std::vector<std::string>> dayChecklist(db::Connection& owner, const std::string& day);
+
+struct DayExport {
+    std::string day;
+    std::string report; // trial-balance, journal or detailed-journal
+    bool withTotals = true;
+    bool asJson = false;
+};
+// Calls `write` for each CSV line or JSON object, and stops at its first error. Refused: the day is not closed.
+Result<void> exportDay(db::Connection& owner, const DayExport& wanted,
+                       const std::function<Result<void>(std::string_view)>& write);
+
+Result<std::string> ledgerZone(db::Connection& owner);
+Result<void> setLedgerZone(db::Connection& owner, const std::string& zone, std::string_view by); // InvalidArgument
+
+} // namespace tekil::ledger

@@ -1,0 +1,61 @@
+#include "ui/days/days_page.h"
+
+#include "sql_console.h"
+#include "ui/days/day_tables.h"
+#include "ui/db/short_list_source.h"
+#include "ui/widgets/text/format.h"
+
+namespace tekil::ui::days {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+QVector<Query> dayListQueries()
+{
+    return {statement(sql::console::days::list, {{u":limit"_s, KeysetModel::kWindowRows}})};
+}
+
+} // namespace
+
+DaysPage::DaysPage(Session* session)
+    : ListPage(session, {.id = u"days"_s,
+                         .columns = dayColumns,
+                         .source = new ShortListSource(session, dayListQueries, dayRow),
+                         .detail = new DayDetail(session),
+                         .listWidth = 384})
+{
+    connect(detail(), &DayDetail::actionWanted, this,
+            [this](const Act& act) { submit(act, [this](const ActState&) { detail()->readNow(); }); });
+    connect(model(), &RecordModel::statusChanged, this, &DaysPage::selectLastEndedDay, Qt::QueuedConnection);
+    start();
+}
+
+// Today is the first row.
+void DaysPage::selectLastEndedDay()
+{
+    if (detail()->recordId().isEmpty() && model()->rowCount() > 1)
+        open(model()->recordId(1));
+}
+
+EmptyText DaysPage::emptyText() const
+{
+    return {EmptyText::Kind::NothingYet, tr("No days to show."), tr("Check the database server's clock."), {}};
+}
+
+QString DaysPage::countText(std::int64_t count, bool /*isExact*/) const
+{
+    return tr("Days: %1").arg(formatter().count(count));
+}
+
+QString DaysPage::subtitle() const
+{
+    return model()->rowCount() == 0 ? QString() : model()->raw(0, model()->columnOf(u"zone"_s)).toString();
+}
+
+void DaysPage::updateActions()
+{
+    detail()->setObstacle(obstacle());
+}
+
+} // namespace tekil::ui::days

@@ -1,0 +1,15 @@
+// Texts of the day close that its page and its requests share.
+#pragma once
+
+#include "ui/widgets/tables/change_table.h"
+
+#include <QJsonObject>
+
+namespace tekil::ui::actions {
+
+QString dayText(const QString& isoDay); // in the operator's date format
+QString dayItemTitle(const QString& kind); // of a checklist item
+QVector<ChangeRow> dayCloseRows(const QJsonObject& effect);
+QStringList dayCloseNotes(const QJsonObject& effect); // empty for any other effect
+
+} // namespace tekil::ui::actions
