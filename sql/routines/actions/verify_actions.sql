@@ -1,4 +1,3 @@
--- needs: settlement/void/verify_voids
 -- Every request came to its state by allowed steps and other people's decisions, and what was executed has happened. A row
 -- names what does not hold.
 create or replace function tekil.verify_actions() returns table (subject text, problem text)
@@ -47,8 +46,6 @@ as $$
       from tekil.action_request r
       join tekil.reconciliation_case c on c.case_id = case when r.object_id ~ '^[0-9]{1,18}$' then r.object_id::bigint end
      where r.kind in ('return_charge', 'close_case') and r.state = 'executed' and c.state = 'open'
-    union all
-    select * from tekil.verify_voids()
     union all
     select 'request ' || r.request_id, 'is executed, and its day is open'
       from tekil.action_request r

@@ -85,8 +85,9 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
     };
     const PaymentCost& cost = record.cost;
     // The provider's report and the ledger contradict each other: nothing is promised before an operator has looked.
+    // Money in suspense is the shop's own matter.
     if (std::ranges::any_of(record.cases, [&record](const Case& one) {
-            return one.isOpen && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
+            return one.isOpen && one.kind != u"suspense" && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
         }))
         return {with(kChecked, record.amountMinor)};
     if (!isEnd(record.state))
