@@ -148,6 +148,8 @@ constexpr std::array<Refusal, 64> kRefusals{{
     {"refund_reported",
      QT_TRANSLATE_NOOP("ActWords", "The provider reports a refund or chargeback that may be for this charge."),
      QT_TRANSLATE_NOOP("ActWords", "Mark the charge as refunded, or resolve the other case first.")},
+    {"account_unusable", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
+     QT_TRANSLATE_NOOP("ActWords", "Enter the number of an open customer or merchant account in the same currency.")},
     {"day_closed", QT_TRANSLATE_NOOP("ActWords", "This day is already closed."),
      QT_TRANSLATE_NOOP("ActWords", "Post any correction in the open day.")},
     {"day_not_ended", QT_TRANSLATE_NOOP("ActWords", "This day has not ended yet."),
@@ -156,8 +158,6 @@ constexpr std::array<Refusal, 64> kRefusals{{
      QT_TRANSLATE_NOOP("ActWords", "Resolve or carry them, then request the close.")},
     {"postings_open", QT_TRANSLATE_NOOP("ActWords", "The close is waiting for an open ledger transaction."),
      QT_TRANSLATE_NOOP("ActWords", "If this lasts, ask the administrator to end that transaction.")},
-    {"account_unusable", QT_TRANSLATE_NOOP("ActWords", "This account cannot be used."),
-     QT_TRANSLATE_NOOP("ActWords", "Enter the number of an open customer or merchant account in the same currency.")},
 }};
 
 const Refusal* refusalOf(const QString& code)
