@@ -23,7 +23,9 @@ begin
         select t.kind, c.case_id, c.kind as case_kind, b.reference, coalesce(p.provider_id, c.provider_id) as provider_id,
                case when p.currency = entry.currency then p.operation_id end as payment,
                array_remove(array[p.operation_id::text, c.subject::text, c.provider_id || ' ' || b.reference,
-                   c.provider_id || ' ' || l.provider_ref, c.provider_id || ' ' || l.original_ref], null) as names
+                   c.provider_id || ' ' || l.provider_ref, c.provider_id || ' ' || l.original_ref], null)
+                   || array(select unnest(s.names) from tekil.voided_posting v join tekil.suspense_entry s using (transaction_id)
+                             where t.kind = 'void' and t.posted_by = 'request ' || v.request_id) as names
           into origin
           from tekil.ledger_transaction t
           left join tekil.payment p on p.operation_id = t.operation_id

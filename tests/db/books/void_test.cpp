@@ -104,6 +104,38 @@ private Q_SLOTS:
         QCOMPARE(m_shop->system() + m_shop->openCases(), "clearing -10000"s);
     }
 
+    void aBookingThatWasReversedIsNotReversedAgain()
+    {
+        const std::string file = m_shop->report(ShopBooks::row(2, "dispute", {}, -2'000, 0, "du_1"));
+        QCOMPARE(m_shop->act("book_difference", m_shop->caseOf("chargeback")), "executed"s);
+        m_shop->event(m_paid, "disputed", "du_1", "20.00");
+        QCOMPARE(m_shop->act("book_difference", m_shop->caseOf("chargeback")), "executed"s);
+        QCOMPARE(voidFile(file), "executed"s);
+        QCOMPARE(m_shop->walletHas() + " " + m_shop->system() + m_shop->openCases(), "8000/0 clearing -8000"s);
+    }
+
+    void aWriteOffThatAWrongStatementCausedIsReversed()
+    {
+        m_shop->report(charge(300) + payout());
+        m_shop->sql("update tekil.payout set pays_on = pays_on - 10"); // another amount matches only when overdue
+        const std::string wrong = m_shop->load(ShopBooks::statementOf("99,00", "po_1000001"));
+        QCOMPARE(m_shop->act("write_off", m_shop->caseOf("payout_over")), "executed"s);
+        QCOMPARE(voidFile(wrong), "executed"s);
+        m_shop->load(ShopBooks::statementOf("97,00", "po_1000001"));
+        QCOMPARE(m_shop->system() + m_shop->openCases(), "bank -9700, fees -300"s);
+    }
+
+    void aFileWhoseLinesAllPassToAnotherKeepsNoPayout()
+    {
+        const std::string shorter = breakdownRow("Capture", "act_1", "A", "po_1", "100.00");
+        const std::string first = m_shop->load(shorter);
+        m_shop->load(
+            shorter
+            + breakdownRow("Capture", "act_2", "1", "po_1", "100.00").substr(std::string(kBreakdownColumns).size()));
+        QCOMPARE(voidFile(first), "executed"s);
+        QCOMPARE(m_shop->sql("select string_agg(amount_minor::text, ' ') from tekil.payout"), "20000"s);
+    }
+
     void aDisputeThatAnEventReportedStays()
     {
         const std::string file = m_shop->report(ShopBooks::row(2, "dispute", m_paid, -2'000, 500, "du_1"));

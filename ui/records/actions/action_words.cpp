@@ -390,6 +390,9 @@ QString warningWords(const QString& code)
     if (code == u"overlap_not_recorded"_s)
         return Words::tr(
             "A later file from before the upgrade may repeat these lines. Void and import that one again too.");
+    if (code == u"payouts_matched_again"_s)
+        return Words::tr(
+            "Payouts of other files are matched again afterwards, and posted if their deposits still fit.");
     if (code == u"fetch_again"_s)
         return Words::tr("These rows were fetched. They return only if you fetch their days again.");
     if (code == u"creates_debt"_s)

@@ -14,6 +14,7 @@ declare
         union select x.payout_id from tekil.payout_failure x where x.file_id = plan.file_id and x.payout_id is not null
         union select p.payout_id from tekil.payout p where p.file_id = plan.file_id or p.line_id = any (plan.lines));
 begin
+    update tekil.payout p set written_off_minor = 0 where p.payout_id = any (plan.reopened);
     perform tekil.reverse_arrival(a, voided_by, 'file ' || plan.file_id || ' was voided') from unnest(plan.arrivals) a;
     update tekil.clearing_payout c set posted_minor = 0 where c.payout_id = any (plan.reopened);
     update tekil.clearing_line c set payout_id = null where c.payout_id = any (plan.dropped);
@@ -22,7 +23,7 @@ begin
     delete from tekil.settlement_proposal p where p.payouts && plan.dropped or p.line_id = any (plan.lines);
     perform tekil.change_payout(c.payout_id, c.file_id, -c.amount_minor, -c.remainder) from tekil.payout_change c where c.file_id = any (files);
     delete from tekil.payout_change c where c.file_id = any (files);
-    delete from tekil.payout_failure x where x.file_id = plan.file_id and coalesce(x.line_id = any (plan.lines), true);
+    delete from tekil.payout_failure x where x.file_id = plan.file_id and (x.line_id is null or x.line_id = any (plan.lines));
     delete from tekil.payout p where p.payout_id = any (plan.dropped);
     update tekil.payout p set line_id = null where p.line_id = any (plan.lines);
     delete from tekil.payout_line i where i.file_id = plan.file_id;

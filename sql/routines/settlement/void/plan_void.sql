@@ -19,23 +19,32 @@ create or replace function tekil.plan_void(file tekil.settlement_file) returns t
     language plpgsql stable
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
+    set work_mem = '256MB'
     set jit = off
 as $$
 declare
     plan tekil.void_plan;
     heirs constant tekil.settlement_repeat[] := array(select h from tekil.line_heirs(file.file_id) h);
+    kept_ids bigint[];
+    kept_places bigint[];
 begin
     plan.file_id := file.file_id;
+    select array_agg(l.line_id), array_agg(l.physical_line) into kept_ids, kept_places
+      from unnest(heirs) h join tekil.settlement_line l using (line_id) where h.replacement is null;
     plan.lines := array(select l.line_id from tekil.settlement_line l where l.file_id = file.file_id
-                        except select h.line_id from unnest(heirs) h where h.replacement is null order by 1);
+                        except select unnest(kept_ids) order by 1);
     plan.siblings := array(
+        with nameless as materialized (
+            select l.kind, l.amount_minor, l.provider_ref, l.event_at from unnest(plan.lines) i (line_id) join tekil.settlement_line l using (line_id)
+             where l.payment_id is null and l.amount_minor is not null and l.event_at is not null)
         select o.line_id from unnest(plan.lines) i (line_id) join tekil.settlement_line l using (line_id)
           join tekil.settlement_line o on o.payment_id = l.payment_id and o.kind = l.kind and o.file_id <> l.file_id
         union
-        select o.line_id from unnest(plan.lines) i (line_id) join tekil.settlement_line l using (line_id)
-          join tekil.settlement_line o on (o.provider_id, o.currency, o.amount_minor, o.kind) = (l.provider_id, l.currency, l.amount_minor, l.kind)
-         where l.payment_id is null and o.payment_id is null and o.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
-           and o.file_id <> l.file_id and (o.provider_ref = l.provider_ref or o.event_at = l.event_at)
+        select o.line_id from tekil.settlement_line o
+         where o.provider_id = file.provider_id and o.payment_id is null and o.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
+           and o.file_id <> file.file_id
+           and ((o.kind, o.amount_minor, o.provider_ref) in (select n.kind, n.amount_minor, n.provider_ref from nameless n where n.provider_ref is not null)
+                or (o.kind, o.amount_minor, o.event_at) in (select n.kind, n.amount_minor, n.event_at from nameless n where n.provider_ref is null))
          order by 1);
 
     with recursive summed (file_id) as (
@@ -50,7 +59,7 @@ begin
     plan.dropped := array(
         select p.payout_id from tekil.payout p
          where p.file_id = any (plan.summed_files) and p.line_id is null
-            or p.file_id = file.file_id and coalesce(p.line_id = any (plan.lines), true)
+            or p.file_id = file.file_id and (p.line_id is null or p.line_id = any (plan.lines))
                and not exists (select from tekil.payout_line i join tekil.settlement_file f using (file_id)
                                 where i.provider_id = p.provider_id and i.reference = p.names[1] and f.file_id <> file.file_id
                                   and f.consequences <> 'held')
@@ -68,7 +77,7 @@ begin
                 select tekil.clearing_id('payout', c.payout_id || ' ' || n) from tekil.clearing_payout c, generate_series(1, c.postings) n
                  where c.payout_id = any (plan.reopened)
                 union all
-                select md5('write-off ' || c.case_id)::uuid from tekil.reconciliation_case c where c.subject = any (plan.dropped)) x (transaction_id)
+                select md5('write-off ' || c.case_id)::uuid from tekil.reconciliation_case c where c.subject = any (plan.reopened)) x (transaction_id)
           join tekil.ledger_transaction t using (transaction_id)
          where not exists (select from tekil.voided_posting v where v.transaction_id = t.transaction_id) order by 1);
 
@@ -76,9 +85,8 @@ begin
     with voided as materialized (
         select f.case_id, concat_ws(' ', f.kind, f.subject, f.truth) as name from tekil.reconciliation_case_fact f
          where not f.is_voided
-           and (f.facts ->> 'fileId' = file.file_id::text and not exists (
-                    select from unnest(heirs) h join tekil.settlement_line l using (line_id)
-                     where h.replacement is null and coalesce(f.facts ->> 'lineId' = l.line_id::text, f.facts ->> 'physicalLine' = l.physical_line::text))
+           and (f.facts ->> 'fileId' = file.file_id::text
+                and (coalesce((f.facts ->> 'lineId')::bigint = any (kept_ids), (f.facts ->> 'physicalLine')::bigint = any (kept_places))) is not true
                 or f.kind = 'corrected_line' and f.truth in (
                     select l.line_key || ' ' || (c.facts ->> 'hash') from tekil.settlement_consequence c join tekil.settlement_line l using (line_id)
                      where c.file_id = file.file_id and c.is_corrected)))

@@ -32,6 +32,11 @@ begin
           from unnest(plan.postings || array(select b.transaction_id from tekil.voided_bookings(plan) b)) t (transaction_id)
           join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
         union all
+        -- A dispute's fee that was posted with its line is among those, and in the dispute's entries too.
+        select null, s.purpose, s.sign * c.fee_minor, l.fee_currency
+          from tekil.clearing_line c join tekil.settlement_line l using (line_id), (values ('fees', -1), ('clearing', 1)) s (purpose, sign)
+         where c.line_id = any (gone) and c.fee_minor <> 0
+        union all
         select e.account_id, case when e.account_id is null then e.facts ->> 'purpose' end, e.amount_minor, e.currency
           from tekil.payment p, unnest(tekil.dispute_entries(p, null, gone)) e
          where p.operation_id in (select l.payment_id from tekil.settlement_line l where l.line_id = any (gone)))
@@ -58,6 +63,8 @@ begin
                              and not exists (select from tekil.settlement_repeat r where r.file_id = f.file_id)
                              and f.imported_at < (select v.applied_at from tekil.schema_version v where v.version = 58))
              then 'overlap_not_recorded' end,
+        case when exists (select from tekil.payout p where p.payout_id = any (plan.reopened) and p.file_id <> file.file_id)
+                  or cardinality(plan.arrivals) > 0 and cardinality(plan.summed_files) > 0 then 'payouts_matched_again' end,
         case when file.channel = 'provider' then 'fetch_again' end], null));
     return look;
 end

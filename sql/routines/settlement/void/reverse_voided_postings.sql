@@ -18,6 +18,8 @@ declare
 begin
     insert into tekil.voided_posting select t, request from unnest(plan.postings) t;
     if cardinality(effects) > 0 then
+        perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
+          order by a.account_id for no key update; -- first, as in tekil.post_clearing
         perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), clock_timestamp());
         moment := tekil.posting_time(clock_timestamp());
         insert into tekil.ledger_transaction (transaction_id, kind, description, posted_by, posted_at)

@@ -5,6 +5,7 @@ create or replace function tekil.run_void(held tekil.action_request, posted_by t
     language plpgsql
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
+    set work_mem = '256MB'
     set jit = off
 as $$
 declare

@@ -6,9 +6,9 @@ create or replace function tekil.voided_outcomes(plan tekil.void_plan) returns t
     set jit = off
 as $$
     select case c.outcome when 'charged' then 'missing_charge' else 'missing_refund' end, l.payment_id, l.refund_id
-      from unnest((plan).lines) i (line_id) join tekil.settlement_line l using (line_id)
-      join tekil.settlement_consequence c on c.file_id = l.file_id and c.line_id = l.line_id
-     where c.outcome in ('charged', 'refunded') and l.payment_id is not null
+      from tekil.settlement_consequence c join tekil.settlement_line l using (line_id)
+     where c.file_id = (plan).file_id and c.outcome in ('charged', 'refunded') and l.payment_id is not null
+       and (c.line_id in (select unnest((plan).lines))) is true
     union
     -- A line that was matched by hand, or that explained a missing charge.
     select 'missing_charge', m.payment_id, null from unnest((plan).lines) i (line_id) join tekil.settlement_match m using (line_id)
