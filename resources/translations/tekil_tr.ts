@@ -1828,6 +1828,10 @@
         <source>Checklist reviewed</source>
         <translation>Kontrol listesi incelendi</translation>
     </message>
+    <message>
+        <source>Payouts of other files are matched again afterwards, and posted if their deposits still fit.</source>
+        <translation>Diğer dosyaların hakedişleri ardından yeniden eşleştirilir; hesap girişleri hâlâ uyuyorsa muhasebeleştirilir.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -3016,6 +3020,10 @@
     <message>
         <source>Import the corrected file, which opens a case if the money moved after all. Then close this case.</source>
         <translation>Doğru dosyayı içe aktarın; para yine de hareket ettiyse bir vaka açılır. Ardından bu vakayı kapatın.</translation>
+    </message>
+    <message>
+        <source>no authorization code</source>
+        <translation>provizyon kodu yok</translation>
     </message>
 </context>
 <context>

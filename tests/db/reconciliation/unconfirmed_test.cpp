@@ -48,6 +48,13 @@ private Q_SLOTS:
                  "unconfirmed_line Not");
     }
 
+    void aRowWithoutItsNeighboursAuthorizationCodeIsNoEvidence()
+    {
+        m_books->import(extractWith("Provizyon No", "123456", ""));
+        QCOMPARE(m_books->apply(), "1 unconfirmed_line");
+        QCOMPARE(status(), "Unknown");
+    }
+
     void anEmptyUnknownColumnChangesNothing()
     {
         m_books->import(extractWith("Not", "", ""));

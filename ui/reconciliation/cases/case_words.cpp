@@ -107,7 +107,8 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
     add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
-        isMissing                            ? Words::tr("not in the files")
+        isMissing                                         ? Words::tr("not in the files")
+        : told.value(u"unreadColumn"_s) == u"auth_code"_s ? Words::tr("no authorization code")
         : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())
         : told.value(u"kind"_s) == u"sale"_s ? Words::tr("charged")
         : told.contains(u"kind"_s)           ? lineKindWord(told.value(u"kind"_s).toString())

@@ -21,7 +21,7 @@ as $$
                'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
                'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
                'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id,
-               'unreadColumn', l.unread_column, 'correction', case when c.is_corrected then c.facts - 'hash' end))
+               'unreadColumn', u.column_name, 'correction', case when c.is_corrected then c.facts - 'hash' end))
       from tekil.settlement_consequence c
       join tekil.settlement_line l on l.line_id = c.line_id
       join tekil.settlement_file f on f.file_id = l.file_id
@@ -113,10 +113,15 @@ as $$
                and (l.instalments > 1 or l.other_refs ? 'modification') then 'wait'
           when (l.currency, l.amount_minor) is distinct from (p.currency, s.money) then 'amount_mismatch'
           else 'wait' end as verdict) w
-      -- A row beside an unread column may be a decline. It opens a case, and waits until something else ends the operation.
+      cross join lateral (select coalesce(l.unread_column, case
+          when w.verdict in ('charged', 'late_capture') and l.other_refs ->> 'authCode' is null and exists (
+              select from tekil.settlement_line x
+               where x.line_id between l.line_id - 100 and l.line_id + 100 and x.file_id = l.file_id and x.kind = 'sale' and x.other_refs ? 'authCode')
+          then 'auth_code' end) as column_name) u
+      -- A row beside an unread column, or without the authorization code that its neighbours have, may be a decline. It opens a case, and waits until something else ends the operation.
       cross join lateral (select case
           when w.verdict not in ('charged', 'refunded', 'late_capture', 'refund_contradicted') then w.verdict
-          when l.unread_column is null and (m.rule in ('R7', 'R8') and exists (
+          when u.column_name is null and (m.rule in ('R7', 'R8') and exists (
               select from tekil.settlement_match o join tekil.settlement_line x on x.line_id = o.line_id
                where o.leg_id = l.payment_id and x.unread_column is not null)) is not true then w.verdict
           when exists (select from tekil.reconciliation_case_fact x
