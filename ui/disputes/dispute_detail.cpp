@@ -110,7 +110,7 @@ void DisputeDetail::showActs()
         obstacle = tr("Not connected. Actions are unavailable.");
     if (obstacle.isEmpty() && m_record->isAsked)
         obstacle = tr("A request is already pending approval.");
-    const bool canChange = m_record->status == u"open"_s || m_record->status == u"lost"_s;
+    const bool canChange = m_record->status != u"voided"_s;
     m_acts->setOffered(u"provider"_s, !m_record->url.isEmpty());
     m_acts->setOffered(u"case"_s, m_record->caseId != 0);
     m_acts->setOffered(u"update"_s, canChange);

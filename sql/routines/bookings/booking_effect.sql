@@ -37,14 +37,13 @@ begin
               into debit, credit from tekil.ledger_entry e where e.transaction_id = m.refund_id;
         elsif m.kind = 'chargeback' and m.amount_minor < 0 and m.currency = paid.currency then
             -- The merchant never received an extra charge, so its chargeback is debited to suspense.
-            debit := case when paid.charged_back_minor > 0 or not exists (
-                              select from tekil.dispute d where d.operation_id = paid.operation_id and d.merchant_id is null and d.taken_minor > 0)
-                          then paid.collection_account_id end;
+            debit := case when m.movement = 'chargebacks ' || paid.operation_id then paid.collection_account_id end;
         elsif m.kind = 'chargeback' and m.amount_minor > 0 then
             select e.account_id into credit from tekil.case_booking b join tekil.ledger_entry e using (transaction_id, currency)
              where b.provider_id = c.provider_id and b.movement = m.movement and b.currency = m.currency
                and b.amount_minor < 0 and e.amount_minor < 0 order by b.sequence desc limit 1;
-            credit := coalesce(credit, case when m.movement = 'chargebacks ' || paid.operation_id then paid.collection_account_id::text end);
+            credit := coalesce(credit, case when m.movement = 'chargebacks ' || paid.operation_id and m.currency = paid.currency
+                                            then paid.collection_account_id::text end);
         end if;
         if debit <> 'clearing' then
             debit := (select a.account_id from tekil.account a where a.account_id = debit::bigint and a.status = 'open');

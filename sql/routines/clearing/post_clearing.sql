@@ -20,6 +20,9 @@ begin
       from unnest(ids, amounts, currencies) i (id, amount_minor, currency)
       join accounts a on a.currency = i.currency
      cross join lateral (values (1, a.debited, -i.amount_minor), (2, a.credited, i.amount_minor)) e (line, account_id, amount_minor);
+    -- A dispute holds the clearing account before it posts a fee, so that account comes first here too.
+    perform from tekil.account a where a.purpose = 'clearing' and a.account_id in (select e.account_id from unnest(effects) e)
+      order by a.account_id for no key update;
     apart := tekil.lock_for_posting(effects);
     moment := tekil.posting_time(clock_timestamp());
     perform tekil.move_accounts(effects, apart, moment);

@@ -13,7 +13,7 @@ begin
                     'currency', report.currency))], instance)
        from tekil.dispute_report r
       where r.operation_id = report.operation_id and r.reference is not distinct from report.reference and report.status = 'lost'
-        and report.movements is null
+        and report.movements is null and r.source = 'event'
      having bool_or(r.status = 'won') and not bool_or(r.status = 'lost');
     report.report_id := nextval(pg_get_serial_sequence('tekil.dispute_report', 'report_id'));
     insert into tekil.dispute_report overriding system value select report.*;

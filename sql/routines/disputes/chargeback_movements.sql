@@ -1,4 +1,5 @@
 -- What operators have to book for a payment's disputes, before earlier bookings are deducted. See tekil.case_movements.
+-- The disputes of extra charges are a movement of their own, which is booked to suspense.
 create or replace function tekil.chargeback_movements(payment uuid) returns table (movement text, amount_minor bigint, currency text)
     language sql stable rows 1
     set search_path = pg_catalog
@@ -6,7 +7,7 @@ create or replace function tekil.chargeback_movements(payment uuid) returns tabl
 as $$
     with own as (select * from tekil.dispute d where d.operation_id = payment)
     select m.movement, sum(m.minor)::bigint, m.currency
-      from (select 'chargebacks ' || payment, -d.taken_minor, d.currency from own d
+      from (select case when d.merchant_id is null then 'extra ' else '' end || 'chargebacks ' || payment, -d.taken_minor, d.currency from own d
             union all
             select 'chargebacks ' || payment, p.amount_minor, p.currency from own d join tekil.dispute_posting p using (dispute_id)
             union all

@@ -1,7 +1,7 @@
 -- needs: settlement/files/told_elsewhere payments/charge_reference
 -- The evidence about a payment's disputes: one row for the reports of each source and reference, and one for each chargeback or
 -- reversal line. `pending` is a report that a preview adds, and `without_lines` what it removes.
--- Nothing depends on the order or repetition of reports.
+-- Nothing depends on the order or repetition of events.
 create or replace function tekil.dispute_facts(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
     returns setof tekil.dispute_fact
     language sql stable rows 3
@@ -20,25 +20,27 @@ as $$
                     where f.kind = 'duplicate_charge' and f.subject = (paid).operation_id
                       and f.truth = tekil.charge_reference((paid).operation_id, r.charge_reference)
                       and f.truth is distinct from (paid).provider_reference)) as is_extra,
-               (array_agg(r.status order by array_position('{won,lost,open,inquiry_closed,inquiry}', r.status)))[1] as status,
+               (array_agg(r.status order by r.entered_at desc, array_position('{won,lost,open,inquiry_closed,inquiry}', r.status)))[1] as status,
                coalesce((array_agg(r.amount_minor order by r.amount_rank))[1], (paid).captured_minor, (paid).amount_minor) as amount_minor,
                (array_agg(r.currency order by r.amount_rank))[1] as currency,
                bool_or(r.movements is not null) as lists_movements,
-               max(r.fee_minor) filter (where r.fee_minor > 0) as fee_minor, min(r.fee_minor) filter (where r.fee_minor < 0) as return_fee_minor,
+               (array_agg(r.fee_minor order by r.entered_at desc, r.fee_minor desc) filter (where r.fee_minor >= 0))[1] as fee_minor,
+               max(r.amount_minor) filter (where r.status = 'won' and r.source = 'event' and r.movements is null) as won_minor,
+               min(r.fee_minor) filter (where r.fee_minor < 0) as return_fee_minor,
                min(r.reason) as reason, max(r.evidence_due_at) as evidence_due_at,
                -- An appeal has a new deadline, and needs a new answer.
                coalesce(max(coalesce(r.evidence_due_at, 'infinity')) filter (where r.is_answered) >= coalesce(max(r.evidence_due_at), '-infinity'),
                         false) as is_answered,
                min(r.url) as url, min(r.reported_at) as reported_at
           -- The opening report knows the disputed amount best. An operator's later entry corrects an earlier one.
-          from (select x.*, row_number() over (order by x.amount_minor is null, case x.source when 'operator' then x.reported_at end desc,
+          from (select x.*, row_number() over (order by x.amount_minor is null, x.entered_at desc,
                                 array_position('{open,lost,won,inquiry,inquiry_closed}', x.status), x.amount_minor desc, x.currency) as amount_rank
-                  from report x) r
+                  from (select y.*, case y.source when 'operator' then y.reported_at end as entered_at from report y) x) r
          group by r.source, r.reference)
     select g.source, g.reference, array_remove(g.reference || m.ids || g.lines, null), null::bigint, false, g.is_extra, g.status,
            g.amount_minor, g.currency, m.withdrawals > 0, m.withdrawals::int,
            coalesce(m.withdrawn, case when g.status like 'inquiry%' or g.lists_movements and g.status = 'open' then 0 else g.amount_minor end)::bigint,
-           coalesce(m.returned, 0)::bigint, coalesce(m.fee, g.fee_minor)::bigint, coalesce(m.return_fee, g.return_fee_minor)::bigint,
+           coalesce(m.returned, g.won_minor, 0)::bigint, coalesce(m.fee, g.fee_minor)::bigint, coalesce(m.return_fee, g.return_fee_minor)::bigint,
            coalesce(m.currency, g.currency), g.reason, g.evidence_due_at, g.is_answered, g.url, g.reported_at, null::int
       from grouped g
      cross join lateral (

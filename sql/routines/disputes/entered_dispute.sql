@@ -17,6 +17,9 @@ begin
     report.line_id := known.line_ids[1];
     report.amount_minor := coalesce(amount_minor, known.amount_minor, paid.captured_minor, paid.amount_minor);
     report.currency := coalesce(known.currency, paid.currency);
+    if known.is_inquiry then -- answering or closing it takes no money
+        report.status := case report.status when 'open' then 'inquiry' when 'won' then 'inquiry_closed' else report.status end;
+    end if;
     if entry - '{status,disputeId,disputeReference,reason,evidenceDueAt,fee,isAnswered}'::text[] <> '{}'
        or entry ? 'disputeId' and known.dispute_id is null or known.dispute_id is null and report.reference is null
        or entry ->> 'evidenceDueAt' is not null and report.evidence_due_at is null

@@ -2,7 +2,7 @@
 -- Numbers the facts of a payment by the dispute that they describe. Sources rarely share an id, so each source is tried in passes:
 --   1. a shared reference or transaction id;
 --   2. an equal amount, with a dispute that this source has not described yet;
---   3. such a dispute with another amount, if a line has no dispute reference or the two together exceed the payment.
+--   3. such a dispute with another amount, if a line or an event has no dispute reference or the two together exceed the payment.
 -- What is left starts a dispute. A reversal line without its chargeback gets no number, and so has no effect yet.
 create or replace function tekil.group_dispute_facts(paid tekil.payment, pending tekil.dispute_report, without_lines bigint[])
     returns tekil.dispute_fact[]
@@ -18,11 +18,12 @@ declare
     stage text;
     disputes int := 0;
 begin
-    foreach stage in array '{event,operator,line,return}'::text[] loop
+    foreach stage in array '{event,operator,unnamed,line,return}'::text[] loop
         for pass in 1 .. 4 loop
             for at in 1 .. cardinality(facts) loop
                 fact := facts[at];
-                continue when fact.dispute_no is not null or stage <> case when fact.is_return then 'return' else fact.source end;
+                continue when fact.dispute_no is not null or stage <> case when fact.is_return then 'return'
+                    when fact.source = 'event' and fact.reference is null then 'unnamed' else fact.source end;
                 select d.dispute_no into fact.dispute_no
                   from (select g.dispute_no, max(g.amount_minor) filter (where not g.is_return) as amount_minor,
                                bool_or(g.reference = fact.reference or g.source <> 'line' and g.names && fact.names) as is_named,
@@ -43,7 +44,7 @@ begin
                             when d.has_source then false
                             when pass = 2 then d.is_equal and not d.is_other
                             when d.is_other then x.exceeds and not d.is_won
-                            else x.exceeds or fact.source = 'line' end
+                            else x.exceeds or stage in ('line', 'unnamed') end
                  order by d.is_extra <> fact.is_extra, d.is_won desc, d.is_lost, d.dispute_no limit 1;
                 if fact.dispute_no is null and pass = 4 and not fact.is_return then
                     disputes := disputes + 1;

@@ -21,6 +21,8 @@ begin
                                     ('fee', 'fees', d.fee_minor)) l (kind, purpose, minor)
          where l.minor <> 0 order by l.kind, l.minor, d.dispute_id
     loop
+        -- Before fees and suspense, as payments and tekil.post_clearing lock them.
+        perform from tekil.account a where a.account_id in (paid.account_id, paid.collection_account_id) order by a.account_id for no key update;
         id := gen_random_uuid();
         accounts := array[case when leg.purpose is null then paid.collection_account_id else tekil.system_account(leg.purpose, leg.currency, null) end,
                           tekil.system_account('clearing', leg.currency, paid.provider_id)];

@@ -12,7 +12,7 @@ as $$
         select f.*, first_value(f.currency) over best as counted_currency, first_value(f.amount_minor) over best as disputed_minor
           from unnest(tekil.group_dispute_facts(paid, pending, without_lines)) f where f.dispute_no is not null
         window best as (partition by f.dispute_no
-                        order by f.is_return, f.currency <> (paid).currency, f.source <> 'line', f.source, f.amount_minor desc)),
+                        order by f.is_return, f.currency <> (paid).currency, f.source <> 'line', f.reference is null, f.source, f.amount_minor desc)),
     counted as (select f.*, case f.currency when f.counted_currency then f.amount_minor else f.disputed_minor end as minor,
                        f.source = 'line' as is_line, f.currency = f.counted_currency as is_counted from fact f),
     summed as (
@@ -22,12 +22,13 @@ as $$
                array_remove(array_agg(f.line_id order by f.line_id), null) as line_ids,
                coalesce(greatest(sum(f.minor) filter (where f.is_line and not f.is_return),
                                  max(f.withdrawn_minor) filter (where f.has_movements and f.is_counted)),
-                        max(f.withdrawn_minor) filter (where f.is_counted)) as withdrawn,
+                        case when max(f.withdrawn_minor) > 0 then min(f.disputed_minor) else 0 end) as withdrawn,
                greatest(sum(f.minor) filter (where f.is_return), max(f.returned_minor) filter (where f.is_counted), 0) as returned,
                greatest(sum(f.withdrawals) filter (where f.is_line), max(f.withdrawals)) as withdrawals,
                array_remove(array_agg(f.status), null) as statuses,
-               coalesce(greatest(sum(f.fee_minor) filter (where f.is_line), max(f.fee_minor) filter (where not f.is_line)), 0)
-                   + coalesce(nullif(sum(f.return_fee_minor) filter (where f.is_line), 0), min(f.return_fee_minor), 0) as fee_minor,
+               coalesce(greatest(sum(f.fee_minor) filter (where f.is_line), max(f.fee_minor) filter (where f.has_movements and not f.is_line)),
+                        max(f.fee_minor), 0)
+                   + coalesce(sum(f.return_fee_minor) filter (where f.is_line), min(f.return_fee_minor), 0) as fee_minor,
                (array_agg(f.fee_currency order by coalesce(f.fee_minor, f.return_fee_minor, 0) = 0, f.is_line desc, f.fee_currency))[1] as fee_currency,
                min(f.reason) as reason, max(f.evidence_due_at) as evidence_due_at, bool_or(f.is_answered) as is_answered, min(f.url) as url,
                min(f.reported_at) as reported_at

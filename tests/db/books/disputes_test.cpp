@@ -109,6 +109,57 @@ private Q_SLOTS:
         QCOMPARE(m_shop->disputes() + " " + m_shop->walletHas(), "du_1 open 3000, du_2 won 3000 7000/0"s);
     }
 
+    void anEventWithoutAReferenceContinuesTheDispute()
+    {
+        m_shop->event(m_paid, "disputed", "D-1", "30.00");
+        m_shop->event(m_paid, "dispute_lost", "", "50.00");
+        QCOMPARE(m_shop->disputes() + " " + m_shop->walletHas(), "D-1 lost 3000 7000/0"s);
+    }
+
+    void aPartialWinReturnsItsAmount()
+    {
+        m_shop->event(m_paid, "dispute_won", "D-1", "40.00");
+        m_shop->event(m_paid, "disputed", "D-1", "100.00");
+        QCOMPARE(m_shop->disputes() + " " + m_shop->walletHas(), "D-1 won 10000 4000/0"s);
+    }
+
+    void aFeeThatAReportListsApartIsPostedOnce()
+    {
+        m_shop->event(m_paid, "disputed", "du_1", "30.00", R"(,"fee":"15")");
+        m_shop->report(ShopBooks::row(1, "dispute", m_paid, -3'000, 0, "du_1") + ShopBooks::row(2, "fee", {}, -1'500));
+        QCOMPARE(m_shop->system(), "clearing -5500, fees -1500"s);
+    }
+
+    void theDisputeOfAnExtraChargeNeverPaysTheMerchant()
+    {
+        const Wanted second{.key = {}, .invoice = "second", .id = m_paid.id};
+        m_shop->report(ShopBooks::row(1, "charge", m_paid, 10'000) + ShopBooks::row(2, "charge", second, 10'000));
+        for (const auto& [id, charge] : {std::pair(3, second), {4, m_paid}}) {
+            m_shop->report(ShopBooks::row(id, "dispute", charge, -10'000, 0, "du_" + charge.invoice));
+            QCOMPARE(m_shop->act("book_difference", m_shop->caseOf("chargeback")), "executed"s);
+        }
+        m_shop->report(ShopBooks::row(5, "dispute_reversal", second, 10'000, 0, "du_second"));
+        QCOMPARE(m_shop->act("book_difference", m_shop->caseOf("chargeback_reversed")), "executed"s);
+        QCOMPARE(m_shop->walletHas() + m_shop->system() + " " + m_shop->messages(), "0/0 dispute.opened"s);
+    }
+
+    void anOperatorCorrectsAnEntry()
+    {
+        QCOMPARE(enter(R"("status":"dispute_won","disputeReference":"mail 7","fee":"150")"), "executed"s);
+        QCOMPARE(enter(R"("status":"dispute_lost","disputeReference":"mail 7","fee":"15")"), "executed"s);
+        QCOMPARE(m_shop->disputes() + "; " + m_shop->system() + m_shop->openCases(),
+                 "mail 7 lost 10000; clearing 1500, fees -1500"s);
+    }
+
+    void answeringAnInquiryTakesNothing()
+    {
+        m_shop->event(m_paid, "dispute_inquiry", "D-1", "100.00");
+        QCOMPARE(enter(R"("status":"disputed","isAnswered":true,"disputeId":)"
+                       + quoteJson(m_shop->sql("select dispute_id from tekil.dispute"))),
+                 "executed"s);
+        QCOMPARE(postings() + m_shop->sql("select is_answered from tekil.dispute"), "0t"s);
+    }
+
     void anInquiryTakesNothingAndLeavesThePaymentRefundable()
     {
         m_shop->event(m_paid, "dispute_inquiry", "du_1", "100.00", ",\"movements\":[]");

@@ -62,7 +62,7 @@ public:
         if (deadline().isValid())
             dispute[u"evidenceDueAt"_s]
                 = QDateTime(deadline(), QTime(23, 59), formatter().zone()).toUTC().toString(Qt::ISODate);
-        if (fee().kind == AmountReading::Kind::Read)
+        if (fee().kind != AmountReading::Kind::Nothing)
             dispute[u"fee"_s] = typedAmount(fee().minor, m_amount.exponent, Language::English);
         return QJsonObject{{u"dispute"_s, dispute}};
     }

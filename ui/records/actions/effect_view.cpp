@@ -270,10 +270,10 @@ private:
     void disputeRows(const QJsonObject& dispute)
     {
         const QString status = dispute.value(u"status"_s).toString();
-        const QString word = status == u"won"_s                        ? Words::tr("won")
-                             : status == u"lost"_s                     ? Words::tr("lost")
-                             : dispute.value(u"isAnswered"_s).toBool() ? Words::tr("evidence submitted")
-                                                                       : Words::tr("open");
+        const QString word = status == u"won"_s || status == u"inquiry_closed"_s ? Words::tr("won")
+                             : status == u"lost"_s                               ? Words::tr("lost")
+                             : dispute.value(u"isAnswered"_s).toBool()           ? Words::tr("evidence submitted")
+                                                                                 : Words::tr("open");
         m_view.changes << ChangeRow{
             Words::tr("Dispute %1", "the provider's reference").arg(dispute.value(u"reference"_s).toString()).trimmed(),
             {dispute.value(u"isNew"_s).toBool() ? u"–"_s : Words::tr("recorded"), word}};

@@ -87,7 +87,8 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
     // The provider's report and the ledger contradict each other: nothing is promised before an operator has looked.
     // Money in suspense is the shop's own matter.
     if (std::ranges::any_of(record.cases, [&record](const Case& one) {
-            return one.isOpen && one.kind != u"suspense" && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
+            return one.isOpen && one.kind != u"suspense"
+                   && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
         }))
         return {with(kChecked, record.amountMinor)};
     if (!isEnd(record.state))
