@@ -15,6 +15,17 @@ constexpr auto kLookSoon = 100ms; // while something was done or waits for its r
 constexpr char kLease[] = "10 seconds"; // executing is one short transaction
 constexpr std::int64_t kBatch = 20;
 
+// A void takes as long as its file is large, which the timeout of a shared connection would not allow.
+Result<db::Rows> executeVoid(const std::string& dsn, const db::Params& params)
+{
+    auto own = db::Connection::open(dsn, {.applicationName = "tekil void",
+                                          .statementTimeoutMs = 0,
+                                          .extra = {{"client_connection_check_interval", "5000"}}});
+    if (!own)
+        return own.error();
+    return own->run(sql::actions::execute, params);
+}
+
 } // namespace
 
 Result<jobs::NextRun> Executor::step(db::Connection& connection)
@@ -52,7 +63,10 @@ Result<bool> Executor::execute(db::Connection& connection, Uuid request, std::in
 {
     if (fault::at(fault::ActionExecuteBefore))
         return fault::away();
-    const auto done = connection.run(sql::actions::execute, db::Params().add(request).add(epoch).add(m_instance));
+    db::Params params;
+    params.add(request).add(epoch).add(m_instance);
+    const auto done = kind == "void_settlement" ? executeVoid(m_dsn, params)
+                                                : connection.run(sql::actions::execute, params);
     if (done) {
         if (fault::at(fault::ActionExecuteAfter))
             return fault::inDoubt();

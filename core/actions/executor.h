@@ -7,8 +7,8 @@ namespace tekil::actions {
 
 class Executor {
 public:
-    Executor(Uuid instance, std::function<void()> refundStarted)
-        : m_instance(instance), m_refundStarted(std::move(refundStarted))
+    Executor(std::string dsn, Uuid instance, std::function<void()> refundStarted)
+        : m_dsn(std::move(dsn)), m_instance(instance), m_refundStarted(std::move(refundStarted))
     {
     }
 
@@ -17,6 +17,7 @@ public:
 private:
     Result<bool> execute(db::Connection& connection, Uuid request, std::int64_t epoch, std::string_view kind);
 
+    std::string m_dsn;
     Uuid m_instance;
     std::function<void()> m_refundStarted;
 };

@@ -112,7 +112,7 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    const actions::Executor executor(context.instance, [context] { context.refundPoll.wake(); });
+    const actions::Executor executor(context.options.dsn, context.instance, [context] { context.refundPoll.wake(); });
     tasks.add(
         every(500ms, "actions", context, unlessHalted(context, std::bind_front(&actions::Executor::step, executor))));
     tasks.add(std::make_unique<ConnectionTests>(context.providers, context.pipeline.chores()));

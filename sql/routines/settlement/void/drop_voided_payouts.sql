@@ -1,5 +1,5 @@
 -- needs: settlement/void/plan_void settlement/payouts/reverse_arrival settlement/payouts/change_payout
--- Takes a voided file's share out of payouts and deposits. Their postings are reversed already, and the caller holds the payouts.
+-- Takes a voided file's share out of payouts and deposits. The caller holds the payouts, and reverses their postings.
 -- Returns the payouts that stay and need to be matched again.
 create or replace function tekil.drop_voided_payouts(plan tekil.void_plan, voided_by text) returns uuid[]
     language plpgsql

@@ -46,7 +46,6 @@ begin
                 or f.file_id in (select l.file_id from name n join tekil.settlement_line l on n.reference in (l.provider_ref, l.other_refs ->> 'payout')
                                   where l.provider_id = file.provider_id and l.kind = 'payout'))
          order by f.file_id);
-    perform tekil.reverse_voided_postings(plan, held.request_id, posted_by);
     payouts := tekil.drop_voided_payouts(plan, posted_by);
     added := tekil.drop_voided_lines(plan, posted_by);
     update tekil.payout p
@@ -68,6 +67,8 @@ begin
     perform tekil.note_payouts(f) from unnest(listing) f;
     perform tekil.follow_payouts(payouts);
     update tekil.payout p set next_at = clock_timestamp() where p.payout_id = any (payouts);
+    -- Late, because payments wait for the clearing account from here on.
+    perform tekil.reverse_voided_postings(plan, held.request_id, posted_by);
     perform tekil.follow_disputes(disputed, held.lease_holder, posted_by);
     perform tekil.review_cases(affected);
     perform tekil.open_subject_cases(array_agg(o.kind), array_agg(o.operation_id), array_agg(o.operation_id), null,
