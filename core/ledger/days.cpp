@@ -1,21 +1,11 @@
 #include "core/ledger/days.h"
 
+#include "core/db/first_column.h"
 #include "sql_queries.h"
 
 namespace tekil::ledger {
 
 namespace {
-
-Result<std::vector<std::string>> firstColumnOf(const Result<db::Rows>& rows)
-{
-    if (!rows)
-        return rows.error();
-    std::vector<std::string> texts;
-    texts.reserve(static_cast<std::size_t>(rows->count()));
-    for (int row = 0; row < rows->count(); ++row)
-        texts.emplace_back(rows->text(row, 0));
-    return texts;
-}
 
 Result<bool> isDayClosed(db::Connection& owner, const std::string& day)
 {
@@ -33,14 +23,14 @@ Result<bool> isDayClosed(db::Connection& owner, const std::string& day)
 
 Result<std::vector<std::string>> listDays(db::Connection& owner, std::int64_t limit)
 {
-    return firstColumnOf(owner.run(sql::days::list, db::Params().add(limit), db::Mode::Reads));
+    return db::firstColumn(owner.run(sql::days::list, db::Params().add(limit), db::Mode::Reads));
 }
 
 Result<std::vector<std::string>> dayChecklist(db::Connection& owner, const std::string& day)
 {
     if (const auto known = isDayClosed(owner, day); !known)
         return known.error();
-    return firstColumnOf(owner.run(sql::days::checklist, db::Params().add(day), db::Mode::Reads));
+    return db::firstColumn(owner.run(sql::days::checklist, db::Params().add(day), db::Mode::Reads));
 }
 
 Result<void> exportDay(db::Connection& owner, const DayExport& wanted,

@@ -1,5 +1,6 @@
 #include "core/setup/changes.h"
 
+#include "core/db/first_column.h"
 #include "sql_queries.h"
 
 #include <spdlog/fmt/fmt.h>
@@ -12,17 +13,6 @@ std::string textOf(const JsonValue& object, std::string_view name)
 {
     const JsonValue* member = object.find(name);
     return member ? member->text : std::string();
-}
-
-Result<std::vector<std::string>> firstColumn(const Result<db::Rows>& rows)
-{
-    if (!rows)
-        return rows.error();
-    std::vector<std::string> texts;
-    texts.reserve(static_cast<std::size_t>(rows->count()));
-    for (int row = 0; row < rows->count(); ++row)
-        texts.emplace_back(rows->text(row, 0));
-    return texts;
 }
 
 } // namespace
@@ -71,12 +61,12 @@ Result<void> pointSimulatedProviders(db::Connection& owner, const std::string& u
 
 Result<std::vector<std::string>> listEntries(db::Connection& owner, std::string_view noun)
 {
-    return firstColumn(owner.run(sql::setup::entries, db::Params().add(noun), db::Mode::Reads));
+    return db::firstColumn(owner.run(sql::setup::entries, db::Params().add(noun), db::Mode::Reads));
 }
 
 Result<std::vector<std::string>> listAccounts(db::Connection& owner, std::int64_t after, std::int64_t limit)
 {
-    return firstColumn(owner.run(sql::setup::accounts, db::Params().add(after).add(limit), db::Mode::Reads));
+    return db::firstColumn(owner.run(sql::setup::accounts, db::Params().add(after).add(limit), db::Mode::Reads));
 }
 
 } // namespace tekil::setup
