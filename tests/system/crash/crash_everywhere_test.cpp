@@ -176,7 +176,7 @@ std::vector<Scenario> warmOnes()
 // What the database knows of one payment in the end.
 struct Outcome {
     std::string operation, status;
-    int sent = 0, takeovers = 0, claims = 0, inquiries = 0;
+    int sent = 0, takeovers = 0, claims = 0, inquiries = 0, reevaluations = 0;
     bool beginsWithItsClaim = false;
 };
 
@@ -186,15 +186,16 @@ Outcome outcomeOf(const Site& site, const std::string& key)
         "select concat_ws(' ', r.operation_id, r.status, (select count(*) from tekil.provider_attempt a where "
         "a.operation_id = r.operation_id and a.state <> 'not_sent'), count(*) filter (where e.kind = 'takeover'), "
         "count(*) filter (where e.kind = 'claimed'), count(*) filter (where e.kind = 'inquiry'), "
+        "(select count(*) from tekil.reevaluation v where v.operation_id = r.operation_id), "
         "(array_agg(e.kind order by e.at))[1] = 'claimed') from tekil.idempotency_record r join tekil.key_history e "
         "using "
         "(merchant_id, idempotency_key) where r.idempotency_key = '"
         + key + "' group by r.operation_id, r.status");
     Outcome outcome;
     char operation[64] = {}, status[32] = {}, begins = 'f';
-    if (std::sscanf(row.c_str(), "%63s %31s %d %d %d %d %c", operation, status, &outcome.sent, &outcome.takeovers,
-                    &outcome.claims, &outcome.inquiries, &begins)
-        == 7) {
+    if (std::sscanf(row.c_str(), "%63s %31s %d %d %d %d %d %c", operation, status, &outcome.sent, &outcome.takeovers,
+                    &outcome.claims, &outcome.inquiries, &outcome.reevaluations, &begins)
+        == 8) {
         outcome.operation = operation;
         outcome.status = status;
         outcome.beginsWithItsClaim = begins == 't';
@@ -336,6 +337,8 @@ bool Run::isSettled() const
         return true;
     if (now.status != "Unknown" || m_provider.canIdempotent || m_provider.notFoundFinal)
         return false;
+    if (now.reevaluations > 0) // a late response may still prove that nothing was charged
+        return false;
     return !m_provider.canInquiry || (now.inquiries > 0 && !m_banks.knows(m_provider, now.operation));
 }
 
@@ -365,6 +368,8 @@ std::string Run::judge(std::uint16_t port) const
     const bool ended = end.status == "Completed" || end.status == "Failed";
     if (!isSettled())
         return "it stands as " + end.status;
+    if (!ended && end.sent == 0)
+        return "it stays Unknown although the provider executed no attempt";
     if (end.claims != 1 || !end.beginsWithItsClaim)
         return "its history does not begin with one claim";
     if (!m_provider.canIdempotent && end.sent > 1)
