@@ -2,15 +2,17 @@
 -- actor_kind is person (with the login's oid), owner (tekild admin, with what ran it) or engine. The row waits for a seal.
 create or replace function tekil.write_audit(actor_kind text, actor_oid oid, actor text, act text, subject text,
     client_action_id uuid, facts jsonb) returns void
-    language sql
+    language plpgsql -- keeps its plan between calls, which bulk actions make by the thousand
     set search_path = pg_catalog
 as $$
+begin
     with added as (
         insert into tekil.audit_log (at, actor_kind, actor_oid, actor, act, subject, client_action_id, facts)
         values (clock_timestamp(), write_audit.actor_kind, write_audit.actor_oid, write_audit.actor, write_audit.act,
                 write_audit.subject, write_audit.client_action_id, coalesce(write_audit.facts, '{}'))
         returning entry_id)
-    insert into tekil.audit_unsealed (entry_id) select a.entry_id from added a
+    insert into tekil.audit_unsealed (entry_id) select a.entry_id from added a;
+end
 $$;
 revoke all on function tekil.write_audit(text, oid, text, text, text, uuid, jsonb) from public;
 grant execute on function tekil.write_audit(text, oid, text, text, text, uuid, jsonb) to tekil_engine;

@@ -1,11 +1,13 @@
 -- Tells a payment's key what a person did with it.
 create or replace function tekil.tell_key(operation_id uuid, facts jsonb) returns void
-    language sql
+    language plpgsql -- keeps its plan between calls, which bulk actions make by the thousand
     set search_path = pg_catalog
 as $$
+begin
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, facts)
     select p.merchant_id, p.idempotency_key, p.operation_id, 'operator_act',
            jsonb_build_object('by', session_user::text) || tell_key.facts
-      from tekil.payment p where p.operation_id = tell_key.operation_id
+      from tekil.payment p where p.operation_id = tell_key.operation_id;
+end
 $$;
 revoke all on function tekil.tell_key(uuid, jsonb) from public;
