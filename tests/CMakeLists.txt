@@ -108,7 +108,7 @@ tekil_tests(db people tekil_people tekil_secrets tekil_payments tekil_ledger tek
 tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 3)
-tekil_tests(db books tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db messages tekil_messages tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db metrics tekil_payments tekil_ledger tekil_test_lab)

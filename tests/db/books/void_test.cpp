@@ -1,4 +1,5 @@
 // void_settlement leaves the books as if the file had never been imported, and keeps final states with a case.
+#include "core/actions/executor.h"
 #include "tests/db/books/shop_books.h"
 #include "tests/db/reconciliation/bank_account.h"
 #include "tests/support/test_main.h"
@@ -55,6 +56,21 @@ private Q_SLOTS:
         QCOMPARE(m_shop->system() + m_shop->walletHas() + m_shop->openCases(), imported);
         QCOMPARE(m_shop->disputes() + " " + m_shop->messages(),
                  "du_1 open 2000 dispute.opened dispute.voided dispute.opened"s);
+    }
+
+    // A large file takes longer than the timeout of the executor's own connection.
+    void theExecutorVoidsWithoutAStatementTimeout()
+    {
+        m_shop->approved({.kind = "void_settlement", .object = m_shop->report(charge(300)), .reasonCode = "other"});
+        m_shop->sql("create table public.seen (timeout text); grant insert on public.seen to public;"
+                    "create function public.record_timeout() returns trigger language plpgsql as $$ begin"
+                    " insert into public.seen values (current_setting('statement_timeout')); return null; end $$;"
+                    "create trigger record_timeout after update of state on tekil.settlement_file"
+                    " for each row when (new.state = 'voided') execute function public.record_timeout()");
+        actions::Executor executor(m_shop->database.dsn("tekil_engine"), m_shop->instance, [] {});
+        QVERIFY(executor.step(m_shop->engine).ok());
+        QCOMPARE(m_shop->sql("select string_agg(timeout, ' ') from public.seen"), "0"s);
+        QCOMPARE(m_shop->system(), "clearing -10000"s);
     }
 
     void aPaymentThatItCompletedStaysCompletedWithACase()
