@@ -3407,6 +3407,54 @@
         <source>Closing</source>
         <translation>Kapanış</translation>
     </message>
+    <message>
+        <source>Bank</source>
+        <translation>Banka</translation>
+    </message>
+    <message>
+        <source>Funding</source>
+        <translation>Fonlama</translation>
+    </message>
+    <message>
+        <source>Clearing</source>
+        <translation>Takas</translation>
+    </message>
+    <message>
+        <source>Provider reserves</source>
+        <translation>Sağlayıcı blokeleri</translation>
+    </message>
+    <message>
+        <source>Receivables</source>
+        <translation>Alacaklar</translation>
+    </message>
+    <message>
+        <source>Customer accounts</source>
+        <translation>Müşteri hesapları</translation>
+    </message>
+    <message>
+        <source>Merchant accounts</source>
+        <translation>İşyeri hesapları</translation>
+    </message>
+    <message>
+        <source>Merchant collections</source>
+        <translation>İşyeri tahsilatları</translation>
+    </message>
+    <message>
+        <source>Suspense</source>
+        <translation>Askı hesabı</translation>
+    </message>
+    <message>
+        <source>Provider fees</source>
+        <translation>Sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>Provider adjustments</source>
+        <translation>Sağlayıcı düzeltmeleri</translation>
+    </message>
+    <message>
+        <source>Losses</source>
+        <translation>Zararlar</translation>
+    </message>
 </context>
 <context>
     <name>DayWords</name>

@@ -31,6 +31,8 @@ QVector<Column> dayColumns();
 RecordRow dayRow(const Row& row);
 QVector<Column> itemColumns();
 SnapshotRecord itemRecord(const Row& row);
+// Translates a name that a closed day stores: that of tekil.account_class, followed by the provider for clearing.
+QString accountTitle(const QString& stored);
 QVector<Column> balanceColumns();
 SnapshotRecord balanceRecord(const Row& row);
 

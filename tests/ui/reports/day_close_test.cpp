@@ -3,10 +3,13 @@
 #include "tests/support/process.h"
 #include "tests/support/ui_screens.h"
 #include "tests/ui/reports/export_fixture.h"
+#include "ui/days/day_tables.h"
 #include "ui/days/days_page.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/recovery/work_dialogs.h"
+#include "ui/shell/appearance.h"
 #include "ui/widgets/inputs/count_tabs.h"
+#include "ui/widgets/text/format.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -121,6 +124,18 @@ private Q_SLOTS:
         QCOMPARE(arrayFrom({"list"}, u"days"_s).last()[u"status"_s], u"closed"_s);
         QCOMPARE(tekild({"zone"}).output, "Europe/Istanbul\n");
         QCOMPARE(m_console->seed().problems(), "");
+    }
+
+    void everyAccountClassHasATurkishName()
+    {
+        const QStringList names = QString::fromStdString(
+                                      m_console->sql("select string_agg(name, ',') from tekil.account_class"))
+                                      .split(u',');
+        QVERIFY(names.contains(u"Clearing"_s));
+        setLanguage(Language::Turkish);
+        for (const QString& name : names)
+            QVERIFY2(days::accountTitle(name) != name, qPrintable(name));
+        QCOMPARE(days::accountTitle(u"Clearing Bank"_s), u"Takas Bank"_s);
     }
 
     void anAuditorFollowsAnItemButCannotCarryIt()
