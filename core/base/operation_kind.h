@@ -1,0 +1,34 @@
+// The kinds of provider operation. Code that depends on the kind switches over it without a default, so a new kind
+// does not compile until every such place handles it.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace tekil {
+
+enum class OperationKind : std::uint8_t { Charge, Refund };
+
+inline constexpr std::array kOperationKinds{OperationKind::Charge, OperationKind::Refund};
+
+// As in tekil.idempotency_record.kind.
+constexpr std::string_view nameOf(OperationKind kind)
+{
+    switch (kind) {
+    case OperationKind::Charge: return "payment";
+    case OperationKind::Refund: return "refund";
+    }
+    return "";
+}
+
+constexpr std::optional<OperationKind> operationKindFromName(std::string_view name)
+{
+    for (const OperationKind kind : kOperationKinds)
+        if (nameOf(kind) == name)
+            return kind;
+    return std::nullopt;
+}
+
+} // namespace tekil
