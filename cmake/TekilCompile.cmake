@@ -26,6 +26,10 @@ target_compile_options(tekil_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Wswitch
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}=. -ffile-prefix-map=${CMAKE_BINARY_DIR}=build
   -fno-math-errno -pthread)
+# A switch that misses an enumerator, such as a new kind of operation, is an error in every build.
+if(NOT CMAKE_COMPILE_WARNING_AS_ERROR)
+  target_compile_options(tekil_options INTERFACE -Werror=switch)
+endif()
 # libstdc++ turns these off around its string code, but GCC loses such pragmas in a precompiled header.
 target_compile_options(tekil_options INTERFACE
   "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")

@@ -26,7 +26,7 @@ void Pipeline::takeReadySlot(Operation& operation) const
         return;
     const providers::Sender sender = m_providers.find(operation.providerId);
     const providers::Subject subject = operation.subject();
-    if (!sender || sender.isInternal() || sender.adapter().prepare(subject))
+    if (!sender || sender.isInternal() || sender.needsPreparation(subject))
         return;
     auto slot = sender.takeReady();
     auto body = slot ? sender.bodyOf(subject) : std::nullopt;

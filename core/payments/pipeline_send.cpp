@@ -102,7 +102,7 @@ void Pipeline::sendWith(const OperationPtr& operation, const providers::Sender& 
     if (std::exchange(operation->providerVersion, sender.row().version) != sender.row().version && operation->sent == 0)
         operation->reference.clear();
     const providers::Subject subject = operation->subject();
-    if (subject.reference.empty() && sender.adapter().prepare(subject)) {
+    if (subject.reference.empty() && sender.needsPreparation(subject)) {
         prepare(operation, sender);
         return;
     }

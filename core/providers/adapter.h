@@ -4,13 +4,13 @@
 #pragma once
 
 #include "core/base/money.h"
+#include "core/base/operation_kind.h"
 #include "core/base/uuid.h"
 #include "core/http/client.h"
 #include "core/providers/event_signature.h"
 #include "core/providers/text_fields.h"
 
 #include <cstdint>
-#include <span>
 
 namespace tekil::providers {
 
@@ -26,11 +26,19 @@ struct Kind {
     bool needsSecret = false;
 };
 
-enum class Call : std::uint8_t { Charge, Refund };
+// The status of a successful operation in Tekil's provider protocol.
+constexpr std::string_view successStatusOf(OperationKind kind)
+{
+    switch (kind) {
+    case OperationKind::Charge: return "captured";
+    case OperationKind::Refund: return "refunded";
+    }
+    return "";
+}
 
-// The charge or refund that a request is about.
+// The operation that a request is about.
 struct Subject {
-    Call call = Call::Charge;
+    OperationKind kind = OperationKind::Charge;
     Uuid operationId;
     Money amount;
     std::string reference = {}; // the provider's id for it, once known
@@ -60,7 +68,7 @@ struct Report {
     };
 
     Status status = Status::Unrecognized;
-    Call call = Call::Charge;
+    OperationKind kind = OperationKind::Charge;
     std::string operationId = {};
     std::string reference = {};
     std::string amount = {}; // a decimal in major units
@@ -71,42 +79,51 @@ struct Report {
     std::vector<std::string> aliases = {}; // the provider's other ids for the same charge
 };
 
-struct ErrorRule;
-
-class Adapter {
+// One kind of operation at one provider.
+class Flow {
 public:
-    virtual ~Adapter() = default;
-    virtual const Kind& kind() const = 0;
+    virtual ~Flow() = default;
 
     // Before the claim: whether the provider can represent the amount, and has the data that it needs. The error
     // names the request's member.
     virtual Result<void> check(const Subject& /*subject*/) const { return {}; }
-    // InvalidArgument, without quoting the secret.
-    virtual Result<void> checkSecret(std::string_view secret) const;
 
-    // For a charge in two steps, the first one. It must move no money, because it is repeated freely.
+    // For an operation in two steps, the first one. It must move no money, because it is repeated freely.
     virtual std::optional<http::OutRequest> prepare(const Subject& /*subject*/) const { return std::nullopt; }
     // The request that moves money. Nothing if the subject lacks a reference that the provider needs.
     virtual std::optional<http::OutRequest> request(const Subject& subject, std::string_view sendBefore) const = 0;
     virtual http::OutRequest inquiry(const Subject& subject) const = 0;
-    // Ends a Prepared charge for good. An adapter that reports Prepared must implement it.
+    // Ends a Prepared operation for good. A flow that reports Prepared must implement it.
     virtual std::optional<http::OutRequest> cancellation(const Subject& /*subject*/) const { return std::nullopt; }
-    // Adds the credentials, just before sending. `nonce` is random.
-    virtual void authorize(http::OutRequest& request, std::string_view secret, std::string_view nonce) const = 0;
     // A request's body as it is stored with the attempt, without tokens or personal data. A re-send builds it again.
     virtual std::string mask(const Subject& /*subject*/, std::string body) const { return body; }
 
     // Reads the response to prepare(), request() or cancellation(). The body is null if it was not JSON.
     virtual Report readResponse(int status, const JsonValue& body, const Subject& subject) const = 0;
     virtual Report readInquiry(int status, const JsonValue& body, const Subject& subject) const = 0;
-    // The table by which readResponse() classifies errors; see error_rules.h. Stored errors are classified by it too.
-    virtual std::span<const ErrorRule> errorRules() const = 0;
+    // The class of a new or stored error; see error_rules.h.
+    virtual Report::Status classifyError(int httpStatus, const Report& error) const = 0;
     // False if the provider signs such a response, and its signature is not right.
-    virtual bool isAuthentic(const JsonValue& /*body*/, Call /*call*/, bool /*isInquiry*/,
-                             std::string_view /*secret*/) const
+    virtual bool isAuthentic(const JsonValue& /*body*/, bool /*isInquiry*/, std::string_view /*secret*/) const
     {
         return true;
     }
+};
+
+class Adapter {
+public:
+    virtual ~Adapter() = default;
+    virtual const Kind& kind() const = 0;
+
+    // Null if the provider does not support the kind. Implement it as one switch without a default.
+    virtual const Flow* findFlow(OperationKind operation) const = 0;
+    // For a subject that passed checkSubject().
+    const Flow& flowOf(const Subject& subject) const;
+
+    // InvalidArgument, without quoting the secret.
+    virtual Result<void> checkSecret(std::string_view secret) const;
+    // Adds the credentials, just before sending. `nonce` is random.
+    virtual void authorize(http::OutRequest& request, std::string_view secret, std::string_view nonce) const = 0;
     // Whether responses and events are stored as they came. Otherwise only their Report is.
     virtual bool speaksTekilProtocol() const { return false; }
 

@@ -11,10 +11,36 @@ namespace tekil::providers {
 
 namespace {
 
+bool internalSupports(OperationKind operation)
+{
+    switch (operation) {
+    case OperationKind::Charge:
+    case OperationKind::Refund: return true;
+    }
+    return false;
+}
+
 bool takesFunds(const Kind& kind, const Subject& subject)
 {
-    return subject.call == Call::Refund
-           || kind.funds != (subject.method.empty() ? Kind::Funds::Token : Kind::Funds::Account);
+    switch (subject.kind) {
+    case OperationKind::Charge:
+        return kind.funds != (subject.method.empty() ? Kind::Funds::Token : Kind::Funds::Account);
+    case OperationKind::Refund: return true;
+    }
+    return false;
+}
+
+// The adapter is null for the internal provider.
+Result<void> checkWith(const Adapter* adapter, const Subject& subject)
+{
+    const Flow* flow = adapter ? adapter->findFlow(subject.kind) : nullptr;
+    if (adapter ? flow == nullptr : !internalSupports(subject.kind))
+        return Error{ErrorCode::RequestInvalid, "provider: does not support this kind of operation"};
+    if (!takesFunds(adapter ? adapter->kind() : kInternal, subject))
+        return Error{ErrorCode::RequestInvalid,
+                     subject.method.empty() ? "paymentMethod: is missing; this provider takes only token payments"
+                                            : "paymentMethod: an internal provider only spends accounts"};
+    return flow ? flow->check(subject) : Result<void>();
 }
 
 } // namespace
@@ -24,6 +50,13 @@ std::span<const Adapter* const> adapters()
 {
     static const std::array all{&genericAdapter(), &stripeAdapter(), &iyzicoAdapter()};
     return all;
+}
+
+const Flow& Adapter::flowOf(const Subject& subject) const
+{
+    const Flow* flow = findFlow(subject.kind);
+    TEKIL_CHECK(flow != nullptr);
+    return *flow;
 }
 
 Result<void> Adapter::checkSecret(std::string_view secret) const
@@ -54,19 +87,14 @@ std::vector<Kind> kinds()
 
 Result<void> checkSubject(std::string_view kind, const Subject& subject)
 {
-    const Adapter* adapter = findAdapter(kind);
-    if (!takesFunds(adapter ? adapter->kind() : kInternal, subject))
-        return Error{ErrorCode::RequestInvalid,
-                     subject.method.empty() ? "paymentMethod: is missing; this provider takes only token payments"
-                                            : "paymentMethod: an internal provider only spends accounts"};
-    return adapter ? adapter->check(subject) : Result<void>();
+    return checkWith(findAdapter(kind), subject);
 }
 
 std::string refusingKinds(const Subject& subject)
 {
-    std::string names(takesFunds(kInternal, subject) ? "" : kInternal.name);
+    std::string names(checkWith(nullptr, subject) ? "" : kInternal.name);
     for (const Adapter* adapter : adapters())
-        if (!takesFunds(adapter->kind(), subject) || !adapter->check(subject))
+        if (!checkWith(adapter, subject))
             names.append(names.empty() ? "" : ",").append(adapter->kind().name);
     return names;
 }

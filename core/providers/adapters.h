@@ -15,7 +15,7 @@ std::span<const Adapter* const> adapters();
 const Adapter* findAdapter(std::string_view kind); // null for an internal or unknown kind
 std::vector<Kind> kinds(); // the adapters' and the internal one
 
-// Whether a provider of this kind takes the charge or refund. RequestInvalid, AmountInvalid or CurrencyInvalid.
+// Whether a provider of this kind supports and takes the operation. RequestInvalid, AmountInvalid or CurrencyInvalid.
 Result<void> checkSubject(std::string_view kind, const Subject& subject);
 // The kinds that do not, separated by commas.
 std::string refusingKinds(const Subject& subject);

@@ -3,7 +3,6 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/providers/backoff_rules.h"
-#include "core/providers/error_rules.h"
 #include "core/providers/generic/generic_adapter.h"
 
 #include <algorithm>
@@ -40,7 +39,7 @@ bool isSameMoney(const Report& report, Money money)
 bool isAbout(const Report& report, const Subject& subject)
 {
     const auto id = Uuid::fromText(report.operationId);
-    return id && *id == subject.operationId && report.call == subject.call;
+    return id && *id == subject.operationId && report.kind == subject.kind;
 }
 
 std::vector<std::string> usableAliases(const Report& report)
@@ -121,10 +120,11 @@ Reading read(const Adapter& adapter, const http::Answered& answered, const Subje
     auto json = parseJson(answered.body);
     const bool isJson = json.ok();
     const JsonValue body = isJson ? *std::move(json) : JsonValue();
-    Reading reading{isInquiry ? adapter.readInquiry(answered.status, body, subject)
-                              : adapter.readResponse(answered.status, body, subject),
+    const Flow& flow = adapter.flowOf(subject);
+    Reading reading{isInquiry ? flow.readInquiry(answered.status, body, subject)
+                              : flow.readResponse(answered.status, body, subject),
                     {}};
-    if (!adapter.isAuthentic(body, subject.call, isInquiry, apiSecret))
+    if (!flow.isAuthentic(body, isInquiry, apiSecret))
         reading.report.status = Status::Unverified;
     const bool isSuccess = answered.status == 200 || (answered.status == 201 && !isInquiry);
     reading.isTekilObject = adapter.speaksTekilProtocol() && isSuccess && body.isObject();
@@ -167,13 +167,13 @@ void applyError(const Report& report, const Subject& subject, bool isListed, boo
 }
 
 // The reverse of reportJson() for an error, with the class that the adapter gives it today.
-Report storedError(const Adapter& adapter, int httpStatus, const JsonValue& stored, Call call)
+Report storedError(const Flow& flow, int httpStatus, const JsonValue& stored, OperationKind kind)
 {
-    Report report{.call = call,
+    Report report{.kind = kind,
                   .operationId = std::string(stored.textOf("operationId")),
                   .code = std::string(stored.textOf(stored.find("declineCode") ? "declineCode" : "errorCode")),
                   .providerStatus = std::string(stored.textOf("providerStatus"))};
-    report.status = classifyError(adapter.errorRules(), httpStatus, report);
+    report.status = flow.classifyError(httpStatus, report);
     return report;
 }
 
@@ -195,7 +195,7 @@ std::string_view statusName(const Report& report)
 {
     switch (report.status) {
     case Status::Unrecognized: return "unrecognized";
-    case Status::Done: return report.call == Call::Refund ? "refunded" : "captured";
+    case Status::Done: return successStatusOf(report.kind);
     case Status::Declined: return "declined";
     case Status::Pending: return "pending";
     case Status::Prepared: return "unconfirmed";
@@ -272,8 +272,9 @@ ChargeOutcome classifyStored(const Adapter& adapter, const StoredResponse& respo
 {
     const auto json = parseJson(response.body);
     const JsonValue body = json ? *json : JsonValue();
-    const Report report = adapter.speaksTekilProtocol() ? adapter.readResponse(response.httpStatus, body, subject)
-                                                        : storedError(adapter, response.httpStatus, body, subject.call);
+    const Flow& flow = adapter.flowOf(subject);
+    const Report report = adapter.speaksTekilProtocol() ? flow.readResponse(response.httpStatus, body, subject)
+                                                        : storedError(flow, response.httpStatus, body, subject.kind);
     ChargeOutcome outcome;
     outcome.httpStatus = response.httpStatus;
     outcome.code = reasonOf(report, response.httpStatus, response.httpStatus == 200, body.isObject());
@@ -336,16 +337,16 @@ bool reportsDispute(std::string_view object)
     return json && json->textOf("status").starts_with("dispute");
 }
 
-ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, Call call)
+ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind)
 {
     ChargeOutcome outcome;
     outcome.code = "unreadable_answer";
     outcome.httpStatus = 200;
     outcome.answer = std::string(object);
     const auto json = parseJson(object);
-    const Subject subject{.call = call, .operationId = operationId, .amount = amount};
+    const Subject subject{.kind = kind, .operationId = operationId, .amount = amount};
     if (json && json->isObject())
-        applyReport(genericAdapter().readResponse(200, *json, subject), subject, outcome);
+        applyReport(genericAdapter().flowOf(subject).readResponse(200, *json, subject), subject, outcome);
     return outcome;
 }
 

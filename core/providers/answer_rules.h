@@ -36,6 +36,6 @@ bool reportsDispute(std::string_view object);
 // The provider's other ids in a translated event.
 std::vector<std::string> aliasesOf(const JsonValue& object);
 // What such an object proves of it, as an inquiry's answer would.
-ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, Call call);
+ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind);
 
 } // namespace tekil::providers

@@ -10,10 +10,8 @@ namespace {
 
 using enum Report::Status;
 
-constexpr std::array kHttpRules{    // RFC 9110, 15.5.2 and 15.5.8: the request was not applied.
-                                ErrorRule{"401 407", "", "", Unauthorized, Unauthorized},
-    // RFC 6585, section 4.
-                                ErrorRule{"429", "", "", RateLimited, RateLimited}};
+// RFC 9110, 15.5.2 and 15.5.8, and RFC 6585, section 4: the request was not applied.
+constexpr std::array kHttpRules{ErrorRule{"401 407", "", "", Unauthorized}, ErrorRule{"429", "", "", RateLimited}};
 
 std::optional<unsigned> numberOf(std::string_view text)
 {
@@ -43,14 +41,15 @@ bool matches(std::string_view list, std::string_view value)
 
 } // namespace
 
-Report::Status classifyError(std::span<const ErrorRule> rules, int httpStatus, const Report& error)
+Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> providerRules,
+                          std::span<const ErrorRule> flowRules)
 {
     const std::string status = std::to_string(httpStatus);
-    for (const std::span<const ErrorRule> table : {rules, std::span<const ErrorRule>(kHttpRules)})
+    for (const std::span<const ErrorRule> table : {providerRules, flowRules, std::span<const ErrorRule>(kHttpRules)})
         for (const ErrorRule& rule : table)
             if (matches(rule.httpStatuses, status) && matches(rule.types, error.providerStatus)
                 && matches(rule.codes, error.code))
-                return error.call == Call::Refund ? rule.refund : rule.charge;
+                return rule.status;
     return Unrecognized;
 }
 

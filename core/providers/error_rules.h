@@ -1,18 +1,22 @@
-// A provider's errors by class, as one table for charges and refunds.
+// A provider's errors by class, as tables of rules.
 #pragma once
 
 #include "core/providers/adapter.h"
+
+#include <span>
 
 namespace tekil::providers {
 
 // `types` and `codes` are lists separated by spaces, in which "3-9" is a range of numbers. An empty list matches all.
 struct ErrorRule {
     std::string_view httpStatuses, types, codes;
-    Report::Status charge, refund;
+    Report::Status status;
 };
 
-// The class of an error with this HTTP status, `providerStatus` and `code`. The first matching rule decides, and after
-// the adapter's rules come those of HTTP itself. Without a match it is Unrecognized, which may hide a movement.
-Report::Status classifyError(std::span<const ErrorRule> rules, int httpStatus, const Report& error);
+// The class of an error with this HTTP status, `providerStatus` and `code`. The first matching rule decides: the
+// provider's, then the flow's, then those of HTTP itself. Without a match it is Unrecognized, which may hide a
+// movement.
+Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> providerRules,
+                          std::span<const ErrorRule> flowRules = {});
 
 } // namespace tekil::providers

@@ -45,9 +45,10 @@ public:
 
     void charge(Charge charge, OnOutcome onOutcome) && override
     {
-        auto request = m_adapter.request(charge.subject, charge.sendBefore);
+        const Flow& flow = m_adapter.flowOf(charge.subject);
+        auto request = flow.request(charge.subject, charge.sendBefore);
         TEKIL_CHECK(request.has_value()); // its body was stored with the attempt
-        if (m_adapter.mask(charge.subject, request->body) == request->body)
+        if (flow.mask(charge.subject, request->body) == request->body)
             request->body = charge.body;
         const auto sendBefore = fault::at(fault::SendBefore) ? 0ns : charge.sendBeforeBoot;
         std::move(m_lease).send(authorized(*std::move(request), m_adapter, *m_row), sendBefore,

@@ -49,8 +49,15 @@ Sender::Sender(http::Loop& loop, std::shared_ptr<const ProviderRow> row, std::sh
 
 std::optional<std::string> Sender::bodyOf(const Subject& subject) const
 {
-    auto request = m_adapter->request(subject, {});
-    return request ? std::optional(m_adapter->mask(subject, std::move(request->body))) : std::nullopt;
+    const Flow* flow = m_adapter->findFlow(subject.kind);
+    auto request = flow ? flow->request(subject, {}) : std::nullopt;
+    return request ? std::optional(flow->mask(subject, std::move(request->body))) : std::nullopt;
+}
+
+bool Sender::needsPreparation(const Subject& subject) const
+{
+    const Flow* flow = isInternal() ? nullptr : m_adapter->findFlow(subject.kind);
+    return flow != nullptr && flow->prepare(subject).has_value();
 }
 
 bool Sender::inTurn(std::function<void()> work) const
@@ -74,7 +81,7 @@ void Sender::prepare(const Subject& subject, OnOutcome onOutcome) const
             self.record(result, bootTime() - began);
             onOutcome(std::move(result));
         };
-        self.m_provider->call(*self.adapter().prepare(subject), read);
+        self.m_provider->call(*self.adapter().flowOf(subject).prepare(subject), read);
     };
     if (!inTurn(call))
         onOutcome({});
@@ -121,8 +128,9 @@ void Sender::inquire(Inquiry inquiry) const
         };
         if (fault::at(fault::InquiryBefore))
             return read(lost());
-        const auto cancellation = inquiry.cancels ? self.adapter().cancellation(inquiry.subject) : std::nullopt;
-        self.m_provider->call(cancellation ? *cancellation : self.adapter().inquiry(inquiry.subject), read);
+        const Flow& flow = self.adapter().flowOf(inquiry.subject);
+        const auto cancellation = inquiry.cancels ? flow.cancellation(inquiry.subject) : std::nullopt;
+        self.m_provider->call(cancellation ? *cancellation : flow.inquiry(inquiry.subject), read);
     };
     m_gate->ask([self = *this, call, inquiry = std::move(inquiry)] {
         if (inquiry.isWanted() && self.inTurn(call))
@@ -161,7 +169,8 @@ void Sender::testConnection(std::function<void(std::string, std::string)> onResu
 {
     // With a reference, the inquiry is a plain lookup by id. Digits are a valid id for every provider.
     const Subject subject{.operationId = Uuid::next(), .amount = Money(1, allCurrencies().front()), .reference = "0"};
-    m_provider->call(m_adapter->inquiry(subject), [self = *this, subject, onResult](const http::Outcome& outcome) {
+    const http::OutRequest inquiry = m_adapter->flowOf(subject).inquiry(subject);
+    m_provider->call(inquiry, [self = *this, subject, onResult](const http::Outcome& outcome) {
         auto [result, detail] = testResultOf(outcome, classifyInquiry(self.adapter(), outcome, subject), self.row());
         onResult(std::move(result), std::move(detail));
     });

@@ -25,7 +25,9 @@ public:
 
     // The body to store with the attempt. Nothing if the provider cannot be asked to do this.
     std::optional<std::string> bodyOf(const Subject& subject) const;
-    // Sends the adapter's first step of a charge; see classifyPreparation.
+    // Whether the operation has two steps at this provider, even if the first one is done.
+    bool needsPreparation(const Subject& subject) const;
+    // Sends the first step; see classifyPreparation.
     void prepare(const Subject& subject, OnOutcome onOutcome) const;
     // Takes a slot with a ready connection. Errors: ProviderUnavailable (the breaker is open, or the rate
     // limit is used up), NotSent, Overloaded.

@@ -87,15 +87,23 @@ Result<std::string> translate(db::Connection& connection, std::int64_t provider,
         return std::string();
     if (Uuid::fromText(report.operationId))
         return providers::reportJson(report);
-    const bool isRefund = report.call == providers::Call::Refund;
-    auto payment = paymentOfReference(connection, provider, isRefund ? report.paymentReference : report.reference);
-    if (!payment || payment->empty())
-        return payment;
-    report.operationId = isRefund ? "" : *payment;
-    std::string object = providers::reportJson(report);
-    if (isRefund) // made in the provider's dashboard
-        object.insert(1, R"("originalOperationId":)" + quoteJson(*payment) + ",");
-    return object;
+    switch (report.kind) {
+    case OperationKind::Charge: {
+        auto payment = paymentOfReference(connection, provider, report.reference);
+        if (!payment || payment->empty())
+            return payment;
+        report.operationId = *payment;
+        return providers::reportJson(report);
+    }
+    case OperationKind::Refund: { // made in the provider's dashboard
+        auto payment = paymentOfReference(connection, provider, report.paymentReference);
+        if (!payment || payment->empty())
+            return payment;
+        report.operationId.clear();
+        return providers::reportJson(report).insert(1, R"("originalOperationId":)" + quoteJson(*payment) + ",");
+    }
+    }
+    return std::string();
 }
 
 } // namespace
@@ -240,14 +248,15 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
         return postponed->affected() > 0 ? Result<void>() : applyUnmatched(connection, event);
     }
     const auto currency = Currency::fromCode(rows->text(0, 2));
-    TEKIL_CHECK(currency.ok());
-    const Subject subject{.call = rows->text(0, 0) == "refund" ? providers::Call::Refund : providers::Call::Charge,
+    const auto kind = operationKindFromName(rows->text(0, 0));
+    TEKIL_CHECK(currency.ok() && kind.has_value());
+    const Subject subject{.kind = *kind,
                           .id = *id,
                           .epoch = rows->int64(0, 3),
                           .merchantId = rows->int64(0, 4),
                           .key = std::string(rows->text(0, 5)),
                           .paymentId = rows->uuid(0, 6)};
-    const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.call);
+    const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.kind);
     const auto object = parseJson(body);
     if (object && rows->boolean(0, 8)) {
         providers::AliasBatch aliases;
@@ -259,13 +268,13 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
     // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
     if (object && rows->boolean(0, 8)
         && (object->textOf("status") == "changed"
-            || (outcome.proof == providers::Proof::Declined && subject.call == providers::Call::Charge
+            || (outcome.proof == providers::Proof::Declined && subject.kind == OperationKind::Charge
                 && outcome.reference != rows->optionalText(0, 7)))) {
         if (const auto due = connection.run(sql::events::inquire, db::Params().add(subject.paymentId)); !due)
             return due.error();
         return end(connection, event, "applied", "inquiry", &subject);
     }
-    if (subject.call == providers::Call::Charge && outcome.code == "unreadable_answer"
+    if (subject.kind == OperationKind::Charge && outcome.code == "unreadable_answer"
         && providers::reportsMovement(body))
         return applyUnmatched(connection, event); // a refund, reported under its payment's id
     if (outcome.code == "pending")
@@ -294,26 +303,30 @@ Result<void> ProviderEvents::applyUnmatched(db::Connection& connection, std::int
 Result<std::string> ProviderEvents::book(db::Connection& connection, const Subject& subject,
                                          const providers::ChargeOutcome& outcome) const
 {
-    const bool isRefund = subject.call == providers::Call::Refund;
-    const std::string proof = isRefund && outcome.proof == providers::Proof::Captured
-                                  ? "refunded"
-                                  : std::string(nameOf(outcome.proof));
+    const std::string proof(outcome.proof == providers::Proof::Captured ? providers::successStatusOf(subject.kind)
+                                                                        : nameOf(outcome.proof));
     db::Params params;
-    if (isRefund) {
-        params.add(subject.id).add(subject.epoch).addNull().add(proof).add(outcome.reference).add(outcome.code);
-        params.add(outcome.httpStatus).add(outcome.answer).add(m_instance).add(true).addNull().add(false);
-    } else {
-        using Texts = std::vector<std::optional<std::string>>;
-        using Numbers = std::vector<std::optional<std::int64_t>>;
+    const auto finish = [&](const sql::Statement& statement, int resultColumn) -> Result<std::string> {
+        const auto rows = connection.run(statement, params);
+        if (!rows)
+            return rows.error();
+        return proof + " " + std::string(rows->text(0, resultColumn));
+    };
+    using Texts = std::vector<std::optional<std::string>>;
+    using Numbers = std::vector<std::optional<std::int64_t>>;
+    switch (subject.kind) {
+    case OperationKind::Charge:
         params.add(std::vector<Uuid>{subject.id}).add(std::vector<std::int64_t>{subject.epoch}).add(Numbers(1));
         params.add(std::vector<std::string>{proof}).add(Texts{outcome.reference}).add(Texts{outcome.code});
         params.add(Numbers{outcome.httpStatus}).add(Texts{outcome.answer}).add(m_instance);
         params.add(std::vector<bool>{true}).add(Numbers(1)).add(std::vector<bool>{false});
+        return finish(sql::payments::finish, 1);
+    case OperationKind::Refund:
+        params.add(subject.id).add(subject.epoch).addNull().add(proof).add(outcome.reference).add(outcome.code);
+        params.add(outcome.httpStatus).add(outcome.answer).add(m_instance).add(true).addNull().add(false);
+        return finish(sql::refunds::finish, 0);
     }
-    const auto rows = connection.run(isRefund ? sql::refunds::finish : sql::payments::finish, params);
-    if (!rows)
-        return rows.error();
-    return proof + " " + std::string(rows->text(0, isRefund ? 0 : 1));
+    return Error{ErrorCode::InvalidArgument, "unknown kind of operation"};
 }
 
 Result<void> ProviderEvents::end(db::Connection& connection, std::int64_t event, std::string_view state,

@@ -28,7 +28,7 @@ public:
 
 private:
     struct Subject {
-        providers::Call call = providers::Call::Charge;
+        OperationKind kind = OperationKind::Charge;
         Uuid id;
         std::int64_t epoch = 0;
         std::int64_t merchantId = 0;

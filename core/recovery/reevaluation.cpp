@@ -46,8 +46,8 @@ Result<void> reevaluateOne(db::Connection& connection, const db::Rows& candidate
 {
     const auto currency = Currency::fromCode(candidates.text(row, CurrencyCode));
     TEKIL_CHECK(currency.ok());
-    const providers::Subject subject{.call = candidates.boolean(row, IsRefund) ? providers::Call::Refund
-                                                                               : providers::Call::Charge,
+    const providers::Subject subject{.kind = candidates.boolean(row, IsRefund) ? OperationKind::Refund
+                                                                               : OperationKind::Charge,
                                      .operationId = candidates.uuid(row, Id),
                                      .amount = Money(candidates.int64(row, Amount), *currency)};
     const auto attempts = connection.run(sql::recovery::storedResponses, db::Params().add(subject.operationId),

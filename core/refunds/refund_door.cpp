@@ -115,7 +115,7 @@ Result<void> RefundDoor::begin(db::Connection& connection, const AskedPtr& asked
         refuse(asked, amount.error());
         return {};
     }
-    const providers::Subject subject{.call = providers::Call::Refund, .operationId = asked->id, .amount = *amount};
+    const providers::Subject subject{.kind = OperationKind::Refund, .operationId = asked->id, .amount = *amount};
     if (const auto taken = providers::checkSubject(rows->text(0, 4), subject); !taken && !isUsedKey) {
         refuse(asked, taken.error());
         return {};

@@ -118,7 +118,7 @@ void RefundWorker::goOn(db::Connection& connection, const db::Rows& rows, int ro
         return;
     }
     m_journal.remember(rows.uuid(row, Id), rows.text(row, Snapshot));
-    providers::Subject subject{.call = providers::Call::Refund,
+    providers::Subject subject{.kind = OperationKind::Refund,
                                .operationId = rows.uuid(row, Id),
                                .amount = Money(rows.int64(row, Amount), *currency),
                                .reference = std::string(rows.optionalText(row, Reference).value_or("")),

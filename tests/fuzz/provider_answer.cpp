@@ -87,8 +87,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                 "asking refuses nothing");
     const auto json = parseJson(body);
     for (const Adapter* adapter : adapters()) {
-        for (const Call call : {Call::Charge, Call::Refund}) {
-            second.subject.call = call;
+        for (const OperationKind kind : kOperationKinds) {
+            if (!adapter->findFlow(kind))
+                continue;
+            second.subject.kind = kind;
             const ChargeOutcome outcome = classify(*adapter, answered, second, row);
             const InquiryOutcome asked = classifyInquiry(*adapter, answered, second.subject);
             fuzz::holds(outcome.proof != Proof::Refused, "a repeated request is never refused");

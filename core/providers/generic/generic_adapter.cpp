@@ -11,34 +11,21 @@ namespace {
 using Status = Report::Status;
 
 // Source: docs/providers.md, "Generic protocol". The provider's settings add its definite refusals.
-constexpr std::array kErrorRules{
-    ErrorRule{"409", "/problems/send-before-passed", "", Status::Deferred, Status::Deferred}};
-
-Report readError(int status, const JsonValue& body, Call call)
-{
-    Report report{.call = call, .providerStatus = std::string(body.textOf("type"))};
-    report.status = classifyError(kErrorRules, status, report);
-    return report;
-}
-
-std::string pathOf(Call call)
-{
-    return call == Call::Refund ? "/refunds" : "/charges";
-}
+constexpr std::array kErrorRules{ErrorRule{"409", "/problems/send-before-passed", "", Status::Deferred}};
 
 std::string stringOf(const JsonValue& object, std::string_view name)
 {
     return object.at(name).isString() ? object.at(name).text : std::string();
 }
 
-Report readObject(const JsonValue& object, Call call)
+Report readObject(const JsonValue& object, OperationKind kind)
 {
     const std::string status = stringOf(object, "status");
-    return {.status = status == (call == Call::Refund ? "refunded" : "captured") ? Status::Done
-                      : status == "declined"                                     ? Status::Declined
-                      : status == "pending"                                      ? Status::Pending
-                                                                                 : Status::Unrecognized,
-            .call = call,
+    return {.status = status == successStatusOf(kind) ? Status::Done
+                      : status == "declined"          ? Status::Declined
+                      : status == "pending"           ? Status::Pending
+                                                      : Status::Unrecognized,
+            .kind = kind,
             .operationId = stringOf(object, "operationId"),
             .reference = stringOf(object, "providerReference"),
             .amount = std::string(object.textOf("amount")),
@@ -46,26 +33,22 @@ Report readObject(const JsonValue& object, Call call)
             .code = stringOf(object, "declineCode")};
 }
 
-class GenericAdapter : public Adapter {
+// The kinds differ only in their path, and in the members between the operation id and the amount.
+class GenericFlow : public Flow {
 public:
-    const Kind& kind() const override
-    {
-        static constexpr Kind kKind{.name = "generic", .title = "Tekil protocol"};
-        return kKind;
-    }
+    using AddMembers = void (*)(JsonWriter& body, const Subject& subject);
+
+    GenericFlow(const char* path, AddMembers addMembers) : m_path(path), m_addMembers(addMembers) {}
 
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view sendBefore) const override
     {
         JsonWriter body;
         body.member("operationId", subject.operationId.text());
-        if (subject.call == Call::Refund)
-            body.member("originalOperationId", subject.paymentId.text());
-        else
-            body.member("merchantReference", subject.invoiceId);
+        m_addMembers(body, subject);
         body.member("amount", subject.amount.decimal()).member("currency", subject.amount.currency().code());
         if (const auto method = subject.method.json())
             body.raw("paymentMethod", *method);
-        return http::OutRequest{.path = pathOf(subject.call),
+        return http::OutRequest{.path = m_path,
                                 .headers = {{"Content-Type", "application/json"},
                                             {"Idempotency-Key", subject.operationId.text()},
                                             {"Send-Before", std::string(sendBefore)}},
@@ -74,12 +57,7 @@ public:
 
     http::OutRequest inquiry(const Subject& subject) const override
     {
-        return {.method = "GET", .path = pathOf(subject.call) + "/" + subject.operationId.text()};
-    }
-
-    void authorize(http::OutRequest& request, std::string_view secret, std::string_view /*nonce*/) const override
-    {
-        request.headers.add("Authorization", "Bearer " + std::string(secret));
+        return {.method = "GET", .path = m_path + "/" + subject.operationId.text()};
     }
 
     // A re-send builds its body again, so the text of request() for a token payment must never change.
@@ -97,17 +75,54 @@ public:
 
     Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
     {
-        return status == 200 || status == 201 ? readObject(body, subject.call) : readError(status, body, subject.call);
+        return status == 200 || status == 201 ? readObject(body, subject.kind) : readError(status, body, subject);
     }
 
     Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
     {
         if (status == 404 && stringOf(body, "status") == "not_found")
             return {.status = Status::NotFound};
-        return status == 200 ? readObject(body, subject.call) : readError(status, body, subject.call);
+        return status == 200 ? readObject(body, subject.kind) : readError(status, body, subject);
     }
 
-    std::span<const ErrorRule> errorRules() const override { return kErrorRules; }
+    Status classifyError(int httpStatus, const Report& error) const override
+    {
+        return matchError(httpStatus, error, kErrorRules);
+    }
+
+private:
+    Report readError(int status, const JsonValue& body, const Subject& subject) const
+    {
+        Report report{.kind = subject.kind, .providerStatus = std::string(body.textOf("type"))};
+        report.status = classifyError(status, report);
+        return report;
+    }
+
+    std::string m_path;
+    AddMembers m_addMembers;
+};
+
+class GenericAdapter : public Adapter {
+public:
+    const Kind& kind() const override
+    {
+        static constexpr Kind kKind{.name = "generic", .title = "Tekil protocol"};
+        return kKind;
+    }
+
+    const Flow* findFlow(OperationKind operation) const override
+    {
+        switch (operation) {
+        case OperationKind::Charge: return &m_charge;
+        case OperationKind::Refund: return &m_refund;
+        }
+        return nullptr;
+    }
+
+    void authorize(http::OutRequest& request, std::string_view secret, std::string_view /*nonce*/) const override
+    {
+        request.headers.add("Authorization", "Bearer " + std::string(secret));
+    }
 
     bool speaksTekilProtocol() const override { return true; }
 
@@ -121,8 +136,19 @@ public:
 
     Report readEvent(const JsonValue& event) const override
     {
-        return readObject(event, event.textOf("status") == "refunded" ? Call::Refund : Call::Charge);
+        for (const OperationKind operation : kOperationKinds)
+            if (event.textOf("status") == successStatusOf(operation))
+                return readObject(event, operation);
+        return readObject(event, OperationKind::Charge); // other statuses do not name a kind
     }
+
+private:
+    GenericFlow m_charge{"/charges", [](JsonWriter& body, const Subject& charge) {
+                             body.member("merchantReference", charge.invoiceId);
+                         }};
+    GenericFlow m_refund{"/refunds", [](JsonWriter& body, const Subject& refund) {
+                             body.member("originalOperationId", refund.paymentId.text());
+                         }};
 };
 
 } // namespace

@@ -20,15 +20,15 @@ constexpr const char* kIntents = "/v1/payment_intents";
 // The sources are pages of docs.stripe.com. A 409, a 5xx and an idempotency_error may hide a movement.
 constexpr std::array kErrorRules{
     // "Error codes": another request may have used the intent or the key.
-    ErrorRule{"400-499", "", "payment_intent_unexpected_state idempotency_key_in_use", Status::Unrecognized,
-              Status::Unrecognized},
+    ErrorRule{"400-499", "", "payment_intent_unexpected_state idempotency_key_in_use", Status::Unrecognized},
     // "Rate limits": one object was locked, and the request was not processed. Any other 429 concerns the account.
-    ErrorRule{"429", "", "lock_timeout", Status::Deferred, Status::Deferred},
+    ErrorRule{"429", "", "lock_timeout", Status::Deferred},
     // "Errors": the key lacks a permission, perhaps only for this call.
-    ErrorRule{"403", "invalid_request_error", "", Status::Deferred, Status::Deferred},
-    // "Errors" and "Advanced error handling": content errors. Some have no code.
-    ErrorRule{"402", "card_error", "", Status::Declined, Status::Rejected},
-    ErrorRule{"400 402 404", "invalid_request_error", "", Status::Rejected, Status::Rejected}};
+    ErrorRule{"403", "invalid_request_error", "", Status::Deferred},
+    // "Errors" and "Advanced error handling": content errors, like the card errors below. Some have no code.
+    ErrorRule{"400 402 404", "invalid_request_error", "", Status::Rejected}};
+constexpr std::array kChargeErrorRules{ErrorRule{"402", "card_error", "", Status::Declined}};
+constexpr std::array kRefundErrorRules{ErrorRule{"402", "card_error", "", Status::Rejected}};
 
 http::OutRequest post(std::string path, std::string key, const Form& form)
 {
@@ -65,7 +65,7 @@ Report readObject(const JsonValue& object)
     if (const auto currency = Currency::fromCode(report.currency))
         report.amount = fromStripeAmount(object.textOf(hasReceived ? "amount_received" : "amount"), *currency);
     if (object.textOf("object") == "refund") {
-        report.call = Call::Refund;
+        report.kind = OperationKind::Refund;
         report.paymentReference = stripeIdOf(
             object.at(object.at("payment_intent").isNull() ? "charge" : "payment_intent"));
         report.code = object.textOf("failure_reason");
@@ -89,27 +89,9 @@ Report readObject(const JsonValue& object)
     return report;
 }
 
-Report readError(int status, const JsonValue& error, const Subject& subject)
+Report unclassified(const JsonValue& error, const Subject& subject)
 {
-    Report report{
-        .call = subject.call, .code = declineCodeOf(error), .providerStatus = std::string(error.textOf("type"))};
-    const bool isConfirmation = subject.call == Call::Charge && !subject.reference.empty();
-    // No rule matches an error whose intent is another one, or can still succeed by itself.
-    const JsonValue& object = error.at("payment_intent");
-    const Report intent = readObject(object);
-    if (isConfirmation && object.isObject()
-        && (object.textOf("id") != subject.reference || intent.status == Status::Done
-            || intent.status == Status::Pending))
-        report.providerStatus += ", intent " + intent.providerStatus;
-    report.status = classifyError(kErrorRules, status, report);
-    if (report.status == Status::Declined && !isConfirmation) {
-        report.status = Status::Rejected;
-    } else if (report.status == Status::Declined) {
-        report.operationId = subject.operationId.text();
-        report.reference = subject.reference;
-        report.aliases = intent.aliases;
-    }
-    return report;
+    return {.kind = subject.kind, .code = declineCodeOf(error), .providerStatus = std::string(error.textOf("type"))};
 }
 
 // The outcome is left to the intent's own event or to an inquiry.
@@ -135,43 +117,53 @@ Report readList(const JsonValue& list, const Subject& subject)
     return ours.size() == 1 ? ours.front() : Report{.providerStatus = "several_objects"};
 }
 
-// An extra charge is known from a report, which may name the charge instead of its intent.
-std::string refundedObject(const Subject& refund)
-{
-    const std::string& id = refund.paymentReference;
-    return id.starts_with("ch_") || id.starts_with("py_") ? "charge" : "payment_intent";
-}
-
 // A retrieved object stands for its thin event.
 const JsonValue& objectOfEvent(const JsonValue& event)
 {
     return event.find("data") ? event.at("data").at("object") : event;
 }
 
-class StripeAdapter : public Adapter {
+class StripeFlow : public Flow {
 public:
-    const Kind& kind() const override
-    {
-        static constexpr Kind kKind{.name = "stripe",
-                                    .title = "Stripe",
-                                    .funds = Kind::Funds::Token,
-                                    .capability = "idempotent,inquiry",
-                                    .defaultUrl = "https://api.stripe.com",
-                                    .timeout = std::chrono::seconds(30),
-                                    .needsSecret = true};
-        return kKind;
-    }
-
     Result<void> check(const Subject& subject) const override
     {
         const auto amount = toStripeAmount(subject.amount);
         return amount ? Result<void>() : amount.error();
     }
 
+    Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
+    {
+        return status == 200 ? readObject(body) : readError(status, body.at("error"), subject);
+    }
+
+    Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
+    {
+        if (status == 200)
+            return subject.reference.empty() ? readList(body, subject) : readObject(body);
+        Report report = readError(status, body.at("error"), subject);
+        if (status == 404 && body.at("error").textOf("code") == "resource_missing")
+            report.status = Status::NotFound;
+        else if (report.status == Status::Declined) // the error is the inquiry's own
+            report.status = Status::Unrecognized;
+        return report;
+    }
+
+private:
+    virtual Report readError(int status, const JsonValue& error, const Subject& subject) const
+    {
+        Report report = unclassified(error, subject);
+        report.status = classifyError(status, report);
+        return report;
+    }
+};
+
+// Creates a PaymentIntent, then confirms it.
+class StripeCharge : public StripeFlow {
+public:
     std::optional<http::OutRequest> prepare(const Subject& subject) const override
     {
         const auto amount = toStripeAmount(subject.amount);
-        if (subject.call != Call::Charge || !amount)
+        if (!amount)
             return std::nullopt;
         std::string currency(subject.amount.currency().code());
         for (char& letter : currency)
@@ -188,27 +180,14 @@ public:
 
     std::optional<http::OutRequest> request(const Subject& subject, std::string_view /*sendBefore*/) const override
     {
-        const std::string id = subject.operationId.text();
-        const auto amount = toStripeAmount(subject.amount);
-        if (!amount || (subject.call == Call::Charge ? subject.reference : subject.paymentReference).empty())
+        if (!toStripeAmount(subject.amount) || subject.reference.empty())
             return std::nullopt;
-        if (subject.call == Call::Charge)
-            return post(intentPath(subject) + "/confirm", id,
-                        {{"off_session", "true"}, {"error_on_requires_action", "true"}});
-        return post("/v1/refunds", id,
-                    {{refundedObject(subject), subject.paymentReference},
-                     {"amount", std::to_string(*amount)},
-                     {"metadata[operation_id]", id}});
+        return post(intentPath(subject) + "/confirm", subject.operationId.text(),
+                    {{"off_session", "true"}, {"error_on_requires_action", "true"}});
     }
 
     http::OutRequest inquiry(const Subject& subject) const override
     {
-        if (subject.call == Call::Refund)
-            return {.method = "GET",
-                    .path = subject.reference.empty()
-                                ? "/v1/refunds?" + refundedObject(subject) + "="
-                                      + http::percentEncode(subject.paymentReference) + "&limit=100"
-                                : "/v1/refunds/" + http::percentEncode(subject.reference)};
         if (!subject.reference.empty())
             return {.method = "GET", .path = intentPath(subject)};
         // The id is committed before the confirmation, so only a restore can have lost it.
@@ -223,35 +202,108 @@ public:
         return post(intentPath(subject) + "/cancel", {}, {{"cancellation_reason", "abandoned"}});
     }
 
+    Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
+    {
+        Report report = StripeFlow::readInquiry(status, body, subject);
+        // Search is not offered in every country. Without it a re-send under the same keys finds the intent.
+        if (subject.reference.empty() && (status == 400 || status == 404))
+            report.status = Status::NotFound;
+        return report;
+    }
+
+    Status classifyError(int httpStatus, const Report& error) const override
+    {
+        return matchError(httpStatus, error, kErrorRules, kChargeErrorRules);
+    }
+
+private:
+    Report readError(int status, const JsonValue& error, const Subject& subject) const override
+    {
+        Report report = unclassified(error, subject);
+        const bool isConfirmation = !subject.reference.empty();
+        // No rule matches an error whose intent is another one, or can still succeed by itself.
+        const JsonValue& object = error.at("payment_intent");
+        const Report intent = readObject(object);
+        if (isConfirmation && object.isObject()
+            && (object.textOf("id") != subject.reference || intent.status == Status::Done
+                || intent.status == Status::Pending))
+            report.providerStatus += ", intent " + intent.providerStatus;
+        report.status = classifyError(status, report);
+        if (report.status == Status::Declined && !isConfirmation) {
+            report.status = Status::Rejected;
+        } else if (report.status == Status::Declined) {
+            report.operationId = subject.operationId.text();
+            report.reference = subject.reference;
+            report.aliases = intent.aliases;
+        }
+        return report;
+    }
+};
+
+class StripeRefund : public StripeFlow {
+public:
+    std::optional<http::OutRequest> request(const Subject& subject, std::string_view /*sendBefore*/) const override
+    {
+        const auto amount = toStripeAmount(subject.amount);
+        if (!amount || subject.paymentReference.empty())
+            return std::nullopt;
+        return post("/v1/refunds", subject.operationId.text(),
+                    {{refundedObject(subject), subject.paymentReference},
+                     {"amount", std::to_string(*amount)},
+                     {"metadata[operation_id]", subject.operationId.text()}});
+    }
+
+    http::OutRequest inquiry(const Subject& subject) const override
+    {
+        if (!subject.reference.empty())
+            return {.method = "GET", .path = "/v1/refunds/" + http::percentEncode(subject.reference)};
+        return {.method = "GET",
+                .path = "/v1/refunds?" + refundedObject(subject) + "=" + http::percentEncode(subject.paymentReference)
+                        + "&limit=100"};
+    }
+
+    Status classifyError(int httpStatus, const Report& error) const override
+    {
+        return matchError(httpStatus, error, kErrorRules, kRefundErrorRules);
+    }
+
+private:
+    // An extra charge is known from a report, which may name the charge instead of its intent.
+    static std::string refundedObject(const Subject& refund)
+    {
+        const std::string& id = refund.paymentReference;
+        return id.starts_with("ch_") || id.starts_with("py_") ? "charge" : "payment_intent";
+    }
+};
+
+class StripeAdapter : public Adapter {
+public:
+    const Kind& kind() const override
+    {
+        static constexpr Kind kKind{.name = "stripe",
+                                    .title = "Stripe",
+                                    .funds = Kind::Funds::Token,
+                                    .capability = "idempotent,inquiry",
+                                    .defaultUrl = "https://api.stripe.com",
+                                    .timeout = std::chrono::seconds(30),
+                                    .needsSecret = true};
+        return kKind;
+    }
+
+    const Flow* findFlow(OperationKind operation) const override
+    {
+        switch (operation) {
+        case OperationKind::Charge: return &m_charge;
+        case OperationKind::Refund: return &m_refund;
+        }
+        return nullptr;
+    }
+
     void authorize(http::OutRequest& request, std::string_view secret, std::string_view /*nonce*/) const override
     {
         request.headers.add("Authorization", "Bearer " + std::string(secret));
         request.headers.add("Stripe-Version", kApiVersion);
     }
-
-    Report readResponse(int status, const JsonValue& body, const Subject& subject) const override
-    {
-        return status == 200 ? readObject(body) : readError(status, body.at("error"), subject);
-    }
-
-    Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
-    {
-        if (status == 200)
-            return subject.reference.empty() ? readList(body, subject) : readObject(body);
-        const JsonValue& error = body.at("error");
-        // Search is not offered in every country. Without it a re-send under the same keys finds the intent.
-        const bool cannotSearch = subject.call == Call::Charge && subject.reference.empty()
-                                  && (status == 400 || status == 404);
-        const bool isMissing = status == 404 && error.textOf("code") == "resource_missing";
-        Report report = readError(status, error, subject);
-        if (isMissing || cannotSearch)
-            report.status = Status::NotFound;
-        else if (report.status == Status::Declined) // the error is the inquiry's own
-            report.status = Status::Unrecognized;
-        return report;
-    }
-
-    std::span<const ErrorRule> errorRules() const override { return kErrorRules; }
 
     SignatureCheck checkEvent(const http::Request& event, std::string_view secret,
                               std::chrono::seconds now) const override
@@ -284,6 +336,10 @@ public:
         return http::OutRequest{.method = "GET",
                                 .path = "/v1/" + type + "s/" + http::percentEncode(related.textOf("id"))};
     }
+
+private:
+    StripeCharge m_charge;
+    StripeRefund m_refund;
 };
 
 } // namespace

@@ -1,6 +1,6 @@
 -- The payment or refund of this provider that an event is about. The epoch is that of a lease which nobody holds: under it
 -- the event is what an inquiry's answer would be; 0 where somebody works on it, and only an end counts.
-select 'charge' as kind, p.amount_minor, p.currency, case when r.lease_holder is null then coalesce(r.lease_epoch, 0) else 0 end,
+select 'payment' as kind, p.amount_minor, p.currency, case when r.lease_holder is null then coalesce(r.lease_epoch, 0) else 0 end,
        p.merchant_id, p.idempotency_key, p.operation_id, p.provider_reference,
        (select v.kind <> 'generic' from tekil.provider v where v.provider_id = $1) as is_translated
   from tekil.payment p left join tekil.idempotency_record r on r.operation_id = p.operation_id

@@ -1,6 +1,7 @@
 // The rules that every adapter must follow. Its sample responses are in tests/data/providers/<kind>.json, where $ID
 // stands for the operation id, $AMOUNT for the amount as a string and #AMOUNT as a number. PRIVATE marks what must not
 // be stored, and $SIGNATURE is an iyzico signature.
+#include "core/http/problem.h"
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
 #include "core/providers/backoff_rules.h"
@@ -22,9 +23,9 @@ using namespace Qt::Literals::StringLiterals;
 
 const char* const kId = "019cbdae-17be-7d51-84cb-d30304861d02";
 
-Subject subjectOf(Call call)
+Subject subjectOf(OperationKind kind)
 {
-    Subject subject{.call = call,
+    Subject subject{.kind = kind,
                     .operationId = *Uuid::fromText(kId),
                     .amount = Money(1'050, *Currency::fromCode("TRY")),
                     .reference = "ref1",
@@ -57,24 +58,32 @@ class AdapterConformanceTest : public QObject {
             .replace(u"$AMOUNT"_s, amount);
         return {pair[0].toInt(), {}, test::withIyzicoSignature(body.toStdString())};
     }
+    const Flow& flow(OperationKind kind) const { return m_adapter->flowOf(subjectOf(kind)); }
+    std::vector<OperationKind> supportedKinds() const
+    {
+        std::vector supported(kOperationKinds.begin(), kOperationKinds.end());
+        std::erase_if(supported, [this](OperationKind kind) { return m_adapter->findFlow(kind) == nullptr; });
+        return supported;
+    }
     std::string secret() const { return m_samples[u"secret"_s].toString().toStdString(); }
-    ChargeOutcome sent(const http::Outcome& response, Call call = Call::Charge, bool isFirst = true) const
+    ChargeOutcome sent(const http::Outcome& response, OperationKind kind = OperationKind::Charge,
+                       bool isFirst = true) const
     {
         ProviderRow row;
         row.credentials.apiSecret = secret();
         return classify(*m_adapter, response,
-                        {.subject = subjectOf(call), .body = {}, .sendBefore = {}, .firstAttempt = isFirst}, row);
+                        {.subject = subjectOf(kind), .body = {}, .sendBefore = {}, .firstAttempt = isFirst}, row);
     }
-    InquiryOutcome asked(const http::Outcome& response, Call call = Call::Charge) const
+    InquiryOutcome asked(const http::Outcome& response, OperationKind kind = OperationKind::Charge) const
     {
-        return classifyInquiry(*m_adapter, response, subjectOf(call), secret());
+        return classifyInquiry(*m_adapter, response, subjectOf(kind), secret());
     }
     // The four ways to hear of a success, each changed in the same way.
     std::vector<ChargeOutcome> successes(const QString& from = {}, const QString& to = {}) const
     {
         return {sent(sample(u"captured"_s, from, to)), asked(sample(u"found"_s, from, to)).charge,
-                sent(sample(u"refunded"_s, from, to), Call::Refund),
-                asked(sample(u"refundFound"_s, from, to), Call::Refund).charge};
+                sent(sample(u"refunded"_s, from, to), OperationKind::Refund),
+                asked(sample(u"refundFound"_s, from, to), OperationKind::Refund).charge};
     }
 
 private Q_SLOTS:
@@ -157,10 +166,10 @@ private Q_SLOTS:
         for (const int status : {200, 400, 402, 404, 409, 422})
             for (const char* body : {"{}", "[]", "null", "<html>", R"({"status":"failure","errorCode":"98765"})",
                                      R"({"error":{"type":"new_type","code":"new_code"}})"})
-                for (const Call call : {Call::Charge, Call::Refund}) {
+                for (const OperationKind kind : supportedKinds()) {
                     const http::Answered response{status, {}, body};
-                    QVERIFY(sent(response, call).proof == Proof::Unknown);
-                    QVERIFY(asked(response, call).charge.proof == Proof::Unknown && !asked(response, call).notFound);
+                    QVERIFY(sent(response, kind).proof == Proof::Unknown);
+                    QVERIFY(asked(response, kind).charge.proof == Proof::Unknown && !asked(response, kind).notFound);
                 }
         QVERIFY(sent(http::NoAnswer{"reset"}).proof == Proof::Unknown);
         QVERIFY(sent(http::NotSent{"refused"}).proof == Proof::NotSent);
@@ -176,12 +185,12 @@ private Q_SLOTS:
     {
         for (const auto& [name, cause] :
              {std::pair(u"unauthorized"_s, BreakerCause::Unauthorized), {u"rateLimited"_s, BreakerCause::RateLimited}})
-            for (const Call call : {Call::Charge, Call::Refund}) {
+            for (const OperationKind kind : supportedKinds()) {
                 for (const bool isFirst : {true, false}) {
-                    const ChargeOutcome outcome = sent(sample(name), call, isFirst);
+                    const ChargeOutcome outcome = sent(sample(name), kind, isFirst);
                     QVERIFY(outcome.proof == Proof::NotSent && backoffCause(outcome) == cause);
                 }
-                const InquiryOutcome inquiry = asked(sample(name), call);
+                const InquiryOutcome inquiry = asked(sample(name), kind);
                 QVERIFY(inquiry.failed() && inquiry.charge.proof == Proof::Unknown
                         && backoffCause(inquiry.charge) == cause);
             }
@@ -191,20 +200,20 @@ private Q_SLOTS:
     {
         http::Answered error = sample(u"declined"_s);
         error.status = 402;
-        for (const Call call : {Call::Charge, Call::Refund})
-            QVERIFY(asked(error, call).failed() && asked(error, call).charge.proof == Proof::Unknown);
+        for (const OperationKind kind : supportedKinds())
+            QVERIFY(asked(error, kind).failed() && asked(error, kind).charge.proof == Proof::Unknown);
     }
 
     void nothingPrivateIsStored()
     {
         QVERIFY(m_adapter->checkSecret(secret()).ok() && !m_adapter->checkSecret(secret() + "\r\nX: 1").ok());
-        for (const Call call : {Call::Charge, Call::Refund}) {
-            http::OutRequest request = *m_adapter->request(subjectOf(call), "2026-01-01T00:00:00Z");
-            const std::string stored = m_adapter->mask(subjectOf(call), request.body);
+        for (const OperationKind kind : supportedKinds()) {
+            http::OutRequest request = *flow(kind).request(subjectOf(kind), "2026-01-01T00:00:00Z");
+            const std::string stored = flow(kind).mask(subjectOf(kind), request.body);
             QVERIFY(stored.find("PRIVATE") == std::string::npos);
             QVERIFY(stored.find("tok&") == std::string::npos && stored.find("cus_1") == std::string::npos);
             // A re-send builds a masked body again.
-            QCOMPARE(m_adapter->request(subjectOf(call), "2026-01-02T00:00:00Z")->body, request.body);
+            QCOMPARE(flow(kind).request(subjectOf(kind), "2026-01-02T00:00:00Z")->body, request.body);
             const http::OutRequest before = request;
             m_adapter->authorize(request, secret(), "123");
             QVERIFY(request.body == before.body && request.path == before.path);
@@ -219,8 +228,8 @@ private Q_SLOTS:
     void requestsAreRepeatableAndUserTextStaysText()
     {
         const auto build = [this](Subject subject) {
-            std::vector requests{*m_adapter->request(subject, {}), m_adapter->inquiry(subject)};
-            if (const auto first = m_adapter->prepare(subject))
+            std::vector requests{*flow(subject.kind).request(subject, {}), flow(subject.kind).inquiry(subject)};
+            if (const auto first = flow(subject.kind).prepare(subject))
                 requests.push_back(*first);
             std::string text;
             for (const http::OutRequest& request : requests) {
@@ -230,13 +239,30 @@ private Q_SLOTS:
             }
             return text;
         };
-        for (const Call call : {Call::Charge, Call::Refund}) {
-            const std::string text = build(subjectOf(call));
-            QCOMPARE(build(subjectOf(call)), text);
+        for (const OperationKind kind : supportedKinds()) {
+            const std::string text = build(subjectOf(kind));
+            QCOMPARE(build(subjectOf(kind)), text);
             QVERIFY(text.find(kId) != std::string::npos && text.find('\r') == std::string::npos);
         }
-        const auto key = m_adapter->request(subjectOf(Call::Charge), {})->headers.find("Idempotency-Key") != nullptr;
+        const auto key
+            = flow(OperationKind::Charge).request(subjectOf(OperationKind::Charge), {})->headers.find("Idempotency-Key")
+              != nullptr;
         QVERIFY(key || m_adapter->kind().capability == "inquiry" || m_adapter->kind().capability == "none");
+    }
+
+    void anUnsupportedKindIsRefusedBeforeTheClaim()
+    {
+        // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): stands for a kind that no provider has
+        const Subject unsupported = subjectOf(static_cast<OperationKind>(255));
+        for (const std::string_view provider : {m_adapter->kind().name, kInternal.name}) {
+            QVERIFY(checkSubject(provider, subjectOf(OperationKind::Refund)).ok());
+            const auto checked = checkSubject(provider, unsupported);
+            QVERIFY(!checked.ok());
+            QCOMPARE(checked.error().detail, "provider: does not support this kind of operation");
+            QCOMPARE(http::problemOf(checked.error()).status, 400);
+            QVERIFY(refusingKinds(unsupported).find(provider) != std::string::npos);
+        }
+        QCOMPARE(refusingKinds(subjectOf(OperationKind::Refund)), "");
     }
 
     void anUnsignedEventIsRefused()

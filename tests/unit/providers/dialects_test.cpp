@@ -125,8 +125,8 @@ private Q_SLOTS:
         QVERIFY(right.proof == Proof::Captured && right.aliases == std::vector{"8"s});
         for (const std::string& wrong : {signature("wrong"), ""s}) {
             QVERIFY(classifyInquiry(iyzico, success(wrong), m_charge, "api:right").failed());
-            for (const Call call : {Call::Charge, Call::Refund}) {
-                charge.subject.call = call;
+            for (const OperationKind kind : {OperationKind::Charge, OperationKind::Refund}) {
+                charge.subject.kind = kind;
                 const ChargeOutcome outcome = classify(iyzico, success(wrong), charge, row);
                 QVERIFY(outcome.proof == Proof::Unknown && outcome.code == "signature_invalid" && !outcome.reference);
             }
@@ -145,12 +145,16 @@ private Q_SLOTS:
 
     void stripeRefundsAChargeOrAnIntent()
     {
-        Subject refund{.call = Call::Refund, .operationId = Uuid::next(), .amount = money("10.50", "TRY")};
+        Subject refund{.kind = OperationKind::Refund, .operationId = Uuid::next(), .amount = money("10.50", "TRY")};
         for (const auto& [id, parameter] : {std::pair("pi_1", "payment_intent=pi_1"), {"ch_1", "charge=ch_1"}}) {
             refund.paymentReference = id;
+            QVERIFY(findAdapter("stripe")
+                        ->flowOf(refund)
+                        .request(refund, {})
+                        .value_or(http::OutRequest())
+                        .body.starts_with(parameter));
             QVERIFY(
-                findAdapter("stripe")->request(refund, {}).value_or(http::OutRequest()).body.starts_with(parameter));
-            QVERIFY(findAdapter("stripe")->inquiry(refund).path.starts_with("/v1/refunds?"s + parameter));
+                findAdapter("stripe")->flowOf(refund).inquiry(refund).path.starts_with("/v1/refunds?"s + parameter));
         }
     }
 

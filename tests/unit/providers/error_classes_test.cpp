@@ -87,19 +87,19 @@ std::vector<ErrorCase> allCases()
 class ErrorClassesTest : public QObject {
     Q_OBJECT
 
-    static void check(const ErrorCase& error, Call call)
+    static void check(const ErrorCase& error, OperationKind kind)
     {
         const Adapter& adapter = *findAdapter(error.kind);
-        const Proof expected = call == Call::Refund ? error.refund : error.charge;
+        const Proof expected = kind == OperationKind::Refund ? error.refund : error.charge;
         const http::Answered response{error.status, {}, error.body};
-        Charge charge{.subject = {.call = call,
+        Charge charge{.subject = {.kind = kind,
                                   .operationId = Uuid::next(),
                                   .amount = Money(1, allCurrencies().front()),
                                   .reference = "pi_1"},
                       .body = {},
                       .sendBefore = {}};
         const std::string name = error.kind + " " + std::to_string(error.status) + " " + error.body
-                                 + (call == Call::Refund ? " refund" : "");
+                                 + (kind == OperationKind::Refund ? " refund" : "");
         const ChargeOutcome first = classify(adapter, response, charge, {});
         QVERIFY2(first.proof == expected && backoffCause(first).has_value() == error.opensBreaker, name.c_str());
         const StoredResponse stored{.httpStatus = error.status, .body = first.answer.value_or("")};
@@ -114,8 +114,8 @@ private Q_SLOTS:
     void eachErrorHasItsClass()
     {
         for (const ErrorCase& error : allCases())
-            for (const Call call : {Call::Charge, Call::Refund})
-                check(error, call);
+            for (const OperationKind kind : {OperationKind::Charge, OperationKind::Refund})
+                check(error, kind);
     }
 };
 
