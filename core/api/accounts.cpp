@@ -1,6 +1,4 @@
-#include "core/api/accounts.h"
-
-#include "core/api/paging.h"
+#include "core/api/handlers.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
@@ -9,13 +7,7 @@ using payments::Answer;
 
 namespace {
 
-Error noAccount()
-{
-    return {ErrorCode::NotFound, "this merchant has no such account"};
-}
-
-} // namespace
-
+// Claims the key, opens the wallet and stores the response. `id` makes a repeat after a lost commit recognizable.
 Result<Answer> openWallet(db::Connection& connection, std::int64_t merchantId, const std::string& key, Uuid id,
                           const payments::AccountRequest& request, Uuid instance)
 {
@@ -40,37 +32,41 @@ Result<Answer> openWallet(db::Connection& connection, std::int64_t merchantId, c
                   .accountId = rows->int64(0, 2)};
 }
 
-Result<std::string> readAccount(db::Connection& connection, std::int64_t merchantId, std::string_view account)
+} // namespace
+
+Result<void> createAccount(const Context& context)
 {
-    const auto rows = connection.run(sql::accounts::lookUp, db::Params().add(merchantId).add(positiveNumberOf(account)),
-                                     db::Mode::Reads);
-    if (!rows)
-        return rows.error();
-    return rows->isNull(0, 0) ? Result<std::string>(noAccount()) : std::string(rows->text(0, 0));
+    const auto account = payments::readAccountRequest(context.request.body);
+    if (!account)
+        return account.error();
+    if (context.services.pipeline.halted())
+        return Error{ErrorCode::DatabaseUnavailable, "the database has lost committed data"};
+    return context.onDatabase([key = context.key(), request = *account, id = Uuid::next()](
+                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
+        const auto answer = openWallet(connection, exchange.merchant.id, key, id, request,
+                                       exchange.pipeline.instance());
+        if (!answer)
+            return answer.error();
+        exchange.respond(*answer);
+        return {};
+    });
 }
 
-Result<std::string> listEntries(db::Connection& connection, std::int64_t merchantId, std::string_view account,
-                                const http::Query& query)
+Result<void> getAccount(const Context& context)
 {
-    const auto page = pageOf(query);
+    const std::int64_t id = positiveNumberOf(context.path("{accountId}"));
+    return context.sendObject(sql::accounts::lookUp, db::Params().add(context.merchantId()).add(id), noSuch("account"));
+}
+
+Result<void> listEntries(const Context& context)
+{
+    const auto page = pageOf(context.request.query);
     if (!page)
         return page.error();
     db::Params params;
-    params.add(merchantId).add(positiveNumberOf(account)).add(page->after).add(page->line).add(page->limit + 1);
-    return listOf("entries", connection.run(sql::accounts::entries, params, db::Mode::Reads), *page, noAccount());
-}
-
-Result<std::string> listRefunds(db::Connection& connection, std::int64_t merchantId, std::string_view payment,
-                                const http::Query& query)
-{
-    const Error missing{ErrorCode::NotFound, "this merchant has no such payment"};
-    const auto page = pageOf(query);
-    const auto id = Uuid::fromText(payment);
-    if (!page || !id)
-        return page ? missing : page.error();
-    db::Params params;
-    params.add(merchantId).add(*id).add(page->after).add(page->limit + 1);
-    return listOf("refunds", connection.run(sql::refunds::page, params, db::Mode::Reads), *page, missing);
+    params.add(context.merchantId()).add(positiveNumberOf(context.path("{accountId}")));
+    params.add(page->after).add(page->line).add(page->limit + 1);
+    return context.sendPage("entries", sql::accounts::entries, params, *page, noSuch("account"));
 }
 
 } // namespace tekil::api

@@ -1,33 +1,20 @@
-#include "core/api/disputes.h"
-
-#include "core/api/paging.h"
+#include "core/api/handlers.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
 
-namespace {
-
-Error noDispute()
+Result<void> getDispute(const Context& context)
 {
-    return {ErrorCode::NotFound, "this merchant has no such dispute"};
-}
-
-} // namespace
-
-Result<std::string> readDispute(db::Connection& connection, std::int64_t merchantId, std::string_view dispute)
-{
-    const auto id = Uuid::fromText(dispute);
+    const auto id = Uuid::fromText(context.path("{disputeId}"));
     if (!id)
-        return noDispute();
-    const auto rows = connection.run(sql::disputes::lookUp, db::Params().add(merchantId).add(*id), db::Mode::Reads);
-    if (!rows)
-        return rows.error();
-    return rows->count() == 0 ? Result<std::string>(noDispute()) : std::string(rows->text(0, 0));
+        return noSuch("dispute");
+    return context.sendObject(sql::disputes::lookUp, db::Params().add(context.merchantId()).add(*id),
+                              noSuch("dispute"));
 }
 
-Result<std::string> listDisputes(db::Connection& connection, std::int64_t merchantId, const http::Query& query)
+Result<void> listDisputes(const Context& context)
 {
-    auto page = pageOf(query, {"status", "operationId"});
+    auto page = pageOf(context.request.query, {"status", "operationId"});
     if (!page)
         return page.error();
     const std::optional<std::string> status = page->filters["status"], payment = page->filters["operationId"];
@@ -37,9 +24,9 @@ Result<std::string> listDisputes(db::Connection& connection, std::int64_t mercha
     if (payment && !paymentId)
         return Error{ErrorCode::RequestInvalid, "operationId: must be a UUID"};
     db::Params params;
-    params.add(merchantId).add(page->after).add(page->limit + 1).add(status);
+    params.add(context.merchantId()).add(page->after).add(page->limit + 1).add(status);
     params.add(paymentId ? std::optional(*paymentId) : std::nullopt);
-    return listOf("disputes", connection.run(sql::disputes::page, params, db::Mode::Reads), *page, noDispute());
+    return context.sendPage("disputes", sql::disputes::page, params, *page, noSuch("dispute"));
 }
 
 } // namespace tekil::api

@@ -21,7 +21,8 @@ struct Page {
 
 // RequestInvalid for any parameter but limit, cursor and the list's filters.
 Result<Page> pageOf(const http::Query& query, const std::vector<std::string>& filters = {});
-// The statement has read one row more than the limit, to know whether a page follows.
+// Each row has an item's JSON and its cursor; a row beyond the limit means that a page follows. An empty list is one
+// row of nulls. No row means an unknown cursor or, on the first page, `missing`.
 Result<std::string> listOf(std::string_view name, const Result<db::Rows>& rows, const Page& page, const Error& missing);
 
 } // namespace tekil::api

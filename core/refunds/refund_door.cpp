@@ -287,21 +287,4 @@ Result<void> RefundDoor::tellEnded(db::Connection& connection)
     return {};
 }
 
-void RefundDoor::lookUp(RefundQuery query)
-{
-    const auto shared = std::make_shared<RefundQuery>(std::move(query));
-    const auto failed = [shared](const Error& error) { shared->onBody(error); };
-    const auto run = [shared](db::Connection& connection) -> Result<void> {
-        const auto rows = connection.run(
-            sql::refunds::lookUp, db::Params().add(shared->merchantId).add(shared->paymentId).add(shared->refundId),
-            db::Mode::Reads);
-        if (!rows)
-            return rows.error();
-        shared->onBody(rows->count() == 0 ? std::optional<std::string>() : std::string(rows->text(0, 0)));
-        return {};
-    };
-    if (!m_lane.push(jobs::Chore{run, failed}))
-        failed(Error{ErrorCode::Overloaded, "too many requests are queued; retry later"});
-}
-
 } // namespace tekil::refunds

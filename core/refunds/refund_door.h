@@ -26,13 +26,6 @@ struct RefundSubmission {
     payments::OnAnswer onAnswer;
 };
 
-struct RefundQuery {
-    std::int64_t merchantId = 0;
-    Uuid paymentId;
-    Uuid refundId;
-    std::function<void(Result<std::optional<std::string>>)> onBody; // nothing: there is no such refund
-};
-
 class RefundDoor {
 public:
     RefundDoor(http::Loop& loop, payments::Pipeline& pipeline, RefundJournal& journal, std::string dsn, Uuid instance,
@@ -40,7 +33,6 @@ public:
 
     // From any thread. The answer comes once, from any thread.
     void submit(RefundSubmission submission);
-    void lookUp(RefundQuery query);
     // Called whenever a refund was started here. Set before anything is submitted.
     void onStarted(std::function<void()> started) { m_started = std::move(started); }
     void drain() { m_draining = true; } // whoever waits is told how far its refund is

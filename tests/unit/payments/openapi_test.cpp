@@ -1,4 +1,5 @@
-// The description of the merchant API says what the code does: the same problems, limits and members.
+// The description of the merchant API says what the code does: the same routes, problems, limits and members.
+#include "core/api/routes.h"
 #include "core/base/json.h"
 #include "core/http/problem.h"
 #include "core/payments/request.h"
@@ -42,6 +43,7 @@ private Q_SLOTS:
     {
         QCOMPARE(std::string_view(resources::openapi).find("\"default\":"), std::string_view::npos);
     }
+    void itDescribesExactlyTheRouteTable();
     void everyProblemStandsInItAsTheTableHasIt();
     void itKnowsTheMembersOfAPayment();
     void itKnowsTheMembersOfARefund();
@@ -67,6 +69,29 @@ void OpenApiTest::itIsOfThisVersion()
 {
     QCOMPARE(at({"openapi"}).text, std::string("3.1.0"));
     QCOMPARE(at({"info", "version"}).text, std::string(TEKIL_VERSION));
+}
+
+// A GET route also serves HEAD, so the description may list HEAD beside any GET.
+void OpenApiTest::itDescribesExactlyTheRouteTable()
+{
+    const auto line = [](std::string_view method, std::string_view path, bool isPublic) {
+        return QByteArray(method.data(), std::ssize(method)).toUpper().toStdString() + " " + std::string(path)
+               + (isPublic ? " (public)" : "");
+    };
+    std::set<std::string> described, routed;
+    for (const JsonMember& path : at({"paths"}).members)
+        for (const JsonMember& operation : path.value.members) {
+            if (operation.name == "parameters" || (operation.name == "head" && path.value.find("get") != nullptr))
+                continue;
+            const JsonValue* security = operation.value.find("security");
+            described.insert(line(operation.name, path.name, security != nullptr && security->items.empty()));
+        }
+    for (const api::Route& route : api::routes())
+        routed.insert(line(route.method, route.path, route.isPublic));
+    for (const std::string& route : routed)
+        QVERIFY2(described.contains(route), ("not in openapi.json: " + route).c_str());
+    for (const std::string& operation : described)
+        QVERIFY2(routed.contains(operation), ("not in the route table: " + operation).c_str());
 }
 
 void OpenApiTest::everyProblemStandsInItAsTheTableHasIt()

@@ -1,12 +1,13 @@
-#include "core/api/problem_pages.h"
-
+// The OpenAPI description, and a plain text page for each error type.
+#include "core/api/handlers.h"
 #include "core/http/problem.h"
+#include "openapi_json.h"
+
+#include <algorithm>
 
 namespace tekil::api {
 
 namespace {
-
-constexpr std::string_view kIndex = "/problems";
 
 std::string_view explanationOf(http::ProblemType type)
 {
@@ -95,9 +96,9 @@ std::string_view adviceOf(const http::ProblemRow& row)
     return {};
 }
 
-std::string pathOf(const http::ProblemRow& row)
+std::string headingOf(const http::ProblemRow& row)
 {
-    return std::string(kIndex) + "/" + std::string(row.name);
+    return std::to_string(row.status) + " /problems/" + std::string(row.name) + ": " + std::string(row.title) + "\n";
 }
 
 http::Response page(const std::string& text)
@@ -107,20 +108,30 @@ http::Response page(const std::string& text)
 
 } // namespace
 
-std::optional<http::Response> problemPage(std::string_view path)
+Result<void> getDescription(const Context& context)
 {
-    if (!path.starts_with(kIndex))
-        return std::nullopt;
+    context.exchange.reply(http::jsonResponse(200, std::string(resources::openapi)));
+    return {};
+}
+
+Result<void> listProblems(const Context& context)
+{
     std::string index;
-    for (const http::ProblemRow& row : http::problemTable()) {
-        const std::string heading = std::to_string(row.status) + " " + pathOf(row) + ": " + std::string(row.title)
-                                    + "\n";
-        if (path == pathOf(row))
-            return page(heading + "\n" + std::string(explanationOf(row.type))
-                        + "\n\nretry: " + std::string(nameOf(row.retry)) + ". " + std::string(adviceOf(row)) + "\n");
-        index += heading;
-    }
-    return path == kIndex ? std::optional(page(index)) : std::nullopt;
+    for (const http::ProblemRow& row : http::problemTable())
+        index += headingOf(row);
+    context.exchange.reply(page(index));
+    return {};
+}
+
+Result<void> getProblem(const Context& context)
+{
+    const auto table = http::problemTable();
+    const auto row = std::ranges::find(table, context.path("{name}"), &http::ProblemRow::name);
+    if (row == table.end())
+        return noSuchPath();
+    context.exchange.reply(page(headingOf(*row) + "\n" + std::string(explanationOf(row->type)) + "\n\nretry: "
+                                + std::string(nameOf(row->retry)) + ". " + std::string(adviceOf(*row)) + "\n"));
+    return {};
 }
 
 } // namespace tekil::api

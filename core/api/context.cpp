@@ -1,0 +1,59 @@
+#include "core/api/context.h"
+
+namespace tekil::api {
+
+const std::string& Context::key() const
+{
+    TEKIL_CHECK(exchange.postKey.has_value());
+    return **exchange.postKey;
+}
+
+payments::OnAnswer Context::onAnswer() const
+{
+    return [pending = exchange](const payments::Answer& answer) { pending.respond(answer); };
+}
+
+Result<void> Context::onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
+{
+    const bool queued = services.pipeline.pushLookUp(
+        {[work = std::move(work), pending = exchange](db::Connection& connection) { return work(connection, pending); },
+         [pending = exchange](const Error& error) { pending.refuse(error); }});
+    return queued ? Result<void>() : Error{ErrorCode::Overloaded, "too many requests are queued; retry later"};
+}
+
+Result<void> Context::sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const
+{
+    return onDatabase([=](db::Connection& connection, const Exchange& pending) -> Result<void> {
+        const auto rows = connection.run(statement, params, db::Mode::Reads);
+        if (!rows)
+            return rows.error();
+        if (rows->count() == 0 || rows->isNull(0, 0))
+            return missing;
+        pending.reply(http::jsonResponse(200, std::string(rows->text(0, 0))));
+        return {};
+    });
+}
+
+Result<void> Context::sendPage(std::string name, const sql::Statement& statement, const db::Params& params,
+                               const Page& page, const Error& missing) const
+{
+    return onDatabase([=, name = std::move(name)](db::Connection& connection, const Exchange& pending) -> Result<void> {
+        auto body = listOf(name, connection.run(statement, params, db::Mode::Reads), page, missing);
+        if (!body)
+            return body.error();
+        pending.reply(http::jsonResponse(200, *std::move(body)));
+        return {};
+    });
+}
+
+Error noSuch(std::string_view noun)
+{
+    return {ErrorCode::NotFound, "this merchant has no such " + std::string(noun)};
+}
+
+Error noSuchPath()
+{
+    return {ErrorCode::NotFound, "the API has /payments, /accounts and /disputes; /openapi.json describes it"};
+}
+
+} // namespace tekil::api

@@ -1,0 +1,49 @@
+// What a handler works with. It is valid only during the handler's call.
+#pragma once
+
+#include "core/api/exchange.h"
+#include "core/api/paging.h"
+#include "core/api/prefer.h"
+#include "core/api/routes.h"
+#include "core/refunds/refund_door.h"
+
+namespace tekil::cache {
+class ResponseCache;
+}
+
+namespace tekil::api {
+
+struct Services {
+    payments::Pipeline& pipeline;
+    refunds::RefundDoor& refunds;
+    cache::ResponseCache* cache = nullptr;
+};
+
+struct Context {
+    const Services& services;
+    const Route& route;
+    const http::Request& request;
+    const Exchange& exchange;
+    std::string_view apiKey = {};
+
+    std::int64_t merchantId() const { return exchange.merchant.id; }
+    std::string_view path(std::string_view parameter) const { return pathParameter(route, request.path, parameter); }
+
+    // For a POST: its valid idempotency key, its Prefer header, and the callback that sends an operation's result.
+    const std::string& key() const;
+    std::chrono::milliseconds wait() const { return readWait(request.headers.values("Prefer")); }
+    payments::OnAnswer onAnswer() const;
+
+    // Queues work on the lookup connection. The work responds, or returns the error to send.
+    Result<void> onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
+    // Responds with the JSON that the statement selects; with `missing` if it selects no row or null.
+    Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
+    // Responds with the list of that name. listOf() describes the statement's rows.
+    Result<void> sendPage(std::string name, const sql::Statement& statement, const db::Params& params, const Page& page,
+                          const Error& missing) const;
+};
+
+Error noSuch(std::string_view noun); // NotFound: "this merchant has no such NOUN"
+Error noSuchPath();
+
+} // namespace tekil::api

@@ -1,0 +1,27 @@
+// A request that awaits its response. Copy it into a callback to respond later, from any thread.
+#pragma once
+
+#include "core/api/merchant_directory.h"
+#include "core/http/server.h"
+
+#include <array>
+#include <atomic>
+
+namespace tekil::api {
+
+using StatusCounts = std::array<std::atomic<std::uint64_t>, 600>;
+
+struct Exchange {
+    http::Responder responder;
+    payments::Pipeline& pipeline; // its recorder counts refusals and latency
+    StatusCounts& statusCounts;
+    std::optional<std::chrono::nanoseconds> paymentReceivedAt = {}; // only POST /payments is timed
+    Merchant merchant = {};
+    std::optional<Result<std::string>> postKey = {}; // the idempotency key of a POST to a known route
+
+    void reply(http::Response response) const;
+    void respond(const payments::Answer& answer) const; // by the response table of docs/integration.md
+    void refuse(const Error& error) const;
+};
+
+} // namespace tekil::api

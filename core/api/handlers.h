@@ -1,0 +1,32 @@
+// One handler per route. It must not block: it arranges the response through its context, or returns the error to send.
+#pragma once
+
+#include "core/api/context.h"
+
+namespace tekil::api {
+
+// payments.cpp
+Result<void> createPayment(const Context& context);
+Result<void> getPayment(const Context& context);
+Result<void> findPayment(const Context& context);
+
+// refunds.cpp
+Result<void> createRefund(const Context& context);
+Result<void> getRefund(const Context& context);
+Result<void> listRefunds(const Context& context);
+
+// accounts.cpp
+Result<void> createAccount(const Context& context);
+Result<void> getAccount(const Context& context);
+Result<void> listEntries(const Context& context);
+
+// disputes.cpp
+Result<void> getDispute(const Context& context);
+Result<void> listDisputes(const Context& context);
+
+// documentation.cpp
+Result<void> getDescription(const Context& context);
+Result<void> listProblems(const Context& context);
+Result<void> getProblem(const Context& context);
+
+} // namespace tekil::api
