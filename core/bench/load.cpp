@@ -1,6 +1,7 @@
 #include "core/bench/load.h"
 
 #include "core/bench/interrupt.h"
+#include "core/url/url.h"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -332,20 +333,15 @@ Result<Endpoint> Endpoint::fromUrl(std::string_view url)
 {
     const Error wrong{ErrorCode::InvalidArgument,
                       "\"" + std::string(url) + "\" is not http://127.0.0.1:PORT: a measurement stays on this machine"};
-    constexpr std::string_view kScheme = "http://";
-    if (!url.starts_with(kScheme))
-        return wrong;
-    url.remove_prefix(kScheme.size());
-    while (url.ends_with('/'))
-        url.remove_suffix(1);
-    const std::size_t colon = url.rfind(':');
-    Endpoint endpoint;
+    const std::string text(url.substr(0, url.find_last_not_of('/') + 1));
+    const auto parts = tekil::url::parse(text, tekil::url::Mode::Request);
     in_addr address{};
-    if (colon == std::string_view::npos || inet_pton(AF_INET, std::string(url.substr(0, colon)).c_str(), &address) != 1)
+    if (!parts || text != "http://" + parts->host + ":" + parts->port
+        || inet_pton(AF_INET, parts->host.c_str(), &address) != 1)
         return wrong;
-    endpoint.address = ntohl(address.s_addr);
-    const auto [stop, error] = std::from_chars(url.data() + colon + 1, url.data() + url.size(), endpoint.port);
-    if (error != std::errc() || stop != url.data() + url.size() || endpoint.port == 0 || endpoint.address >> 24 != 127)
+    Endpoint endpoint{.address = ntohl(address.s_addr)};
+    std::from_chars(parts->port.data(), parts->port.data() + parts->port.size(), endpoint.port);
+    if (endpoint.port == 0 || endpoint.address >> 24 != 127)
         return wrong;
     return endpoint;
 }

@@ -1,6 +1,6 @@
 #include "core/cache/redis_address.h"
 
-#include "core/url/server_url.h"
+#include "core/url/url.h"
 
 #include <charconv>
 
@@ -32,10 +32,10 @@ Result<RedisAddress> RedisAddress::fromUrl(const std::string& url)
         return invalid("has another scheme");
     if (url.find_first_of("?#") != std::string::npos)
         return invalid("has a query or fragment (percent-encode ? and # in a password)");
-    const auto parts = tekil::url::parse(url);
+    const auto parts = tekil::url::parse(url, tekil::url::Mode::Settings);
     if (!parts)
         return invalid("is malformed");
-    const auto& [host, port, user, password, path, query] = *parts;
+    const auto& [host, zone, port, user, password, path, query, hasCredentials] = *parts;
     if (!user.empty() && password.empty())
         return invalid("has a user without a password (write a password alone as :password@)");
     RedisAddress address{.host = host, .user = user, .password = password};

@@ -6,6 +6,7 @@
 #include "core/base/fault.h"
 #include "core/http/client_tls.h"
 #include "core/http/wire.h"
+#include "core/url/url.h"
 
 #include <boost/asio/connect.hpp>
 #include <boost/asio/dispatch.hpp>
@@ -114,42 +115,22 @@ Result<BaseUrl> parseBaseUrl(const std::string& text)
                         "base URL: use http://host:port/path or https://host/path, without a query"};
     if (text.find('@') != std::string::npos)
         return Error{ErrorCode::InvalidArgument, "base URL: credentials (user:password@) are not allowed in a URL"};
-    std::string_view rest = text;
-    BaseUrl url;
-    url.tls = rest.starts_with("https://");
-    if (!url.tls && !rest.starts_with("http://"))
+    const bool tls = text.starts_with("https://");
+    const auto parts = url::parse(text, url::Mode::Request);
+    if (!parts || parts->port == "0" || (!tls && !text.starts_with("http://"))
+        || text.find_first_of("?#\\") != std::string::npos)
         return invalid;
-    rest.remove_prefix(url.tls ? 8 : 7);
-    if (rest.find_first_of("?# \t\r\n\\") != std::string_view::npos)
+    // libcurl tolerates a third slash, and a colon without a port.
+    const std::string_view rest = std::string_view(text).substr(text.find("//") + 2);
+    if (rest.starts_with('/') || rest.substr(0, rest.find('/')).ends_with(':'))
         return invalid;
-    const std::size_t slash = std::min(rest.find('/'), rest.size());
-    url.prefix = rest.substr(slash);
-    while (url.prefix.ends_with('/'))
-        url.prefix.pop_back();
-    const std::string_view authority = rest.substr(0, slash);
-    url.hostHeader = authority;
-    const std::size_t hostEnd = authority.starts_with('[') ? authority.find(']') : authority.find(':');
-    if (authority.starts_with('[')) {
-        if (hostEnd == std::string_view::npos)
-            return invalid;
-        url.host = authority.substr(1, hostEnd - 1);
-        rest = authority.substr(hostEnd + 1);
-    } else {
-        url.host = authority.substr(0, hostEnd);
-        rest = authority.substr(std::min(hostEnd, authority.size()));
-    }
-    url.port = url.tls ? "443" : "80";
-    if (!rest.empty()) {
-        unsigned port = 0;
-        const auto [end, failed] = std::from_chars(rest.data() + 1, rest.data() + rest.size(), port);
-        if (rest.front() != ':' || failed != std::errc() || end != rest.data() + rest.size() || port == 0
-            || port > 65535)
-            return invalid;
-        url.port = rest.substr(1);
-    }
-    if (url.host.empty())
-        return invalid;
-    return url;
+    const std::string name = parts->host.find(':') == std::string::npos ? parts->host : "[" + parts->host + "]";
+    const std::string defaultPort = tls ? "443" : "80";
+    return BaseUrl{.tls = tls,
+                   .host = parts->zone.empty() ? parts->host : parts->host + "%" + parts->zone,
+                   .port = parts->port.empty() ? defaultPort : parts->port,
+                   .prefix = parts->path.substr(0, parts->path.find_last_not_of('/') + 1),
+                   .hostHeader = parts->port.empty() ? name : name + ":" + parts->port};
 }
 
 } // namespace

@@ -1,7 +1,7 @@
 // amqp_parse_url() of librabbitmq 0.11 knows no query and refuses percent-encoded UTF-8, so libcurl parses the URL.
 #include "core/messages/amqp_address.h"
 
-#include "core/url/server_url.h"
+#include "core/url/url.h"
 
 #include <unistd.h>
 
@@ -40,10 +40,10 @@ Result<AmqpAddress> AmqpAddress::fromUrl(const std::string& url)
     const bool usesTls = url.starts_with("amqps://");
     if (!usesTls && !url.starts_with("amqp://"))
         return invalid("has another scheme");
-    const auto parts = tekil::url::parse(url);
+    const auto parts = tekil::url::parse(url, tekil::url::Mode::Settings);
     if (!parts)
         return invalid("is malformed");
-    const auto& [host, port, user, password, path, query] = *parts;
+    const auto& [host, zone, port, user, password, path, query, hasCredentials] = *parts;
     if (user.empty() || password.empty())
         return invalid("has no user or no password");
     std::uint16_t portNumber = usesTls ? 5671 : 5672;

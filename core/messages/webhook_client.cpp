@@ -4,6 +4,7 @@
 #include "core/messages/address_policy.h"
 #include "core/messages/envelope.h"
 #include "core/providers/backoff_rules.h"
+#include "core/url/url.h"
 
 #include <curl/curl.h>
 #include <netdb.h>
@@ -126,15 +127,6 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
     return result;
 }
 
-std::optional<std::string> partOf(CURLU* url, CURLUPart which)
-{
-    char* text = nullptr;
-    if (curl_url_get(url, which, &text, 0) != CURLUE_OK)
-        return std::nullopt;
-    const Owned<char, curl_free> owned(text);
-    return text;
-}
-
 } // namespace
 
 Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate)
@@ -148,16 +140,13 @@ Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate)
         return invalid("it must start with https:// or http://");
     if (url != printable(url, kMaxUrl))
         return invalid("only ASCII is allowed; use punycode in the host name and percent-encoding in the path");
-    const Owned<CURLU, curl_url_cleanup> parsed(curl_url());
-    if (const CURLUcode code = curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), 0); code != CURLUE_OK)
-        return invalid(curl_url_strerror(code));
-    if (partOf(parsed.get(), CURLUPART_USER))
+    const auto parts = tekil::url::parse(url, tekil::url::Mode::Request);
+    if (!parts)
+        return invalid(parts.error().detail);
+    if (parts->hasCredentials)
         return invalid("credentials (user:password@) are not allowed; receivers authenticate by the signature");
-    std::string host = partOf(parsed.get(), CURLUPART_HOST).value_or("");
-    if (host.starts_with('['))
-        host = host.substr(1, host.size() - 2);
-    if (!allowPrivate && classifyAddress(host) == AddressKind::Private)
-        return invalid(host + " is a private address; use --allow-private if that is intended");
+    if (!allowPrivate && classifyAddress(parts->host) == AddressKind::Private)
+        return invalid(parts->host + " is a private address; use --allow-private if that is intended");
     return {};
 }
 

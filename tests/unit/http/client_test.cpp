@@ -457,10 +457,39 @@ void ClientTest::smuggledHeaderIsNotSent()
 void ClientTest::malformedBaseUrlIsRefused()
 {
     Loop loop;
-    for (const char* url : {"", "bank", "ftp://bank", "http://", "http://:80", "http://bank:0", "http://bank:99999",
-                            "http://bank:8x", "http://user@bank", "http://bank/?x=1", "http://[::1", "http://a b"})
+    for (const char* url : {"",
+                            "bank",
+                            "ftp://bank",
+                            "http://",
+                            "http://:80",
+                            "http://bank:0",
+                            "http://bank:99999",
+                            "http://bank:8x",
+                            "http://user@bank",
+                            "http://bank/?x=1",
+                            "http://[::1",
+                            "http://a b",
+                            "http:///bank",
+                            "http:/bank",
+                            "HTTP://bank",
+                            "http://bank:",
+                            "http://bank:/v1",
+                            "http://bank:+80",
+                            "http://bank:00",
+                            "http://bank:80:80",
+                            "http://[::1]80",
+                            "http://[::1]:",
+                            "http://bank/#x",
+                            "http://bank?",
+                            "http://bank/a b",
+                            "http://bank/a\tb",
+                            "http://bank/\r\nX: 1",
+                            "http://bank\\x",
+                            "http://bank%0d%0aX",
+                            "http://bank/a@b"})
         QVERIFY2(!Client::create(loop, {.baseUrl = url}).ok(), url);
-    for (const char* url : {"http://bank", "https://bank:8443/v1/", "http://[::1]:8080/x"})
+    for (const char* url : {"http://bank", "https://bank:8443/v1/", "http://[::1]:8080/x", "http://my_bank.",
+                            "http://bank:080", "http://[fe80::1%lo]:81", "http://bank/a%0Ab/%zz"})
         QVERIFY2(Client::create(loop, {.baseUrl = url}).ok(), url);
 }
 

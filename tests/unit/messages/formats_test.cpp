@@ -71,6 +71,12 @@ private Q_SLOTS:
             {"https://shop.example/" + std::string(2000, 'a'), "longer than 2000"},
             {"http://127.0.0.1:8000/", "private address"},
             {"http://2130706433/", "private address"},
+            {"http://0x7f.1/", "private address"},
+            {"http:///127.0.0.1/", "private address"},
+            {"http://127.0.0.1#@shop.example/", "private address"},
+            {"http://[::1%25lo]/", "private address"},
+            {"http://@shop.example/", "credentials"},
+            {"http://:hunter2@shop.example/", "credentials"},
             {"http://[::1]/", "private address"}};
         for (const auto& [url, cause] : cases) {
             const auto checked = checkWebhookUrl(url, false);
@@ -79,6 +85,7 @@ private Q_SLOTS:
             QVERIFY(checked.error().detail.find("hunter2") == std::string::npos);
         }
         QVERIFY(checkWebhookUrl("https://shop.example/hooks/?token=a@b", false).ok());
+        QVERIFY(checkWebhookUrl("https://shop.example/%0A?back=file:///x#part", false).ok());
         QVERIFY(checkWebhookUrl("http://127.0.0.1:8000", true).ok());
     }
 
