@@ -100,6 +100,10 @@ tekil_tests(unit providers tekil_providers)
 tekil_tests(unit recovery tekil_recovery)
 tekil_tests(unit reconciliation tekil_reconciliation tekil_sandbox)
 tekil_tests(db db tekil_workspace)
+tekil_tests(db schema tekil_db)
+add_custom_target(schema
+  COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
+  COMMENT "Writing sql/schema.sql")
 tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_sandbox tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)
