@@ -2,8 +2,9 @@
 // The corrections changed line identities, so a row's earlier identity is computed with the profile of that time.
 #pragma once
 
+#include "core/db/connection.h"
+#include "core/reconciliation/import_report.h"
 #include "core/reconciliation/line_identity.h"
-#include "core/reconciliation/settlement_import.h"
 
 #include <set>
 

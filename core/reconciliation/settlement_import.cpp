@@ -607,16 +607,6 @@ std::string_view nameOf(ImportPhase phase)
     return "";
 }
 
-std::string_view nameOf(ImportState state)
-{
-    switch (state) {
-    case ImportState::Imported: return "imported";
-    case ImportState::KnownContent: return "known_content";
-    case ImportState::Quarantined: return "quarantined";
-    }
-    return "";
-}
-
 Result<db::Connection> connectForImport(const std::string& dsn)
 {
     return db::Connection::open(dsn, importSettings());
@@ -721,12 +711,6 @@ std::string countsJson(const std::map<std::string, std::int64_t>& counts)
     for (const auto& [name, count] : counts)
         json.number(name, count);
     return json.take();
-}
-
-bool isTheFiles(ErrorCode code)
-{
-    return code == ErrorCode::Refused || code == ErrorCode::RequestInvalid || code == ErrorCode::InvalidArgument
-           || code == ErrorCode::PayloadTooLarge;
 }
 
 std::string importJson(const ImportReport& report)

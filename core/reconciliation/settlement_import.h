@@ -7,7 +7,7 @@
 
 #include "core/base/uuid.h"
 #include "core/db/connection.h"
-#include "core/reconciliation/file_reading.h"
+#include "core/reconciliation/import_report.h"
 
 #include <cstdint>
 #include <functional>
@@ -33,8 +33,6 @@ struct ImportProgress {
     std::optional<std::int64_t> totalBytes;
 };
 
-struct ImportReport;
-
 struct ImportOptions {
     const Profile* profile = nullptr; // none: it is sniffed
     std::string provider = {}; // its name; empty: told from the payments that the lines name, or by its profile
@@ -50,36 +48,6 @@ struct ImportOptions {
     std::function<Result<void>(db::Transaction&, const ImportReport&)> within = {};
     std::string sheet = {}; // of a workbook, as ReadingOptions::sheet
     bool lowersPriority = true; // of the connection's server process, for as long as it lives
-};
-
-enum class ImportState : std::uint8_t {
-    Imported,
-    KnownContent, // imported before, under whatever name: nothing changed, and fileId is that import's
-    Quarantined, // its proof fails: no line of it counts
-};
-std::string_view nameOf(ImportState state); // "imported"
-
-struct ImportReport {
-    FileReport file; // what was read, its proof and its first lines
-    ImportState state = ImportState::Imported;
-    std::string why; // of a quarantined one; of one that is held whatever way it came
-    std::optional<std::string> whyJson; // of a quarantined one, as reasonJson()
-    std::int64_t fileId = 0; // of a preview, of no row that stays
-    std::string provider;
-    std::string known; // of KnownContent: the name it had, and when it came
-    // read = inserted + alreadyKnown + skipped + rejected; of a quarantined file the lines are in neither.
-    std::int64_t inserted = 0, alreadyKnown = 0;
-    std::map<std::string, std::int64_t> knownFrom; // of alreadyKnown: how many by which file, with when it came
-    std::map<std::string, std::int64_t> matches; // by rule: "R3"
-    // How many payments, refunds and strange lines something follows for, by what it is as they stand now: "charged"
-    // (an Unknown payment will be completed), "late_capture", "unexpected_charge", … Held ones are counted too.
-    std::map<std::string, std::int64_t> consequences;
-    bool held = false; // they wait for two people
-    bool released = false; // of KnownContent: what was held takes effect now, since it came by a trusted way
-    std::int64_t confirmed = 0; // of KnownContent: waiting lines that are evidence now that every column is read
-    // Above zero: it says that it is complete, and lacks so many completed payments that it is not believed.
-    std::int64_t lacking = 0;
-    std::optional<Interval> covers; // set only where absence from the file means something
 };
 
 // The connection is of a login with the engine's rights, with no transaction open and no limit of time that is shorter
@@ -108,8 +76,5 @@ Result<ConsequenceReport> applyConsequences(db::Connection& connection, Uuid ins
 std::string importJson(const ImportReport& report);
 // Counts by name, as an object.
 std::string countsJson(const std::map<std::string, std::int64_t>& counts);
-
-// Whether an import's error is the file's own: then it is no use to try it again.
-bool isTheFiles(ErrorCode code);
 
 } // namespace tekil::reconciliation
