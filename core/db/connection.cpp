@@ -539,11 +539,6 @@ void Connection::cancel()
         PQcancel(m_wire->cancelKey, ignored, sizeof ignored);
 }
 
-int Connection::socket() const
-{
-    return m_wire->isConnected() ? PQsocket(m_wire->conn) : -1;
-}
-
 int Connection::serverVersion() const
 {
     return m_wire->isConnected() ? PQserverVersion(m_wire->conn) : 0;
@@ -554,18 +549,13 @@ int Connection::announcedPid() const
     return m_wire->isConnected() ? PQbackendPID(m_wire->conn) : 0;
 }
 
-Result<std::vector<Notification>> Connection::takeNotifications()
+Result<void> Connection::consumeInput()
 {
     if (!m_wire->isConnected())
         return Error{ErrorCode::DatabaseUnavailable, "not connected to the database"};
     if (PQconsumeInput(m_wire->conn) == 0)
         return m_wire->lost(nullptr, false);
-    std::vector<Notification> out;
-    while (PGnotify* notify = PQnotifies(m_wire->conn)) {
-        out.push_back({notify->relname, notify->extra});
-        PQfreemem(notify);
-    }
-    return out;
+    return {};
 }
 
 Result<Transaction> Transaction::begin(Connection& connection)

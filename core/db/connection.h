@@ -68,11 +68,6 @@ private:
     std::unique_ptr<pg_result, Clear> m_result;
 };
 
-struct Notification {
-    std::string channel;
-    std::string payload;
-};
-
 class Connection {
 public:
     // The conninfo is libpq's: key words, a URI, service=…. DatabaseUnavailable, with the server's words.
@@ -96,14 +91,13 @@ public:
     Result<void> reconnect();
     // Asks the server to end the statement that runs now (SQLSTATE 57014). From any thread.
     void cancel();
-    int socket() const; // -1 when there is none
     int serverVersion() const; // 150004 for 15.4
     int announcedPid() const; // of the server process; a pooler announces a number of its own
     // A second connection with the same conninfo and settings, but no preflight.
     Result<Connection> openAnother() const;
 
-    // What LISTEN brought since the last call, without waiting.
-    Result<std::vector<Notification>> takeNotifications();
+    // Reads what the server sent unasked, without waiting. DatabaseUnavailable if it closed the connection.
+    Result<void> consumeInput();
 
 private:
     friend class Transaction;

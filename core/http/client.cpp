@@ -770,9 +770,4 @@ void Client::request(OutRequest request, OnOutcome onOutcome)
     });
 }
 
-void Client::get(std::string_view path, OnOutcome onOutcome)
-{
-    request(OutRequest{"GET", std::string(path)}, std::move(onOutcome));
-}
-
 } // namespace tekil::http

@@ -97,7 +97,6 @@ public:
 
     // acquire and send in one, without a deadline: for GET and other requests that may be repeated.
     void request(OutRequest request, OnOutcome onOutcome);
-    void get(std::string_view path, OnOutcome onOutcome);
 
 private:
     explicit Client(std::shared_ptr<ClientState> state) : m_state(std::move(state)) {}

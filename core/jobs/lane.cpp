@@ -75,7 +75,7 @@ void LaneCore::refreshConnection()
 {
     // The first read takes the server's last message, and the second finds the socket closed. Neither is a round trip.
     for (int read = 0; read < 2 && m_connection; ++read)
-        if (!m_connection->takeNotifications())
+        if (!m_connection->consumeInput())
             break;
     noteConnection(connect());
     if (m_connected)

@@ -58,17 +58,6 @@ Result<void> resultOf(std::string_view outcome, Uuid id, const std::string& acco
 
 } // namespace
 
-Result<std::int64_t> openAccount(db::Connection& connection, Currency currency, const std::optional<std::string>& owner,
-                                 AccountKind kind)
-{
-    db::Params params;
-    params.add(currency.code()).add(owner).add(kind == AccountKind::Customer ? "customer" : "merchant");
-    const auto rows = connection.run(sql::setup::openAccount, params);
-    if (!rows)
-        return rows.error();
-    return rows->int64(0, 0);
-}
-
 Result<Currency> currencyOf(db::Connection& connection, std::int64_t accountId)
 {
     const auto rows = connection.run(sql::ledger::accountCurrency, db::Params().add(accountId), db::Mode::Reads);

@@ -12,12 +12,6 @@
 
 namespace tekil::ledger {
 
-enum class AccountKind : std::uint8_t { Customer, Merchant };
-
-// Opens an account for a customer or a merchant; its id. System accounts open themselves when first needed.
-Result<std::int64_t> openAccount(db::Connection& connection, Currency currency, const std::optional<std::string>& owner,
-                                 AccountKind kind);
-
 // The currency of an account that money can be put on. NotFound.
 Result<Currency> currencyOf(db::Connection& connection, std::int64_t accountId);
 

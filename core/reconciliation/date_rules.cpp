@@ -235,17 +235,6 @@ std::int64_t Zone::startOf(const CivilDate& day, int cutOffMinute) const
     return toUtcUs(time);
 }
 
-CivilDate Zone::dayOf(std::int64_t instantUs, int cutOffMinute) const
-{
-    const std::int64_t ms = instantUs / 1000 - (instantUs % 1000 < 0 ? 1 : 0);
-    const QDate local = QDateTime::fromMSecsSinceEpoch(ms, QTimeZone(QByteArray::fromStdString(m_name))).date();
-    // By the days' own beginnings, so that they follow each other without a gap where the clock is changed.
-    for (const int after : {1, 0})
-        if (const CivilDate day = dateOf(local.addDays(after)); startOf(day, cutOffMinute) <= instantUs)
-            return day;
-    return dateOf(local.addDays(-1));
-}
-
 Result<Interval> readPeriod(std::string_view text, const std::vector<std::string>& dates, const Zone& zone,
                             int cutOffMinute)
 {

@@ -51,7 +51,6 @@ public:
     // Business days [start, end) that begin at `cutOffMinute` of the local clock. From noon on it is the next day's
     // business that begins: with 23:00 the 5th of March begins on the 4th.
     std::int64_t startOf(const CivilDate& day, int cutOffMinute) const;
-    CivilDate dayOf(std::int64_t utcUs, int cutOffMinute) const;
 
 private:
     std::string m_name;

@@ -13,8 +13,7 @@ class ShopBooks : public ActionDesk {
 public:
     ShopBooks()
         : ActionDesk("shop" + Uuid::next().text().substr(24)),
-          wallet(std::to_string(must(
-              ledger::openAccount(owner, must(Currency::fromCode("TRY")), "A wallet", ledger::AccountKind::Customer)))),
+          wallet(std::to_string(openCustomerAccount(owner, "TRY", "A wallet"))),
           importer(must(reconciliation::connectForImport(database.dsn("tekil_engine"))))
     {
         sql("insert into tekil.merchant_account (merchant_id, account_id) values (" + std::to_string(merchant) + ", "

@@ -74,8 +74,7 @@ private Q_SLOTS:
     void aDebitIsChargedToTheNamedAccount()
     {
         m_shop->event(spentTopUpOfAClosedWallet(), "disputed", "D-1", "40.00");
-        const std::string other = std::to_string(must(ledger::openAccount(
-            m_shop->owner, must(Currency::fromCode("TRY")), "Another wallet", ledger::AccountKind::Customer)));
+        const std::string other = std::to_string(openCustomerAccount(m_shop->owner, "TRY", "Another wallet"));
         QCOMPARE(move(other), "executed"s);
         QCOMPARE(m_shop->system() + "; " + m_shop->openCases(), "receivable -4000; debt 4000"s);
     }

@@ -1,6 +1,5 @@
 // What a connection, a transaction and bound values promise: exact values, and errors that tell what happened.
 #include "core/db/connection.h"
-#include "core/db/listener.h"
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 
@@ -411,48 +410,5 @@ private Q_SLOTS:
     }
 };
 TEKIL_TEST(ConnectionTest)
-
-class ListenerTest : public QObject {
-    Q_OBJECT
-
-private Q_SLOTS:
-    void aNotificationEndsTheWait()
-    {
-        const TestDatabase database(TestDatabase::Content::Empty);
-        Result<Listener> listener = Listener::open(database.dsn("tekil_owner"), {"Odd \"name", "other"});
-        QVERIFY(listener.ok());
-        database.sql("NOTIFY \"Odd \"\"name\", 'hello'");
-        const auto arrived = listener->wait(std::chrono::seconds(10));
-        QVERIFY(arrived.ok());
-        QCOMPARE(arrived.value().size(), std::size_t{1});
-        QCOMPARE(arrived.value()[0].payload, std::string("hello"));
-    }
-
-    void aWaitEndsByTimeOutAndByWake()
-    {
-        const TestDatabase database(TestDatabase::Content::Empty);
-        Result<Listener> listener = Listener::open(database.dsn("tekil_owner"), {"x"});
-        QVERIFY(listener.ok());
-        QVERIFY(listener->wait(std::chrono::milliseconds(20)).value().empty());
-        std::thread waker([&listener] { listener->wake(); });
-        QVERIFY(listener->wait(std::chrono::seconds(60)).value().empty());
-        waker.join();
-    }
-
-    void aLostConnectionIsToldAndCanBeMadeAnew()
-    {
-        const TestDatabase database(TestDatabase::Content::Empty);
-        Result<Listener> listener = Listener::open(database.dsn("tekil_owner"), {"x"});
-        QVERIFY(listener.ok());
-        database.sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'tekil_owner'");
-        const auto arrived = listener->wait(std::chrono::seconds(10));
-        QVERIFY(!arrived.ok());
-        QCOMPARE(arrived.error().code, ErrorCode::DatabaseUnavailable);
-        QVERIFY(listener->reconnect().ok());
-        database.sql("NOTIFY x");
-        QCOMPARE(listener->wait(std::chrono::seconds(10)).value().size(), std::size_t{1});
-    }
-};
-TEKIL_TEST(ListenerTest)
 
 #include "connection_test.moc"

@@ -21,8 +21,7 @@ std::string codeOf(const Result<void>& done)
 
 std::int64_t openAnother(Books& books, const char* currency = "TRY")
 {
-    return must(
-        ledger::openAccount(books.owner, must(Currency::fromCode(currency)), {}, ledger::AccountKind::Customer));
+    return openCustomerAccount(books.owner, currency);
 }
 
 std::string balanceOf(const Books& books, std::int64_t account)

@@ -82,8 +82,7 @@ void LedgerTest::entriesThatDoNotBalanceAreRefused()
     Books books(100'000);
     books.sql("insert into tekil.ledger_transaction values ('00000000-0000-4000-8000-000000000001', 'funding', null, "
               "null, 'test', now())");
-    const std::int64_t other = must(
-        ledger::openAccount(books.owner, must(Currency::fromCode("TRY")), {}, ledger::AccountKind::Customer));
+    const std::int64_t other = openCustomerAccount(books.owner, "TRY");
     QVERIFY(refusalOf(books.engine, kInsertEntries + entry("1", books.account, "-100") + "," + entry("2", other, "99"))
                 .starts_with("P0001"));
     QVERIFY(refusalOf(books.engine, kInsertEntries + entry("1", books.account, "100")).starts_with("P0001"));
@@ -98,8 +97,7 @@ void LedgerTest::entriesThatBalanceOnlyAcrossCurrenciesAreRefused()
     Books books(100'000);
     books.sql("insert into tekil.ledger_transaction values ('00000000-0000-4000-8000-000000000001', 'funding', null, "
               "null, 'test', now())");
-    const std::int64_t euro = must(
-        ledger::openAccount(books.owner, must(Currency::fromCode("EUR")), {}, ledger::AccountKind::Customer));
+    const std::int64_t euro = openCustomerAccount(books.owner, "EUR");
     const std::string refusal = refusalOf(books.engine, kInsertEntries + entry("1", books.account, "-100") + ","
                                                             + entry("2", euro, "100", "EUR"));
     QVERIFY2(refusal.find("does not balance") != std::string::npos, refusal.c_str());
@@ -110,8 +108,7 @@ void LedgerTest::entriesThatComeLaterAreRefused()
     Books books(100'000);
     books.sql("insert into tekil.ledger_transaction values ('00000000-0000-4000-8000-000000000001', 'funding', null, "
               "null, 'test', now())");
-    const std::int64_t other = must(
-        ledger::openAccount(books.owner, must(Currency::fromCode("TRY")), {}, ledger::AccountKind::Customer));
+    const std::int64_t other = openCustomerAccount(books.owner, "TRY");
     QCOMPARE(
         refusalOf(books.engine, kInsertEntries + entry("1", books.account, "-100") + "," + entry("2", other, "100")),
         std::string());
@@ -125,8 +122,7 @@ void LedgerTest::anEntryInAnotherCurrencyThanItsAccountIsRefused()
     Books books(100'000);
     books.sql("insert into tekil.ledger_transaction values ('00000000-0000-4000-8000-000000000001', 'funding', null, "
               "null, 'test', now())");
-    const std::int64_t other = must(
-        ledger::openAccount(books.owner, must(Currency::fromCode("TRY")), {}, ledger::AccountKind::Customer));
+    const std::int64_t other = openCustomerAccount(books.owner, "TRY");
     QVERIFY(refusalOf(books.engine,
                       kInsertEntries + entry("1", books.account, "-100", "EUR") + "," + entry("2", other, "100", "EUR"))
                 .starts_with("23503"));
@@ -185,8 +181,7 @@ void LedgerTest::fundingWithTheSameIdMovesMoneyOnce()
         QVERIFY(ledger::fundAccount(books.owner, id, books.account, 5'000, "desk").ok());
     QCOMPARE(books.balance(), std::string("5000/0"));
     QCOMPARE(ledger::fundAccount(books.owner, id, books.account, 5'001, "desk").error().code, ErrorCode::AlreadyExists);
-    const std::int64_t other = must(
-        ledger::openAccount(books.owner, must(Currency::fromCode("TRY")), {}, ledger::AccountKind::Customer));
+    const std::int64_t other = openCustomerAccount(books.owner, "TRY");
     QCOMPARE(ledger::fundAccount(books.owner, id, other, 5'000, "desk").error().code, ErrorCode::AlreadyExists);
     const Wanted paid = books.sent("1", 1'000);
     QCOMPARE(books.finish({.id = paid.id, .proof = "captured"}), std::string("done"));

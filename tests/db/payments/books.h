@@ -32,6 +32,13 @@ inline db::Connection connectTo(const TestDatabase& database, const char* user =
     return must(db::Connection::open(database.dsn(user)));
 }
 
+inline std::int64_t openCustomerAccount(db::Connection& owner, std::string_view currency,
+                                        const std::optional<std::string>& name = {})
+{
+    static constexpr sql::Statement kOpen{"test.open_account", "select tekil.open_account($1, $2, 'customer')"};
+    return must(owner.run(kOpen, db::Params().add(currency).add(name))).int64(0, 0);
+}
+
 struct Wanted {
     std::string key;
     std::string invoice;
@@ -56,8 +63,7 @@ class Books {
 public:
     explicit Books(std::int64_t balanceMinor) : owner(connectTo(database, "tekil_owner")), engine(connectTo(database))
     {
-        const Currency lira = must(Currency::fromCode("TRY"));
-        account = must(ledger::openAccount(owner, lira, "A payer", ledger::AccountKind::Customer));
+        account = openCustomerAccount(owner, "TRY", "A payer");
         if (balanceMinor > 0 && !ledger::fundAccount(owner, Uuid::next(), account, balanceMinor, "test"))
             qFatal("the account cannot be funded");
         provider = must(providers::addProvider(

@@ -114,8 +114,7 @@ public:
     }
     std::int64_t account(std::int64_t balanceMinor)
     {
-        const std::int64_t id = must(ledger::openAccount(books.owner, must(Currency::fromCode("TRY")), "Another payer",
-                                                         ledger::AccountKind::Customer));
+        const std::int64_t id = openCustomerAccount(books.owner, "TRY", "Another payer");
         if (!ledger::fundAccount(books.owner, Uuid::next(), id, balanceMinor, "test"))
             qFatal("the account cannot be funded");
         books.sql("insert into tekil.merchant_account values (" + std::to_string(books.merchant) + ", "

@@ -3,6 +3,7 @@
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 
+#include <QDate>
 #include <QTest>
 
 using namespace tekil;
@@ -46,10 +47,14 @@ void DaysTest::theDatabaseAndTheReadersCountTheSameDays()
                                                 + "generate_series(timestamptz '" + from + " 00:00Z', timestamptz '"
                                                 + from + " 00:00Z' + interval '3 days', interval '30 minutes') t");
         const auto start = reconciliation::readTime(from, std::string("yyyy-MM-dd")).value();
+        const auto startOf = [&](QDate day) { return in.startOf({day.year(), day.month(), day.day()}, cutOff); };
+        QDate day = QDate(start.date.year, start.date.month, start.date.day).addDays(-2);
         std::string expected;
-        for (std::int64_t i = 0; i <= 3 * 48; ++i)
-            expected += (i == 0 ? "" : " ")
-                        + in.dayOf(reconciliation::utcUs(start, 0) + i * 1'800'000'000, cutOff).text();
+        for (std::int64_t i = 0; i <= 3 * 48; ++i) {
+            while (startOf(day.addDays(1)) <= reconciliation::utcUs(start, 0) + i * 1'800'000'000)
+                day = day.addDays(1);
+            expected += (i == 0 ? "" : " ") + day.toString(Qt::ISODate).toStdString();
+        }
         QCOMPARE(days, expected);
     }
 }

@@ -287,7 +287,7 @@ void ClientTest::unknownNameIsNotSent()
     Loop loop;
     const auto client = Client::create(loop, {.baseUrl = "http://no-such-host.invalid"});
     std::promise<Outcome> promise;
-    (*client)->get("/", [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
+    (*client)->request({"GET", "/"}, [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
     QVERIFY(std::holds_alternative<NotSent>(promise.get_future().get()));
 }
 
@@ -300,7 +300,7 @@ void ClientTest::connectTimeoutIsNotSent()
     const auto client = Client::create(
         loop, {.baseUrl = "https://127.0.0.1:" + std::to_string(peer.port()), .connectTimeout = 150ms});
     std::promise<Outcome> promise;
-    (*client)->get("/", [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
+    (*client)->request({"GET", "/"}, [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
     const Outcome outcome = promise.get_future().get();
     done.set_value();
     QVERIFY(std::holds_alternative<NotSent>(outcome));
@@ -499,7 +499,7 @@ void ClientTest::plainPeerBehindHttpsIsNotSent()
     Loop loop;
     const auto client = Client::create(loop, {.baseUrl = "https://127.0.0.1:" + std::to_string(peer.port())});
     std::promise<Outcome> promise;
-    (*client)->get("/", [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
+    (*client)->request({"GET", "/"}, [&promise](Outcome outcome) { promise.set_value(std::move(outcome)); });
     const Outcome outcome = promise.get_future().get();
     QVERIFY(std::holds_alternative<NotSent>(outcome));
     QVERIFY(std::get<NotSent>(outcome).why.find("TLS") != std::string::npos);

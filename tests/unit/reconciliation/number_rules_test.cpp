@@ -191,31 +191,19 @@ void NumberRulesTest::everyInstantIsInOneBusinessDay()
     constexpr int kCutOff = 23 * 60;
     constexpr std::int64_t kMinuteUs = 60'000'000;
     const std::string pattern = "yyyy-MM-dd HH:mm";
-    const auto dayOf = [&](const char* utc, std::int64_t offsetUs) {
-        return zone.dayOf(utcUs(readTime(utc, pattern).value(), 0) + offsetUs, kCutOff).text();
-    };
-    QCOMPARE(dayOf("2026-03-05 22:00", -1), std::string("2026-03-05"));
-    QCOMPARE(dayOf("2026-03-05 22:00", 0), std::string("2026-03-06"));
-    QCOMPARE(dayOf("2026-10-24 21:00", 0), std::string("2026-10-25"));
-    QCOMPARE(dayOf("2026-10-25 22:00", -1), std::string("2026-10-25"));
-    QCOMPARE(dayOf("2026-10-25 22:00", 0), std::string("2026-10-26"));
-    // Days follow each other without a gap: minute by minute over both changes of the clock, and where a day begins in
-    // the hour that is skipped or comes twice.
-    for (const int cutOff : {0, 150, 23 * 60}) {
-        for (const char* from : {"2026-03-27 00:00", "2026-10-23 00:00"}) {
-            const std::int64_t start = utcUs(readTime(from, pattern).value(), 0);
-            CivilDate last = zone.dayOf(start, cutOff);
-            int days = 1;
-            for (std::int64_t minute = 1; minute < 5 * 24 * 60; ++minute) {
-                const CivilDate day = zone.dayOf(start + minute * kMinuteUs, cutOff);
-                QVERIFY(day.text() >= last.text());
-                QVERIFY(zone.startOf(day, cutOff) <= start + minute * kMinuteUs);
-                days += day == last ? 0 : 1;
-                last = day;
+    const auto at = [&](const char* utc) { return utcUs(readTime(utc, pattern).value(), 0); };
+    QCOMPARE(zone.startOf({2026, 3, 6}, kCutOff), at("2026-03-05 22:00"));
+    QCOMPARE(zone.startOf({2026, 10, 25}, kCutOff), at("2026-10-24 21:00"));
+    QCOMPARE(zone.startOf({2026, 10, 26}, kCutOff), at("2026-10-25 22:00"));
+    // Days follow each other over both changes of the clock, also where a day begins in the hour that is skipped or
+    // comes twice.
+    for (const int cutOff : {0, 150, 23 * 60})
+        for (const int month : {3, 10})
+            for (int day = 23; day < 31; ++day) {
+                const std::int64_t length = zone.startOf({2026, month, day + 1}, cutOff)
+                                            - zone.startOf({2026, month, day}, cutOff);
+                QVERIFY(length >= kMinuteUs * 60 * 23 && length <= kMinuteUs * 60 * 25);
             }
-            QCOMPARE(days, 6);
-        }
-    }
 }
 
 void NumberRulesTest::headersAreComparedWithoutTurkishLetters()
