@@ -1002,7 +1002,7 @@ CREATE TABLE idempotency_record (
     merchant_id bigint NOT NULL,
     idempotency_key text COLLATE "C" NOT NULL,
     operation_id uuid NOT NULL,
-    -- A refund's record has the refund's id, its payment's invoice, and no lease: the refund's own row has that.
+    -- The kind of operation, or account for the opening of a wallet.
     kind text NOT NULL DEFAULT 'payment'::text,
     -- Zero if the request hash was erased with its customer's data.
     hash_version smallint NOT NULL,
@@ -1038,6 +1038,8 @@ CREATE TABLE idempotency_record (
     credit_account_id bigint,
     claim_event bigint,
     claimed_by uuid,
+    -- The existing payment that the operation acts on, such as the one it refunds.
+    payment_id uuid,
     CONSTRAINT idempotency_record_pkey PRIMARY KEY (merchant_id, idempotency_key),
     CONSTRAINT idempotency_record_operation_id_key UNIQUE (operation_id),
     CONSTRAINT idempotency_record_rules CHECK (check_record(idempotency_key, kind, request_hash, status, provider_id, customer_id, payment_type, invoice_id, amount_minor, description, buyer, lease_epoch, response_status, response_body, completed_at, shrunk_at)) NOT VALID
@@ -1676,7 +1678,6 @@ CREATE TABLE provider_attempt (
     start_event bigint,
     end_event bigint,
     CONSTRAINT provider_attempt_pkey PRIMARY KEY (operation_id, attempt),
-    CONSTRAINT provider_attempt_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT provider_attempt_answer_body_check CHECK (length(answer_body) <= 65536),
     CONSTRAINT provider_attempt_attempt_check CHECK (attempt > 0),
     CONSTRAINT provider_attempt_check CHECK ((state = 'open'::text) = (ended_at IS NULL)),
@@ -1888,11 +1889,6 @@ CREATE TABLE refund (
     failure_code text,
     unknown_reason text,
     provider_reference text,
-    lease_holder uuid,
-    -- The lease's end while somebody holds it; of one that nobody holds, when it is due to be worked on.
-    locked_until timestamp with time zone,
-    lease_epoch bigint NOT NULL DEFAULT 1,
-    recovery_tries integer NOT NULL DEFAULT 0,
     version bigint NOT NULL DEFAULT 1,
     created_at timestamp with time zone NOT NULL,
     updated_at timestamp with time zone NOT NULL,
@@ -1916,39 +1912,15 @@ CREATE TABLE refund (
     CONSTRAINT refund_check1 CHECK ((status = 'Failed'::text) = (decline_code IS NOT NULL OR failure_code IS NOT NULL)),
     CONSTRAINT refund_check2 CHECK (status <> 'Unknown'::text OR unknown_reason IS NOT NULL),
     CONSTRAINT refund_check3 CHECK (reversed_at IS NULL OR status = 'Completed'::text),
-    CONSTRAINT refund_lease_epoch_check CHECK (lease_epoch > 0),
     CONSTRAINT refund_reason_check CHECK (length(reason) >= 1 AND length(reason) <= 500),
     CONSTRAINT refund_requested_by_check CHECK (length(requested_by) >= 1 AND length(requested_by) <= 200)
 ) WITH (fillfactor=70);
-CREATE INDEX refund_due ON refund USING btree (locked_until) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX refund_made ON refund USING brin (created_at) WITH (autosummarize='on');
+CREATE INDEX refund_open ON refund USING btree (created_at) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX refund_payment ON refund USING btree (operation_id, created_at);
 CREATE INDEX refund_reference ON refund USING btree (provider_reference) WHERE provider_reference IS NOT NULL;
 CREATE UNIQUE INDEX refund_extra_charge ON refund USING btree (operation_id, charge_reference) WHERE charge_reference IS NOT NULL AND status <> 'Failed'::text AND reversed_at IS NULL;
 CREATE UNIQUE INDEX refund_key ON refund USING btree (merchant_id, merchant_key) WHERE NOT key_reused;
-
-CREATE TABLE refund_attempt (
-    refund_id uuid NOT NULL,
-    attempt integer NOT NULL,
-    lease_epoch bigint NOT NULL,
-    instance_id uuid NOT NULL,
-    request_body text NOT NULL,
-    send_before timestamp with time zone NOT NULL,
-    state text NOT NULL,
-    http_status smallint,
-    answer_body text,
-    why text,
-    started_at timestamp with time zone NOT NULL,
-    ended_at timestamp with time zone,
-    provider_version integer,
-    CONSTRAINT refund_attempt_pkey PRIMARY KEY (refund_id, attempt),
-    CONSTRAINT refund_attempt_refund_id_fkey FOREIGN KEY (refund_id) REFERENCES refund(refund_id),
-    CONSTRAINT refund_attempt_answer_body_check CHECK (length(answer_body) <= 65536),
-    CONSTRAINT refund_attempt_attempt_check CHECK (attempt > 0),
-    CONSTRAINT refund_attempt_check CHECK ((state = 'open'::text) = (ended_at IS NULL)),
-    CONSTRAINT refund_attempt_state_check CHECK (state = ANY (ARRAY['open'::text, 'answered'::text, 'no_answer'::text, 'not_sent'::text]))
-) WITH (fillfactor=70);
-CREATE INDEX refund_attempt_body ON refund_attempt USING btree (ended_at) WHERE request_body <> ''::text OR answer_body IS NOT NULL;
 
 CREATE TABLE refund_state_change (
     refund_id uuid NOT NULL,
@@ -2462,6 +2434,15 @@ CREATE TABLE statement_span (
 );
 CREATE INDEX statement_span_last ON statement_span USING btree (last_on);
 
+-- The status that a payment shows while its latest operation is of this kind and state. Operations without a row leave it as it was.
+CREATE TABLE status_rule (
+    kind text NOT NULL,
+    state text NOT NULL,
+    payment_status text NOT NULL,
+    CONSTRAINT status_rule_pkey PRIMARY KEY (kind, state),
+    CONSTRAINT status_rule_state_fkey FOREIGN KEY (state) REFERENCES payment_status(status)
+);
+
 CREATE TABLE storage (
     is_only boolean NOT NULL DEFAULT true,
     key_profile text NOT NULL DEFAULT 'plain'::text,
@@ -2647,11 +2628,32 @@ CREATE TYPE attempt_row AS (
     operation_id uuid,
     lease_epoch bigint,
     request_body text,
-    merchant_id bigint,
-    idempotency_key text,
+    invoice_id text,
     locked_until timestamp with time zone,
     provider_version integer,
     reference text
+);
+
+CREATE TYPE claim_row AS (
+    merchant_id bigint,
+    idempotency_key text,
+    operation_id uuid,
+    kind text,
+    payment_id uuid,
+    hash_version smallint,
+    request_hash bytea,
+    account_id bigint,
+    provider_id bigint,
+    customer_id text,
+    payment_type text,
+    invoice_id text,
+    invoice_is_number boolean,
+    amount_minor bigint,
+    currency text,
+    description text,
+    payment_method text,
+    buyer text,
+    credit_account_id bigint
 );
 
 CREATE TYPE dispute_fact AS (
@@ -2703,26 +2705,21 @@ CREATE TYPE effect_row AS (
 CREATE TYPE finish_row AS (
     arrival bigint,
     operation_id uuid,
+    kind text,
     merchant_id bigint,
     idempotency_key text,
+    amount_minor bigint,
+    currency text,
     attempt integer,
-    proof text,
+    outcome text,
     reference text,
     code text,
     http_status integer,
     asked boolean,
-    overtaken boolean,
+    is_overtaken boolean,
     was text,
     becomes text,
-    version bigint,
-    sequence integer,
-    decline_code text,
-    failure_code text,
-    completed_at timestamp with time zone,
-    payment_reference text,
-    amount_minor bigint,
-    currency text,
-    body text
+    response_body text
 );
 
 CREATE TYPE movement AS (

@@ -105,7 +105,7 @@ add_custom_target(schema
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
   COMMENT "Writing sql/schema.sql")
 tekil_tests(db jobs tekil_jobs)
-tekil_tests(db payments tekil_sandbox tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db payments tekil_sandbox tekil_refunds tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db people tekil_people tekil_secrets tekil_payments tekil_ledger tekil_test_lab)
@@ -113,7 +113,7 @@ tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 3)
 tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
-tekil_tests(db messages tekil_messages tekil_ledger tekil_test_lab)
+tekil_tests(db messages tekil_messages tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db metrics tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(system metrics tekil_test_lab tekil_sandbox tekil_workspace)
@@ -133,7 +133,7 @@ tekil_tests(system crash tekil_test_lab)
 tekil_tests(system weather tekil_test_lab)
 tekil_tests(system reconciliation tekil_test_lab tekil_db ZLIB::ZLIB)
 # Many scenarios in one function, on machines that may be busy.
-foreach(noun crash weather refunds)
+foreach(noun crash weather)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
     ENVIRONMENT "QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=3000000")
 endforeach()

@@ -6,7 +6,7 @@
 #include "core/bench/bench.h"
 #include "core/bench/interrupt.h"
 #include "core/bench/machine.h"
-#include "core/payments/step_workers.h"
+#include "core/operations/step_workers.h"
 #include "tekil_version.h"
 
 #include <CLI/CLI.hpp>
@@ -67,7 +67,7 @@ void addLoad(CLI::App& app, Options& options)
         ->check(CLI::Range(1, 3600))
         ->capture_default_str();
     app.add_option("--step-workers", options.site.stepWorkers, "The same option of tekild run")
-        ->check(CLI::Range(std::size_t{1}, payments::kMostStepWorkers))
+        ->check(CLI::Range(std::size_t{1}, operations::kMostStepWorkers))
         ->capture_default_str();
     app.add_flag("--hot", options.hot, "Sends all payments from one account to one merchant");
 }

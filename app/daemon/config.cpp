@@ -2,7 +2,7 @@
 
 #include "core/base/duration.h"
 #include "core/engine/roles.h"
-#include "core/payments/step_workers.h"
+#include "core/operations/step_workers.h"
 
 #include <toml++/toml.h>
 
@@ -83,7 +83,7 @@ bool readLimit(const std::string& name, const toml::node& node, RunOptions& run,
 bool readStepWorkers(const toml::node& node, std::size_t& target, bool keep)
 {
     std::size_t workers = 0;
-    if (!readCount(node, 1, workers) || workers > payments::kMostStepWorkers)
+    if (!readCount(node, 1, workers) || workers > operations::kMostStepWorkers)
         return false;
     if (!keep)
         target = workers;

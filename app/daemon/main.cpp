@@ -4,7 +4,7 @@
 #include "app/daemon/setup_commands.h"
 #include "core/base/json.h"
 #include "core/engine/roles.h"
-#include "core/payments/step_workers.h"
+#include "core/operations/step_workers.h"
 #include "core/providers/adapters.h"
 #include "tekil_version.h"
 
@@ -91,7 +91,7 @@ void addRun(CLI::App& app, Options& options, Command& chosen)
         ->capture_default_str();
     run->add_option("--step-workers", options.run.stepWorkers,
                     "Database connections for each of the four payment steps; raise it for a server with many cores")
-        ->check(CLI::Range(std::size_t{1}, payments::kMostStepWorkers))
+        ->check(CLI::Range(std::size_t{1}, operations::kMostStepWorkers))
         ->capture_default_str();
     run->add_flag("--demo", options.run.demo,
                   "Adds a simulated bank with faults, merchants, operators and live traffic");

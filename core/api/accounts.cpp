@@ -1,35 +1,39 @@
 #include "core/api/handlers.h"
+#include "core/payments/request.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
 
-using payments::Answer;
+using operations::Response;
 
 namespace {
 
 // Claims the key, opens the wallet and stores the response. `id` makes a repeat after a lost commit recognizable.
-Result<Answer> openWallet(db::Connection& connection, std::int64_t merchantId, const std::string& key, Uuid id,
-                          const payments::AccountRequest& request, Uuid instance)
+Result<void> openWallet(db::Connection& connection, const Exchange& exchange, const std::string& key, Uuid id,
+                        const payments::AccountRequest& request)
 {
     const Sha256 hash = canonicalHash(request);
     db::Params params;
-    params.add(merchantId).add(key).add(id).add(payments::kHashVersion).add(std::span<const std::uint8_t>(hash));
-    const auto rows = connection.run(sql::accounts::open,
-                                     params.add(request.currency.code()).add(request.customerId).add(instance));
+    params.add(exchange.merchant.id)
+        .add(key)
+        .add(id)
+        .add(payments::kHashVersion)
+        .add(std::span<const std::uint8_t>(hash));
+    params.add(request.currency.code()).add(request.customerId).add(exchange.pipeline.context().options.instance);
+    const auto rows = connection.run(sql::accounts::open, params);
     if (!rows)
         return rows.error();
     const std::string_view outcome = rows->text(0, 0);
+    const std::string body(rows->optionalText(0, 1).value_or(""));
+    const std::string location = "/accounts/" + std::string(rows->optionalText(0, 2).value_or(""));
     if (outcome == "key_refused")
-        return Answer{.kind = Answer::Kind::Refused, .error = {ErrorCode::KeyInvalid, std::string(rows->text(0, 1))}};
-    if (outcome == "mismatch")
-        return Answer{.kind = Answer::Kind::Mismatch};
-    if (outcome == "expired")
-        return Answer{.kind = Answer::Kind::Expired, .accountId = rows->int64(0, 2)};
-    return Answer{.kind = Answer::Kind::Ended,
-                  .status = 201,
-                  .body = std::string(rows->text(0, 1)),
-                  .replayed = outcome == "replayed",
-                  .accountId = rows->int64(0, 2)};
+        exchange.refuse({ErrorCode::KeyInvalid, body});
+    else if (outcome == "mismatch" || outcome == "expired")
+        exchange.respond({.kind = outcome == "expired" ? Response::Kind::Expired : Response::Kind::Mismatch}, location);
+    else
+        exchange.respond({.kind = Response::Kind::Final, .status = 201, .body = body, .replayed = outcome == "replay"},
+                         location);
+    return {};
 }
 
 } // namespace
@@ -43,12 +47,7 @@ Result<void> createAccount(const Context& context)
         return Error{ErrorCode::DatabaseUnavailable, "the database has lost committed data"};
     return context.onDatabase([key = context.key(), request = *account, id = Uuid::next()](
                                   db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        const auto answer = openWallet(connection, exchange.merchant.id, key, id, request,
-                                       exchange.pipeline.instance());
-        if (!answer)
-            return answer.error();
-        exchange.respond(*answer);
-        return {};
+        return openWallet(connection, exchange, key, id, request);
     });
 }
 

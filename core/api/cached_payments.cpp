@@ -2,27 +2,28 @@
 
 namespace tekil::api {
 
-using namespace payments;
+using namespace operations;
 
 namespace {
 
 void replay(Pipeline& pipeline, const Submission& submission, cache::Entry entry)
 {
-    pipeline.recorder().claimed(submission.merchantId, true);
-    pipeline.note(submission.merchantId, submission.key, entry.operationId, "replay");
-    submission.onAnswer({.kind = Answer::Kind::Ended,
-                         .status = entry.status,
-                         .body = std::move(entry.body),
-                         .replayed = true,
-                         .operationId = entry.operationId});
+    pipeline.context().traffic.recorder().claimed(submission.merchantId, true);
+    pipeline.context().events.note(submission.merchantId, submission.key, entry.operationId, "replay");
+    submission.onResponse({.kind = Response::Kind::Final,
+                           .status = entry.status,
+                           .body = std::move(entry.body),
+                           .replayed = true,
+                           .operationId = entry.operationId});
 }
 
 void submitAndRemember(cache::ResponseCache& cache, Pipeline& pipeline, Submission submission, cache::EntryKey key)
 {
-    submission.onAnswer = [&cache, key = std::move(key), onAnswer = std::move(submission.onAnswer)](Answer answer) {
-        if (answer.kind == Answer::Kind::Ended)
-            cache.remember(key, answer.operationId);
-        onAnswer(std::move(answer));
+    submission.onResponse = [&cache, key = std::move(key),
+                             onResponse = std::move(submission.onResponse)](Response result) {
+        if (result.kind == Response::Kind::Final)
+            cache.remember(key, result.operationId);
+        onResponse(std::move(result));
     };
     pipeline.submit(std::move(submission));
 }
@@ -37,7 +38,7 @@ void submitThroughCache(cache::ResponseCache& cache, Pipeline& pipeline, Submiss
         return;
     }
     cache::Lookup lookup{.key = {submission.merchantId, std::move(apiKey), submission.key},
-                         .hash = {kHashVersion, canonicalHash(submission.request)},
+                         .hash = {kHashVersion, submission.hash},
                          .onResult = {}};
     lookup.onResult = [&cache, &pipeline, key = lookup.key,
                        submission = std::move(submission)](std::optional<cache::Entry> entry) mutable {

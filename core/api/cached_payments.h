@@ -3,12 +3,12 @@
 #pragma once
 
 #include "core/cache/response_cache.h"
-#include "core/payments/pipeline.h"
+#include "core/operations/pipeline.h"
 
 namespace tekil::api {
 
 // From any thread. `apiKey` is the key that authenticated the submission's merchant.
-void submitThroughCache(cache::ResponseCache& cache, payments::Pipeline& pipeline, payments::Submission submission,
+void submitThroughCache(cache::ResponseCache& cache, operations::Pipeline& pipeline, operations::Submission submission,
                         std::string apiKey);
 
 } // namespace tekil::api

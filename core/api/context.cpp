@@ -1,5 +1,7 @@
 #include "core/api/context.h"
 
+#include "core/base/fault.h"
+
 namespace tekil::api {
 
 const std::string& Context::key() const
@@ -8,9 +10,12 @@ const std::string& Context::key() const
     return **exchange.postKey;
 }
 
-payments::OnAnswer Context::onAnswer() const
+operations::OnResponse Context::onResponse(std::string collection) const
 {
-    return [pending = exchange](const payments::Answer& answer) { pending.respond(answer); };
+    return [pending = exchange, collection = std::move(collection)](const operations::Response& result) {
+        fault::at(fault::ReplyBefore);
+        pending.respond(result, collection + "/" + result.operationId.text());
+    };
 }
 
 Result<void> Context::onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const

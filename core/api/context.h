@@ -5,7 +5,7 @@
 #include "core/api/paging.h"
 #include "core/api/prefer.h"
 #include "core/api/routes.h"
-#include "core/refunds/refund_door.h"
+#include "core/operations/pipeline.h"
 
 namespace tekil::cache {
 class ResponseCache;
@@ -14,8 +14,7 @@ class ResponseCache;
 namespace tekil::api {
 
 struct Services {
-    payments::Pipeline& pipeline;
-    refunds::RefundDoor& refunds;
+    operations::Pipeline& pipeline;
     cache::ResponseCache* cache = nullptr;
 };
 
@@ -29,10 +28,11 @@ struct Context {
     std::int64_t merchantId() const { return exchange.merchant.id; }
     std::string_view path(std::string_view parameter) const { return pathParameter(route, request.path, parameter); }
 
-    // For a POST: its valid idempotency key, its Prefer header, and the callback that sends an operation's result.
+    // For a POST: its valid idempotency key, its Prefer header, and the callback that sends an operation's result,
+    // whose Location is the collection's path and its id.
     const std::string& key() const;
     std::chrono::milliseconds wait() const { return readWait(request.headers.values("Prefer")); }
-    payments::OnAnswer onAnswer() const;
+    operations::OnResponse onResponse(std::string collection) const;
 
     // Queues work on the lookup connection. The work responds, or returns the error to send.
     Result<void> onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;

@@ -10,20 +10,11 @@ namespace tekil::api {
 namespace {
 
 using http::ProblemType;
-using payments::Answer;
+using operations::Response;
 
-std::string locationOf(const Answer& answer)
+http::Response withLocation(http::Response response, const std::string& location)
 {
-    if (answer.accountId != 0)
-        return "/accounts/" + std::to_string(answer.accountId);
-    const std::string base = "/payments/";
-    return answer.paymentId.isNil() ? base + answer.operationId.text()
-                                    : base + answer.paymentId.text() + "/refunds/" + answer.operationId.text();
-}
-
-http::Response withLocation(http::Response response, const Answer& answer)
-{
-    response.headers.set("Location", locationOf(answer));
+    response.headers.set("Location", location);
     return response;
 }
 
@@ -32,67 +23,67 @@ http::ProblemExtra retryAfter(int seconds)
     return {.members = {}, .headers = {{"Retry-After", std::to_string(seconds)}}};
 }
 
-http::Response responseOf(const Answer& answer)
+http::Response responseOf(const Response& result, const std::string& location)
 {
-    switch (answer.kind) {
-    case Answer::Kind::Ended: {
-        auto response = withLocation(http::jsonResponse(answer.status, answer.body), answer);
-        if (answer.replayed)
+    switch (result.kind) {
+    case Response::Kind::Final: {
+        auto response = withLocation(http::jsonResponse(result.status, result.body), location);
+        if (result.replayed)
             response.headers.set("Idempotent-Replayed", "true");
         return response;
     }
-    case Answer::Kind::Pending: {
-        auto response = withLocation(http::jsonResponse(answer.status, answer.body), answer);
-        response.headers.set("Retry-After", std::to_string(answer.retryAfterSeconds));
+    case Response::Kind::Pending: {
+        auto response = withLocation(http::jsonResponse(result.status, result.body), location);
+        response.headers.set("Retry-After", std::to_string(result.retryAfterSeconds));
         return response;
     }
-    case Answer::Kind::InFlight:
+    case Response::Kind::InFlight:
         return withLocation(http::problem(ProblemType::KeyInFlight,
                                           "the first request with this key is still being processed; retry later",
-                                          retryAfter(answer.retryAfterSeconds)),
-                            answer);
-    case Answer::Kind::Mismatch:
+                                          retryAfter(result.retryAfterSeconds)),
+                            location);
+    case Response::Kind::Mismatch:
         return http::problem(ProblemType::PayloadMismatch,
                              "this key was used for a different request; use a new key for a new operation");
-    case Answer::Kind::Expired:
+    case Response::Kind::Expired:
         return withLocation(
             http::problem(ProblemType::KeyExpired,
                           "this key was used and its response has expired; GET its location for the result",
-                          {.members = "\"location\":" + quoteJson(locationOf(answer)), .headers = {}}),
-            answer);
-    case Answer::Kind::Duplicate: {
-        const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(answer.operationId.text())
-                                                  + ",\"location\":" + quoteJson(locationOf(answer)),
+                          {.members = "\"location\":" + quoteJson(location), .headers = {}}),
+            location);
+    case Response::Kind::Duplicate: {
+        const http::ProblemExtra extra{.members = "\"operationId\":" + quoteJson(result.operationId.text())
+                                                  + ",\"location\":" + quoteJson(location),
                                        .headers = {}};
         return withLocation(http::problem(ProblemType::DuplicateOperation,
                                           "this invoice already has a payment that did not fail; see its location",
                                           extra),
-                            answer);
+                            location);
     }
-    case Answer::Kind::Refused: {
-        auto response = http::problemOf(answer.error);
-        if (answer.retryAfterSeconds > 0)
-            response.headers.set("Retry-After", std::to_string(answer.retryAfterSeconds));
+    case Response::Kind::Refused: {
+        auto response = http::problemOf(result.error);
+        if (result.retryAfterSeconds > 0)
+            response.headers.set("Retry-After", std::to_string(result.retryAfterSeconds));
         return response;
     }
     }
     return http::problem(ProblemType::Internal, "");
 }
 
-void countRefusal(const Exchange& exchange, ProblemType type, const Answer& answer)
+void countRefusal(const Exchange& exchange, ProblemType type, const Response& result)
 {
     if (!exchange.postKey)
         return;
     const http::ProblemRow& row = http::rowOf(type);
-    exchange.pipeline.recorder().refused(
+    exchange.pipeline.context().traffic.recorder().refused(
         {.merchantId = exchange.merchant.id,
          .merchant = exchange.merchant.name,
          .cause = row.name,
          .httpStatus = row.status,
          .key = *exchange.postKey ? std::string_view(**exchange.postKey) : std::string_view(),
-         .detail = row.status < 500 ? std::string_view(answer.error.detail) : std::string_view(),
-         .providerId = answer.refusingProvider,
-         .providerCause = answer.providerCause});
+         .detail = row.status < 500 ? std::string_view(result.error.detail) : std::string_view(),
+         .providerId = result.refusingProvider,
+         .providerCause = result.providerCause});
 }
 
 } // namespace
@@ -102,23 +93,23 @@ void Exchange::reply(http::Response response) const
     if (const auto status = static_cast<std::size_t>(response.status); status < statusCounts.size())
         ++statusCounts[status];
     if (paymentReceivedAt)
-        pipeline.recorder().responded(merchant.id, bootTime() - *paymentReceivedAt);
+        pipeline.context().traffic.recorder().responded(merchant.id, bootTime() - *paymentReceivedAt);
     responder.answer(std::move(response));
 }
 
-void Exchange::respond(const Answer& answer) const
+void Exchange::respond(const Response& result, const std::string& location) const
 {
-    if (answer.kind == Answer::Kind::Refused)
-        countRefusal(*this, http::problemTypeOf(answer.error.code), answer);
-    else if (answer.kind == Answer::Kind::Expired)
-        countRefusal(*this, ProblemType::KeyExpired, answer);
-    reply(responseOf(answer));
+    if (result.kind == Response::Kind::Refused)
+        countRefusal(*this, http::problemTypeOf(result.error.code), result);
+    else if (result.kind == Response::Kind::Expired)
+        countRefusal(*this, ProblemType::KeyExpired, result);
+    reply(responseOf(result, location));
 }
 
 void Exchange::refuse(const Error& error) const
 {
     spdlog::debug("refused: {}: {}", nameOf(error.code), error.detail);
-    respond({.kind = Answer::Kind::Refused, .error = error});
+    respond({.kind = Response::Kind::Refused, .error = error});
 }
 
 } // namespace tekil::api

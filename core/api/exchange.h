@@ -13,14 +13,15 @@ using StatusCounts = std::array<std::atomic<std::uint64_t>, 600>;
 
 struct Exchange {
     http::Responder responder;
-    payments::Pipeline& pipeline; // its recorder counts refusals and latency
+    operations::Pipeline& pipeline; // its recorder counts refusals and latency
     StatusCounts& statusCounts;
     std::optional<std::chrono::nanoseconds> paymentReceivedAt = {}; // only POST /payments is timed
     Merchant merchant = {};
     std::optional<Result<std::string>> postKey = {}; // the idempotency key of a POST to a known route
 
     void reply(http::Response response) const;
-    void respond(const payments::Answer& answer) const; // by the response table of docs/integration.md
+    // By the response table of docs/integration.md.
+    void respond(const operations::Response& result, const std::string& location = {}) const;
     void refuse(const Error& error) const;
 };
 

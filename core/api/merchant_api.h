@@ -9,10 +9,7 @@ namespace tekil::api {
 
 class MerchantApi {
 public:
-    MerchantApi(payments::Pipeline& pipeline, refunds::RefundDoor& refunds)
-        : m_services{pipeline, refunds}, m_directory(pipeline)
-    {
-    }
+    explicit MerchantApi(operations::Pipeline& pipeline) : m_services{pipeline}, m_directory(pipeline) {}
 
     // Replays payments from this cache. Call it before the first request.
     void useCache(cache::ResponseCache& cache) { m_services.cache = &cache; }

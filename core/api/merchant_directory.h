@@ -3,7 +3,7 @@
 
 #include "core/api/token_bucket.h"
 #include "core/base/digest.h"
-#include "core/payments/pipeline.h"
+#include "core/operations/pipeline.h"
 
 #include <chrono>
 #include <cstdint>
@@ -30,7 +30,7 @@ using OnMerchant = std::function<void(Admitted)>;
 
 class MerchantDirectory {
 public:
-    explicit MerchantDirectory(payments::Pipeline& pipeline) : m_pipeline(pipeline) {}
+    explicit MerchantDirectory(operations::Pipeline& pipeline) : m_pipeline(pipeline) {}
 
     // The callback runs at once where the key is remembered, else on a lane's thread.
     void find(std::string_view apiKey, OnMerchant onMerchant);
@@ -48,7 +48,7 @@ private:
     static Admitted admit(Entry& entry);
     void read(const Sha256& hash, OnMerchant onMerchant);
 
-    payments::Pipeline& m_pipeline;
+    operations::Pipeline& m_pipeline;
     std::mutex m_mutex;
     std::unordered_map<std::string, Entry> m_entries; // by the hash's bytes
 };

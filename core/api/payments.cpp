@@ -1,16 +1,16 @@
 #include "core/api/cached_payments.h"
 #include "core/api/handlers.h"
 #include "core/api/idempotency_key.h"
-#include "core/base/fault.h"
 #include "core/base/json.h"
+#include "core/payments/request.h"
 
 namespace tekil::api {
 
-using namespace payments;
+using operations::Status;
 
 namespace {
 
-std::string withRefunds(const PaymentView& view)
+std::string withRefunds(const Status& view)
 {
     std::string body = view.body;
     if (view.refundedAmount)
@@ -21,7 +21,7 @@ std::string withRefunds(const PaymentView& view)
 // By its id or by its idempotency key. Unlike other reads, these are batched, because clients poll them.
 Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::optional<std::string> key)
 {
-    const auto onView = [exchange = context.exchange](const Result<std::optional<PaymentView>>& view) {
+    const auto onView = [exchange = context.exchange](const Result<std::optional<Status>>& view) {
         if (!view)
             exchange.refuse(view.error());
         else if (const auto& payment = *view)
@@ -29,7 +29,7 @@ Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::op
         else
             exchange.refuse(noSuch("payment"));
     };
-    context.services.pipeline.lookUp({context.merchantId(), id, std::move(key), onView});
+    context.services.pipeline.lookUp({context.merchantId(), OperationKind::Charge, id, std::move(key), onView});
     return {};
 }
 
@@ -37,17 +37,16 @@ Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::op
 
 Result<void> createPayment(const Context& context)
 {
-    auto payment = readPaymentRequest(context.request.body);
+    auto payment = payments::readPaymentRequest(context.request.body);
     if (!payment)
         return payment.error();
-    Submission submission{.merchantId = context.merchantId(),
-                          .key = context.key(),
-                          .request = *std::move(payment),
-                          .wait = context.wait(),
-                          .onAnswer = [exchange = context.exchange](const Answer& answer) {
-                              fault::at(fault::ReplyBefore);
-                              exchange.respond(answer);
-                          }};
+    const Sha256 hash = payments::canonicalHash(*payment);
+    operations::Submission submission{.merchantId = context.merchantId(),
+                                      .key = context.key(),
+                                      .request = *std::move(payment),
+                                      .hash = hash,
+                                      .wait = context.wait(),
+                                      .onResponse = context.onResponse("/payments")};
     const Services& services = context.services;
     if (services.cache != nullptr)
         submitThroughCache(*services.cache, services.pipeline, std::move(submission), std::string(context.apiKey));

@@ -1,4 +1,5 @@
 #include "core/api/handlers.h"
+#include "core/refunds/refund_submission.h"
 #include "sql_queries.h"
 
 namespace tekil::api {
@@ -11,13 +12,25 @@ Result<void> createRefund(const Context& context)
     const auto payment = Uuid::fromText(context.path("{operationId}"));
     if (!payment)
         return noSuch("payment");
-    context.services.refunds.submit({.merchantId = context.merchantId(),
-                                     .key = context.key(),
-                                     .paymentId = *payment,
-                                     .request = *std::move(refund),
-                                     .wait = context.wait(),
-                                     .onAnswer = context.onAnswer()});
-    return {};
+    return context.onDatabase([key = context.key(), id = *payment, request = *std::move(refund), wait = context.wait(),
+                               respond = context.onResponse("/payments/" + payment->text() + "/refunds")](
+                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
+        if (exchange.pipeline.halted()) { // the payment may be among the lost rows, which must not become a 404
+            exchange.refuse({ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
+            return {};
+        }
+        auto found = refunds::submissionOf(connection, exchange.merchant.id, key, id, request);
+        if (!found)
+            return found.error();
+        if (auto* submission = std::get_if<operations::Submission>(&*found)) {
+            submission->wait = wait;
+            submission->onResponse = respond;
+            exchange.pipeline.submit(std::move(*submission));
+        } else {
+            respond(std::get<operations::Response>(*found));
+        }
+        return {};
+    });
 }
 
 Result<void> getRefund(const Context& context)

@@ -99,6 +99,7 @@ Result<std::chrono::nanoseconds> Steps::run()
     claim.add(one(invoice)).add(std::vector<bool>{true}).add(one(kMinor)).add(one(std::string("TRY")));
     claim.add(one(std::optional<std::string>())).add(kHashVersion).add(m_instance).add(kLease);
     claim.add(std::vector<std::int64_t>{}).add("{}").add("{}").add("{}").add(one(std::string("stripe,iyzico")));
+    claim.add("{payment}").add("{}");
     accept.add(one(id)).add(one(std::int64_t{1})).add(m_instance);
     attempt.add(one(id)).add(one(std::int64_t{1})).add(one(charge + "}")).add(m_instance).add(kLease).add(kMargin);
     attempt.add("{1}").add(one(std::optional<std::string>()));
@@ -110,8 +111,8 @@ Result<std::chrono::nanoseconds> Steps::run()
 
     const auto before = std::chrono::steady_clock::now();
     for (const auto& [statement, params] :
-         {std::pair(&sql::payments::claim, &claim), std::pair(&sql::payments::accept, &accept),
-          std::pair(&sql::payments::openAttempts, &attempt), std::pair(&sql::payments::finish, &finish)}) {
+         {std::pair(&sql::operations::claim, &claim), std::pair(&sql::payments::accept, &accept),
+          std::pair(&sql::operations::openAttempts, &attempt), std::pair(&sql::operations::finish, &finish)}) {
         const auto rows = m_connection.run(*statement, *params);
         if (!rows)
             return rows.error();
@@ -136,34 +137,36 @@ std::string stepsScript(const std::string& instance)
     const std::string timeSorted
         = "array[(lpad(to_hex((extract(epoch from clock_timestamp()) * 1000)::bigint), 12, '0') "
           "|| '7' || substr(replace(gen_random_uuid()::text, '-', ''), 14))::uuid]";
-    script += bound(sql::payments::claim, {"array[:merchant]",
-                                           "array[gen_random_uuid()::text]",
-                                           timeSorted,
-                                           "array[sha256(int8send(:invoice::bigint))]",
-                                           "array[:payer]",
-                                           "array[:provider_name]",
-                                           "array[null]",
-                                           "array['sale']",
-                                           "array[:invoice::bigint::text]",
-                                           "array[true]",
-                                           "array[:amount]",
-                                           "array['TRY']",
-                                           "array[null]",
-                                           "1",
-                                           self,
-                                           "'" + std::string(kLease) + "'",
-                                           "'{}'",
-                                           "'{}'",
-                                           "'{}'",
-                                           "'{}'",
-                                           "array['stripe,iyzico']"})
+    script += bound(sql::operations::claim, {"array[:merchant]",
+                                             "array[gen_random_uuid()::text]",
+                                             timeSorted,
+                                             "array[sha256(int8send(:invoice::bigint))]",
+                                             "array[:payer]",
+                                             "array[:provider_name]",
+                                             "array[null]",
+                                             "array['sale']",
+                                             "array[:invoice::bigint::text]",
+                                             "array[true]",
+                                             "array[:amount]",
+                                             "array['TRY']",
+                                             "array[null]",
+                                             "1",
+                                             self,
+                                             "'" + std::string(kLease) + "'",
+                                             "'{}'",
+                                             "'{}'",
+                                             "'{}'",
+                                             "'{}'",
+                                             "array['stripe,iyzico']",
+                                             "array['payment']",
+                                             "'{}'"})
               + "\n\\gset\n";
     script += bound(sql::payments::accept, {id, "array[1]", self}) + ";\n";
-    script += bound(sql::payments::openAttempts,
+    script += bound(sql::operations::openAttempts,
                     {id, "array[1]", "array[" + charge + " || '}']", self, "'" + std::string(kLease) + "'",
                      "'" + std::string(kMargin) + "'", "array[1]", "array[null]"})
               + ";\n";
-    script += bound(sql::payments::finish,
+    script += bound(sql::operations::finish,
                     {id, "array[1]", "array[1]", "array['captured']", "array['" + std::string(kReference) + "']",
                      "array[null]", "array[201]", "array[" + charge + " || ',\"status\":\"captured\"}']", self,
                      "array[false]", "array[null]", "array[false]"})

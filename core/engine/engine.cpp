@@ -15,10 +15,11 @@
 #include "core/jobs/database_task.h"
 #include "core/messages/brokers.h"
 #include "core/metrics/sampler.h"
+#include "core/operations/provider_load.h"
 #include "core/providers/provider_store.h"
 #include "core/recovery/lost_commits.h"
 #include "core/recovery/provider_events.h"
-#include "core/refunds/refund_worker.h"
+#include "core/recovery/recovery.h"
 #include "core/secrets/secret_store.h"
 #include "sql_queries.h"
 #include "tekil_version.h"
@@ -73,29 +74,20 @@ struct Engine::Impl {
         : options(std::move(given)), broker(std::move(opened)),
           background(options.dsn, jobs::batchSettings("background"), kSharedConnections),
           loop({.name = "engine", .threads = 1, .niceness = options.niceness}), providers(loop, options.secretsKey),
-          restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()),
-          refunds(loop, pipeline, refundJournal, options.dsn, instance, options.niceness), api(pipeline, refunds),
-          refundWorker(
-              loop, pipeline, providers, refundJournal,
-              {.dsn = options.dsn, .instance = instance, .niceness = options.niceness, .lease = options.lease}),
-          events(options.dsn, instance, options.niceness, options.secretsKey, providers),
-          lostCommits(
-              pipeline, restores,
-              {.remembered = [this] { return refundJournal.ids(); },
-               .restore = [this](db::Connection& connection) { return refundJournal.restore(connection, instance); }},
-              instance),
+          restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()), api(pipeline),
+          events(options.dsn, instance, options.niceness, options.secretsKey, providers), takeovers(pipeline),
+          lostCommits(pipeline, restores),
           // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
-          sampler(pipeline.recorder(), {.dsn = options.dsn,
-                                        .instance = instance,
-                                        .niceness = options.niceness,
-                                        .monitorsDatabase = has("metrics") || has("reconcile")}),
-          roleTasks(makeRoleTasks({options, instance, pipeline, refundWorker.task(), events.task(), *broker,
-                                   relayPausedUntil, providers, background}))
+          sampler(pipeline.context().traffic.recorder(), {.dsn = options.dsn,
+                                                          .instance = instance,
+                                                          .niceness = options.niceness,
+                                                          .monitorsDatabase = has("metrics") || has("reconcile")}),
+          roleTasks(makeRoleTasks({options, instance, pipeline, takeovers, events.task(), *broker, relayPausedUntil,
+                                   providers, background}))
     {
         restores.onNewServer([this](db::Connection& connection, std::chrono::nanoseconds intactAt) {
             return lostCommits.findMissing(connection, intactAt);
         });
-        refunds.onStarted([this] { refundWorker.task().wake(); });
         const int niceness = options.niceness + kBackgroundNiceness;
         ownTasks.add(std::make_unique<jobs::ChoreTask>("heartbeat", kHeartbeat, pipeline.chores(),
                                                        std::bind_front(&Impl::beat, this)));
@@ -116,7 +108,7 @@ struct Engine::Impl {
                 }));
     }
 
-    payments::PipelineOptions pipelineOptions();
+    operations::Options pipelineOptions();
     bool has(std::string_view role) const { return hasRole(options, role); }
     bool takesPayments() const { return has("api") || has("worker") || has("recovery"); }
     std::optional<std::string> databaseProblem() const;
@@ -150,13 +142,11 @@ struct Engine::Impl {
     http::Loop loop;
     providers::ProviderRegistry providers;
     recovery::RestoreWatch restores;
-    refunds::RefundJournal refundJournal;
-    payments::Pipeline pipeline;
-    refunds::RefundDoor refunds;
+    operations::Pipeline pipeline;
     api::MerchantApi api;
     std::optional<cache::ResponseCache> responseCache;
-    refunds::RefundWorker refundWorker;
     recovery::ProviderEvents events;
+    recovery::Recovery takeovers;
     recovery::LostCommits lostCommits; // of the chores' thread
     metrics::Sampler sampler;
     jobs::TaskGroup ownTasks; // of every engine; they continue while it drains
@@ -165,18 +155,19 @@ struct Engine::Impl {
     std::unique_ptr<http::Server> admin;
 };
 
-payments::PipelineOptions Engine::Impl::pipelineOptions()
+operations::Options Engine::Impl::pipelineOptions()
 {
-    payments::PipelineOptions made{.dsn = options.dsn,
-                                   .instance = instance,
-                                   .niceness = options.niceness,
-                                   .lease = options.lease,
-                                   .admission = {}};
+    operations::Options made{.dsn = options.dsn,
+                             .instance = instance,
+                             .niceness = options.niceness,
+                             .lease = options.lease,
+                             .admission = {}};
     made.queuesPayments = options.queuesPayments;
     made.announcesRequests = [this,
                               discards = options.broker == messages::kPostgresBroker && hasRole(options, "relay")] {
         return !discards || bootTime() < relayPausedUntil.load();
     };
+    made.wakeRecovery = [this] { takeovers.wake(); };
     made.stepWorkers = options.stepWorkers;
     made.secretsKey = options.secretsKey;
     made.checkServer = [this](db::Connection& connection) {
@@ -257,7 +248,7 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
     if (!done)
         return done.error();
     heardAt = bootTime().count();
-    pipeline.watch().registered(done->int64(0, 0), done->int64(0, 1));
+    pipeline.context().watch.registered(done->int64(0, 0), done->int64(0, 1));
     return {};
 }
 
@@ -304,7 +295,7 @@ Result<void> Engine::Impl::tellProviders(db::Connection& connection)
     std::vector<std::string> breakers, causes;
     std::vector<std::int32_t> inFlight, usual;
     std::string states;
-    for (const payments::ProviderCondition& each : pipeline.providerConditions()) {
+    for (const operations::ProviderCondition& each : providerConditions(pipeline.context())) {
         ids.push_back(each.id);
         breakers.emplace_back(nameOf(each.breaker));
         causes.emplace_back(nameOf(each.cause));
@@ -330,14 +321,14 @@ Result<void> Engine::Impl::ring()
         const auto done = connection.run(sql::engine::doorbell, {}, db::Mode::Reads);
         return done ? Result<void>() : done.error();
     };
-    if (pipeline.takeChanged() && !pipeline.push({notify}))
+    if (pipeline.context().traffic.takeChanged() && !pipeline.chores().push({notify}))
         return Error{ErrorCode::Overloaded, "its worker's queue is full"};
     return {};
 }
 
 std::string Engine::Impl::scrape()
 {
-    metrics::Registry& registry = pipeline.recorder().registry();
+    metrics::Registry& registry = pipeline.context().traffic.recorder().registry();
     updateProcessSeries(registry, pipeline, api, merchants ? merchants->counts() : http::ServerCounts{}, databaseUp());
     if (responseCache)
         responseCache->updateSeries(registry);
@@ -389,10 +380,11 @@ void Engine::Impl::answerAdmin(const http::Request& request, const http::Respond
 
 void Engine::Impl::tellDraining()
 {
-    [[maybe_unused]] const bool taken = pipeline.push(jobs::Chore{[this](db::Connection& connection) -> Result<void> {
-        const auto done = connection.run(sql::engine::draining, db::Params().add(instance));
-        return done ? Result<void>() : done.error();
-    }});
+    [[maybe_unused]] const bool taken = pipeline.chores().push(
+        jobs::Chore{[this](db::Connection& connection) -> Result<void> {
+            const auto done = connection.run(sql::engine::draining, db::Params().add(instance));
+            return done ? Result<void>() : done.error();
+        }});
 }
 
 bool Engine::Impl::drain(std::chrono::milliseconds within)
@@ -408,42 +400,36 @@ bool Engine::Impl::drain(std::chrono::milliseconds within)
     roleTasks.hold();
     tellDraining();
     fault::at(fault::Drain);
-    const bool refundsEnded = refundWorker.drain(within / 2);
-    refunds.drain();
-    if (!refundsEnded)
-        spdlog::warn("refunds are left to other engines, which continue when their leases expire");
     const bool ended = pipeline.drain(std::max<std::chrono::milliseconds>(
         std::chrono::duration_cast<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()), 0ms));
     if (!ended)
-        spdlog::warn("{} payments are left to other engines, which continue when their leases expire",
-                     pipeline.inFlight());
+        spdlog::warn("{} operations are left to other engines, which continue when their leases expire",
+                     pipeline.context().inFlight.size());
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
     for (const auto& server : {merchants.get(), admin.get()})
         if (server)
             server->drain(std::max<std::chrono::milliseconds>(left, 100ms));
     std::atomic<bool> told = false;
-    const bool taken = pipeline.push(jobs::Chore{[this, &told](db::Connection& connection) -> Result<void> {
-                                                     auto flushed = pipeline.flushEvents(connection);
-                                                     const auto done = connection.run(sql::engine::end,
-                                                                                      db::Params().add(instance));
-                                                     told = true;
-                                                     if (!flushed)
-                                                         return flushed;
-                                                     return done ? Result<void>() : done.error();
-                                                 },
-                                                 [&told](const Error&) { told = true; }});
+    const bool taken = pipeline.chores().push(
+        jobs::Chore{[this, &told](db::Connection& connection) -> Result<void> {
+                        auto flushed = pipeline.context().events.flush(connection, instance);
+                        const auto done = connection.run(sql::engine::end, db::Params().add(instance));
+                        told = true;
+                        if (!flushed)
+                            return flushed;
+                        return done ? Result<void>() : done.error();
+                    },
+                    [&told](const Error&) { told = true; }});
     while (taken && !told && std::chrono::steady_clock::now() < end + 1s)
         std::this_thread::sleep_for(5ms);
     loop.stop();
-    sampler.stop(told && pipeline.databaseUp());
+    sampler.stop(told && pipeline.chores().connected());
     ownTasks.stop();
     roleTasks.stop();
-    refunds.stop();
-    refundWorker.stop();
     events.stop();
     pipeline.stop(); // after this nothing refers to `told`
     responseCache.reset();
-    return ended && refundsEnded;
+    return ended;
 }
 
 Engine::Engine(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -502,8 +488,8 @@ Uuid Engine::instance() const
 EngineCounts Engine::counts() const
 {
     return {.requests = m_impl->api.requests(),
-            .ended = m_impl->pipeline.ended(),
-            .inFlight = m_impl->pipeline.inFlight(),
+            .ended = m_impl->pipeline.context().traffic.ended(),
+            .inFlight = m_impl->pipeline.context().inFlight.size(),
             .databaseUp = m_impl->databaseUp()};
 }
 

@@ -1,8 +1,10 @@
 #include "core/engine/process_series.h"
 
+#include "core/operations/provider_load.h"
+
 namespace tekil::engine {
 
-void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline, const api::MerchantApi& api,
+void updateProcessSeries(metrics::Registry& registry, const operations::Pipeline& pipeline, const api::MerchantApi& api,
                          const http::ServerCounts& server, bool databaseUp)
 {
     const auto set = [&registry](const metrics::Series& series, auto value) {
@@ -10,8 +12,9 @@ void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& 
     };
     const auto delayMs = std::chrono::duration_cast<std::chrono::milliseconds>(pipeline.delay()).count();
     set({"tekil_requests_total", "Requests to the merchant API."}, api.requests());
-    set({"tekil_payments_ended_total", "Payments Completed or Failed by this engine."}, pipeline.ended());
-    set({"tekil_payments_in_flight", "Payments that this engine is working on."}, pipeline.inFlight());
+    set({"tekil_payments_ended_total", "Payments Completed or Failed by this engine."},
+        pipeline.context().traffic.ended());
+    set({"tekil_payments_in_flight", "Payments that this engine is working on."}, pipeline.context().inFlight.size());
     set({"tekil_overloaded", "Whether new payments are refused because the queues are too long."},
         pipeline.overloaded());
     set({"tekil_queue_delay_milliseconds", "Time that payments wait in the engine's queues."}, delayMs);
@@ -26,7 +29,7 @@ void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& 
     set({"tekil_connections_evicted_total", "Unauthenticated connections closed at the connection limit."},
         server.evicted);
     set({"tekil_tls_handshakes_failed_total", "Failed TLS handshakes."}, server.handshakesFailed);
-    for (const payments::ProviderCondition& provider : pipeline.providerConditions())
+    for (const operations::ProviderCondition& provider : providerConditions(pipeline.context()))
         set({"tekil_provider_breaker",
              "Circuit breaker state: 0 closed, 1 open, 2 half-open.",
              {{"provider", provider.name}}},

@@ -5,7 +5,7 @@
 
 namespace tekil::engine {
 
-void updateProcessSeries(metrics::Registry& registry, const payments::Pipeline& pipeline, const api::MerchantApi& api,
+void updateProcessSeries(metrics::Registry& registry, const operations::Pipeline& pipeline, const api::MerchantApi& api,
                          const http::ServerCounts& server, bool databaseUp);
 
 } // namespace tekil::engine

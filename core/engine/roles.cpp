@@ -12,8 +12,8 @@
 #include "core/messages/relay.h"
 #include "core/messages/webhook_sender.h"
 #include "core/messages/worker.h"
+#include "core/operations/pipeline.h"
 #include "core/payments/retention.h"
-#include "core/recovery/recovery.h"
 #include "core/recovery/reevaluation.h"
 
 namespace tekil::engine {
@@ -66,14 +66,18 @@ void addRelay(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addWorker(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    const messages::Worker::Options options{.instance = context.instance,
-                                            .lease = context.options.lease,
-                                            .room =
-                                                [context] { // the other half is for new requests and recovery
-                                                    const std::size_t limit = (context.options.maxInFlight + 1) / 2;
-                                                    return limit - std::min(context.pipeline.inFlight(), limit);
-                                                },
-                                            .start = std::bind_front(&payments::Pipeline::resume, &context.pipeline)};
+    const messages::Worker::Options options{
+        .instance = context.instance,
+        .lease = context.options.lease,
+        .room =
+            [context] { // the other half is for new requests and recovery
+                const std::size_t limit = (context.options.maxInFlight + 1) / 2;
+                return limit - std::min(context.pipeline.context().inFlight.size(), limit);
+            },
+        .start =
+            [context](operations::Resumed resumed) {
+                resume(context.pipeline.context(), context.pipeline, std::move(resumed), operations::Stage::Send);
+            }};
     const auto consume = [&](const messages::Broker& broker) {
         return unlessHalted(context, stepsOf(std::make_shared<messages::Worker>(broker.consumer(), options)));
     };
@@ -85,8 +89,7 @@ void addWorker(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addRecovery(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    tasks.add(std::make_unique<recovery::Recovery>(context.pipeline, context.instance, context.options.lease));
-    tasks.add(context.refundPoll);
+    tasks.add(context.takeovers);
     tasks.add(context.eventPoll);
     const auto reevaluate = [context](db::Connection& connection) {
         return recovery::reevaluate(connection, context.instance);
@@ -112,7 +115,7 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
 
 void addActions(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    const actions::Executor executor(context.options.dsn, context.instance, [context] { context.refundPoll.wake(); });
+    const actions::Executor executor(context.options.dsn, context.instance, [context] { context.takeovers.wake(); });
     tasks.add(
         every(500ms, "actions", context, unlessHalted(context, std::bind_front(&actions::Executor::step, executor))));
     tasks.add(std::make_unique<ConnectionTests>(context.providers, context.pipeline.chores()));

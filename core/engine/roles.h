@@ -11,9 +11,9 @@ namespace tekil::messages {
 class Broker;
 } // namespace tekil::messages
 
-namespace tekil::payments {
+namespace tekil::operations {
 class Pipeline;
-} // namespace tekil::payments
+} // namespace tekil::operations
 
 namespace tekil::providers {
 class ProviderRegistry;
@@ -27,8 +27,8 @@ inline constexpr int kBackgroundNiceness = 5; // added for work that must yield 
 struct RoleContext {
     const EngineOptions& options;
     Uuid instance;
-    payments::Pipeline& pipeline;
-    jobs::PeriodicTask& refundPoll;
+    operations::Pipeline& pipeline;
+    jobs::PeriodicTask& takeovers;
     jobs::PeriodicTask& eventPoll;
     const messages::Broker& broker;
     const std::atomic<std::chrono::nanoseconds>& relayPausedUntil; // bootTime()

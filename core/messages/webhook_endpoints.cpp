@@ -3,7 +3,7 @@
 #include "core/base/sealed_box.h"
 #include "core/messages/webhook_client.h"
 #include "core/messages/webhook_signature.h"
-#include "core/payments/batch.h"
+#include "core/operations/batch.h"
 #include "sql_queries.h"
 
 namespace tekil::messages {
@@ -33,7 +33,7 @@ Result<std::string> setWebhook(db::Connection& connection, const WebhookChange& 
     else
         params.add(std::vector<std::uint8_t>(stored->begin(), stored->end()));
     const auto rows = connection.run(sql::messages::setWebhook,
-                                     params.add(payments::milliseconds(change.overlap)).add(by));
+                                     params.add(operations::milliseconds(change.overlap)).add(by));
     if (!rows)
         return rows.error();
     if (rows->text(0, 0) == "no_merchant")

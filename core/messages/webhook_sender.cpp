@@ -2,7 +2,7 @@
 
 #include "core/base/fault.h"
 #include "core/messages/webhook_signature.h"
-#include "core/payments/batch.h"
+#include "core/operations/batch.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -97,7 +97,7 @@ Result<void> WebhookSender::startDue(db::Connection& connection)
     }
     db::Params params;
     params.add(merchants).add(counts).add(m_attempts.size() < kCrowded ? kPlacesPerEndpoint : kPlacesWhenCrowded);
-    params.add(payments::milliseconds(m_lease)).add(m_key ? m_key->ids() : std::vector<std::string>());
+    params.add(operations::milliseconds(m_lease)).add(m_key ? m_key->ids() : std::vector<std::string>());
     const auto rows = connection.run(sql::messages::takeWebhooks, params);
     if (!rows)
         return rows.error();

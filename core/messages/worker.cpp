@@ -2,7 +2,7 @@
 
 #include "core/base/fault.h"
 #include "core/messages/envelope.h"
-#include "core/payments/batch.h"
+#include "core/operations/batch.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -92,7 +92,7 @@ Result<void> Worker::consume(db::Connection& connection)
     if (fault::at(fault::ConsumeBefore))
         return fault::away();
     db::Params params;
-    params.add(requested).add(m_options.instance).add(payments::milliseconds(m_options.lease));
+    params.add(requested).add(m_options.instance).add(operations::milliseconds(m_options.lease));
     const auto rows = connection.run(sql::messages::consume, params);
     if (!rows)
         return rows.error();
@@ -114,19 +114,19 @@ void Worker::start(const db::Rows& rows, int row) const
 {
     const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
     TEKIL_CHECK(currency.ok());
-    payments::Resumed resumed{.operationId = rows.uuid(row, Id),
-                              .epoch = rows.int64(row, Epoch),
-                              .merchantId = rows.int64(row, Merchant),
-                              .key = std::string(rows.text(row, Key)),
-                              .providerId = rows.int64(row, Provider),
-                              .invoiceId = std::string(rows.text(row, Invoice)),
-                              .invoiceIsNumber = rows.boolean(row, IsNumber),
-                              .amount = Money(rows.int64(row, Amount), *currency),
-                              .chargeBody = {}};
-    resumed.method = rows.optionalText(row, Method).value_or("");
-    resumed.buyer = rows.optionalText(row, Buyer).value_or("");
-    m_options.start(std::move(resumed),
-                    rows.boolean(row, IsLate) ? payments::ResumeAt::Send : payments::ResumeAt::SendQueued);
+    const bool isLate = rows.boolean(row, IsLate);
+    m_options.start({.operationId = rows.uuid(row, Id),
+                     .epoch = rows.int64(row, Epoch),
+                     .merchantId = rows.int64(row, Merchant),
+                     .key = std::string(rows.text(row, Key)),
+                     .providerId = rows.int64(row, Provider),
+                     .request = {.invoiceId = std::string(rows.text(row, Invoice)),
+                                 .invoiceIsNumber = rows.boolean(row, IsNumber),
+                                 .amount = Money(rows.int64(row, Amount), *currency)},
+                     .method = std::string(rows.optionalText(row, Method).value_or("")),
+                     .buyer = std::string(rows.optionalText(row, Buyer).value_or("")),
+                     .ifNotFound = isLate ? operations::IfNotFound::Send : operations::IfNotFound::StayUnknown,
+                     .origin = isLate ? operations::Origin::Takeover : operations::Origin::Queue});
 }
 
 Result<void> Worker::park(db::Connection& connection, const Received& received)

@@ -4,7 +4,7 @@
 
 #include "core/jobs/periodic_task.h"
 #include "core/messages/broker.h"
-#include "core/payments/pipeline.h"
+#include "core/operations/resume.h"
 
 namespace tekil::messages {
 
@@ -14,7 +14,7 @@ public:
         Uuid instance;
         std::chrono::milliseconds lease{30'000};
         std::function<std::size_t()> room; // how many more payments the engine can start
-        std::function<void(payments::Resumed, payments::ResumeAt)> start;
+        std::function<void(operations::Resumed)> start; // at Stage::Send
     };
 
     Worker(std::unique_ptr<Consumer> consumer, Options options);

@@ -71,10 +71,10 @@ constexpr std::string_view nameOf(Proof proof)
 
 struct ChargeOutcome {
     Proof proof = Proof::Unknown;
-    std::optional<std::string> reference; // the provider's own name of the charge
-    std::optional<std::string> code;      // a decline code, or why it is Unknown: no_answer, amount_mismatch, …
-    std::optional<std::int32_t> httpStatus;
-    std::optional<std::string> answer;    // the body as it came
+    std::optional<std::string> reference = {}; // the provider's own name of the charge
+    std::optional<std::string> code = {};      // a decline code, or why it is Unknown: no_answer, amount_mismatch, …
+    std::optional<std::int32_t> httpStatus = {};
+    std::optional<std::string> answer = {};    // the body as it came
     std::chrono::nanoseconds sentAt{};    // bootTime() when its first byte had been written; zero: none was
     bool unreached = false;               // no connection, or no answer in it: what a circuit breaker counts
     std::optional<std::chrono::seconds> retryAfter = {}; // from the response's Retry-After header

@@ -1,77 +1,103 @@
 #include "core/recovery/lost_commits.h"
 
 #include "core/base/json.h"
+#include "core/operations/rewrite.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
 
+#include <unordered_set>
+
 namespace tekil::recovery {
+
+namespace {
+
+Result<db::Rows> unfinished(db::Connection& connection, const operations::Batch& batch)
+{
+    return connection.run(sql::recovery::unfinished,
+                          db::Params().add(operations::column<Uuid>(batch, &operations::Operation::id)),
+                          db::Mode::Reads);
+}
+
+} // namespace
 
 Result<void> LostCommits::raiseAlarm(db::Connection& connection)
 {
-    const std::string what = m_pipeline.watch().whatWasLost();
+    const std::string what = m_context.watch.whatWasLost();
     db::Params params;
     params.add("commits_lost").addNull().add(what);
     params.add(JsonWriter()
                    .member("what", what)
-                   .number("remembered", static_cast<std::int64_t>(m_pipeline.watch().remembered().size()))
-                   .boolean("remembersAll", m_pipeline.watch().remembersAll())
+                   .number("remembered", static_cast<std::int64_t>(m_context.watch.remembered().size()))
+                   .boolean("remembersAll", m_context.watch.remembersAll())
                    .take());
-    const auto opened = connection.run(sql::cases::open, params.add(m_instance));
+    const auto opened = connection.run(sql::cases::open, params.add(m_context.options.instance));
     return opened ? Result<void>() : opened.error();
 }
 
 Result<void> LostCommits::findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt)
 {
-    std::vector<Uuid> ids = m_refunds.remembered();
-    for (const payments::OperationPtr& operation : m_pipeline.watch().remembered())
-        if (operation->accepted)
-            ids.push_back(operation->id);
-    const auto missing = connection.run(sql::recovery::countMissing, db::Params().add(ids), db::Mode::Reads);
-    if (!missing)
-        return missing.error();
-    if (missing->int64(0, 0) > 0)
-        m_pipeline.watch().rowsAreGone(missing->int64(0, 0), intactAt);
+    const auto rows = unfinished(connection, m_context.watch.remembered());
+    if (!rows)
+        return rows.error();
+    std::int64_t missing = 0;
+    for (int row = 0; row < rows->count(); ++row)
+        missing += rows->boolean(row, 1) ? 1 : 0;
+    if (missing > 0)
+        m_context.watch.rowsAreGone(missing, intactAt);
+    return {};
+}
+
+Result<void> LostCommits::rewrite(db::Connection& connection, bool dependents)
+{
+    operations::Batch batch = m_context.watch.remembered();
+    const auto rows = unfinished(connection, batch);
+    if (!rows)
+        return rows.error();
+    std::unordered_set<Uuid>
+        open; // a final one must not be claimed again, although retention may have deleted its record
+    for (int row = 0; row < rows->count(); ++row)
+        open.insert(rows->uuid(row, 0));
+    std::erase_if(batch, [&](const auto& operation) {
+        return operation->request().paymentId.has_value() != dependents || !open.contains(operation->id);
+    });
+    if (auto done = operations::rewrite(m_context, m_flow, connection, batch); !done)
+        return done;
+    for (const operations::OperationPtr& operation : batch)
+        m_toAsk.push_back(operation->id);
+    m_phase = dependents ? Phase::Resume : Phase::Dependents;
     return {};
 }
 
 Result<void> LostCommits::step(db::Connection& connection)
 {
-    if (!m_pipeline.halted())
+    if (!m_context.halted())
         return {};
-    if (!m_isTold) {
+    if (m_phase == Phase::Report) {
         if (auto marked = m_restores.reportLostCommits(); !marked)
             return marked;
-        if (const auto told = raiseAlarm(connection); !told)
-            return told;
-        m_isTold = true;
-    }
-    if (!m_isRestored) {
-        auto restored = m_pipeline.restoreLost(connection);
-        if (!restored)
-            return restored.error();
-        m_toAsk = *std::move(restored);
-        m_isRestored = true;
-        if (!m_pipeline.watch().remembersAll())
+        if (auto raised = raiseAlarm(connection); !raised)
+            return raised;
+        if (!m_context.watch.remembersAll())
             spdlog::critical("more commits were lost than this engine remembers, so it has stopped sending; reconcile "
                              "the providers' settlement files, then restart it");
+        m_phase = Phase::Payments;
     }
-    const auto unasked = connection.run(sql::recovery::countUnasked, db::Params().add(m_toAsk), db::Mode::Reads);
-    if (!unasked)
-        return unasked.error();
-    if (unasked->int64(0, 0) > 0)
-        return {};
-    if (!m_refundsRestored) { // only now, because a refund needs its Completed payment
-        if (auto restored = m_refunds.restore(connection); !restored)
-            return restored;
-        m_refundsRestored = true;
+    while (true) {
+        const auto unasked = connection.run(sql::recovery::countUnasked, db::Params().add(m_toAsk), db::Mode::Reads);
+        if (!unasked || unasked->int64(0, 0) > 0)
+            return unasked ? Result<void>() : unasked.error();
+        if (m_phase == Phase::Resume)
+            break;
+        if (auto done = rewrite(connection, m_phase == Phase::Dependents); !done)
+            return done;
     }
-    if (!m_pipeline.watch().remembersAll())
+    if (!m_context.watch.remembersAll())
         return {};
     spdlog::critical("all {} recent payments have had a status inquiry; resuming", m_toAsk.size());
-    m_isTold = m_isRestored = m_refundsRestored = false;
+    m_phase = Phase::Report;
     m_toAsk.clear();
-    m_pipeline.watch().recovered();
+    m_context.watch.recovered();
     return {};
 }
 

@@ -2,21 +2,15 @@
 // only then lets the engine go on. Where the engine does not remember all of it, it waits for people.
 #pragma once
 
-#include "core/payments/pipeline.h"
+#include "core/operations/pipeline.h"
 #include "core/recovery/restore_watch.h"
 
 namespace tekil::recovery {
 
 class LostCommits {
 public:
-    // The refund worker's part.
-    struct Refunds {
-        std::function<std::vector<Uuid>()> remembered;
-        std::function<Result<void>(db::Connection&)> restore;
-    };
-
-    LostCommits(payments::Pipeline& pipeline, RestoreWatch& restores, Refunds refunds, Uuid instance)
-        : m_pipeline(pipeline), m_restores(restores), m_refunds(std::move(refunds)), m_instance(instance)
+    LostCommits(operations::Pipeline& pipeline, RestoreWatch& restores)
+        : m_flow(pipeline), m_context(pipeline.context()), m_restores(restores)
     {
     }
 
@@ -29,14 +23,15 @@ public:
 
 private:
     Result<void> raiseAlarm(db::Connection& connection);
+    Result<void> rewrite(db::Connection& connection, bool dependents);
 
-    payments::Pipeline& m_pipeline;
+    // An operation on an existing payment is written again only once that payment has had its inquiry.
+    enum class Phase : std::uint8_t { Report, Payments, Dependents, Resume };
+
+    operations::Flow& m_flow;
+    operations::Context& m_context;
     RestoreWatch& m_restores;
-    const Refunds m_refunds;
-    const Uuid m_instance;
-    bool m_isTold = false;
-    bool m_isRestored = false;
-    bool m_refundsRestored = false;
+    Phase m_phase = Phase::Report;
     std::vector<Uuid> m_toAsk;
 };
 

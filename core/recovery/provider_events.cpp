@@ -5,6 +5,7 @@
 #include "core/base/json.h"
 #include "core/http/content_type.h"
 #include "core/http/problem.h"
+#include "core/operations/finish_step.h"
 #include "core/providers/adapters.h"
 #include "core/providers/alias_store.h"
 #include "core/providers/answer_rules.h"
@@ -305,28 +306,11 @@ Result<std::string> ProviderEvents::book(db::Connection& connection, const Subje
 {
     const std::string proof(outcome.proof == providers::Proof::Captured ? providers::successStatusOf(subject.kind)
                                                                         : nameOf(outcome.proof));
-    db::Params params;
-    const auto finish = [&](const sql::Statement& statement, int resultColumn) -> Result<std::string> {
-        const auto rows = connection.run(statement, params);
-        if (!rows)
-            return rows.error();
-        return proof + " " + std::string(rows->text(0, resultColumn));
-    };
-    using Texts = std::vector<std::optional<std::string>>;
-    using Numbers = std::vector<std::optional<std::int64_t>>;
-    switch (subject.kind) {
-    case OperationKind::Charge:
-        params.add(std::vector<Uuid>{subject.id}).add(std::vector<std::int64_t>{subject.epoch}).add(Numbers(1));
-        params.add(std::vector<std::string>{proof}).add(Texts{outcome.reference}).add(Texts{outcome.code});
-        params.add(Numbers{outcome.httpStatus}).add(Texts{outcome.answer}).add(m_instance);
-        params.add(std::vector<bool>{true}).add(Numbers(1)).add(std::vector<bool>{false});
-        return finish(sql::payments::finish, 1);
-    case OperationKind::Refund:
-        params.add(subject.id).add(subject.epoch).addNull().add(proof).add(outcome.reference).add(outcome.code);
-        params.add(outcome.httpStatus).add(outcome.answer).add(m_instance).add(true).addNull().add(false);
-        return finish(sql::refunds::finish, 0);
-    }
-    return Error{ErrorCode::InvalidArgument, "unknown kind of operation"};
+    const auto rows = operations::recordOutcomes(
+        connection, {{subject.id, subject.epoch, operations::Outcome::of(outcome, true), {}, {}}}, m_instance);
+    if (!rows)
+        return rows.error();
+    return proof + " " + std::string(rows->text(0, 1));
 }
 
 Result<void> ProviderEvents::end(db::Connection& connection, std::int64_t event, std::string_view state,

@@ -2,6 +2,8 @@
 
 #include "core/base/clock.h"
 #include "core/base/fault.h"
+#include "core/operations/leases.h"
+#include "core/operations/resume.h"
 #include "core/recovery/recovery_rules.h"
 #include "sql_queries.h"
 
@@ -45,14 +47,57 @@ enum Column {
     ProviderVersion,
     Method,
     Buyer,
-    Reference
+    Reference,
+    Kind,
+    Payment,
+    PaymentReference,
+    Account,
+    PaymentType,
+    Description,
+    ProviderName,
+    IsNew
 };
+
+bool isOpen(const providers::Sender& sender)
+{
+    return sender && sender.gate().state() == providers::BreakerState::Open;
+}
+
+operations::Resumed resumedAt(const db::Rows& rows, int row)
+{
+    const auto text = [&](Column column) { return std::string(rows.optionalText(row, column).value_or("")); };
+    const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
+    const auto kind = operationKindFromName(rows.text(row, Kind));
+    TEKIL_CHECK(currency.ok() && kind.has_value());
+    return {.operationId = rows.uuid(row, Id),
+            .epoch = rows.int64(row, Epoch),
+            .merchantId = rows.int64(row, Merchant),
+            .key = text(Key),
+            .providerId = rows.int64(row, Provider),
+            .request = {.invoiceId = text(Invoice),
+                        .invoiceIsNumber = rows.boolean(row, InvoiceIsNumber),
+                        .amount = Money(rows.int64(row, Amount), *currency),
+                        .accountId = rows.optionalInt64(row, Account),
+                        .paymentType = text(PaymentType),
+                        .description = std::optional<std::string>(rows.optionalText(row, Description)),
+                        .provider = text(ProviderName),
+                        .kind = *kind,
+                        .paymentId = rows.optionalUuid(row, Payment)},
+            .method = text(Method),
+            .buyer = text(Buyer),
+            .body = text(RequestBody),
+            .reference = text(Reference),
+            .paymentReference = text(PaymentReference),
+            .openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0)),
+            .sent = rows.int64(row, Sent),
+            .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion))};
+}
 
 } // namespace
 
-Recovery::Recovery(payments::Pipeline& pipeline, Uuid instance, std::chrono::milliseconds lease)
+Recovery::Recovery(operations::Pipeline& pipeline)
     : ChoreTask("recovery", kLook, pipeline.chores(), std::bind_front(&Recovery::takeOver, this)), m_pipeline(pipeline),
-      m_instance(instance), m_lease(lease)
+      m_context(pipeline.context())
 {
 }
 
@@ -62,31 +107,36 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
     std::map<std::int64_t, std::int64_t> roomOf;
     bool more = false;
     std::int64_t budget = kMostHeld;
-    const auto all = m_pipeline.recovered();
-    for (const auto& [provider, recovered] : all)
-        budget -= recovered.held;
+    auto all = m_context.inFlight.byProvider();
+    for (const auto& [provider, sender] : m_context.providers.all())
+        all.try_emplace(provider);
+    for (const auto& [provider, counts] : all)
+        budget -= counts.recovered;
     const auto now = bootTime();
     const bool measures = now - m_lookedAt >= kMeasure;
-    for (const auto& [provider, recovered] : all) {
+    for (const auto& [provider, counts] : all) {
         Seen& seen = m_seen[provider];
         if (measures) {
-            seen.size.looked(recovered.left - seen.left, recovered.held, now - m_lookedAt, m_lease);
-            seen.left = recovered.left;
+            seen.size.looked(counts.recoveredDone - seen.left, counts.recovered, now - m_lookedAt,
+                             m_context.options.lease);
+            seen.left = counts.recoveredDone;
         }
-        const std::int64_t room = std::min(seen.size.room(recovered.held), std::max<std::int64_t>(budget, 0));
+        const std::int64_t room = std::min(seen.size.room(counts.recovered), std::max<std::int64_t>(budget, 0));
         budget -= room;
         // With no place free it looks again soon only while places come free.
-        more = more || (room == 0 && recovered.left != seen.leftLast);
-        seen.leftLast = recovered.left;
+        more = more || (room == 0 && counts.recoveredDone != seen.leftLast);
+        seen.leftLast = counts.recoveredDone;
         providers.push_back(provider);
-        rooms.push_back(recovered.shut ? std::min(room, kShutRoom) : room);
+        rooms.push_back(isOpen(m_context.providers.find(provider)) ? std::min(room, kShutRoom) : room);
         roomOf[provider] = rooms.back();
     }
     if (measures)
         m_lookedAt = now;
     db::Params params;
-    params.add(m_instance).add(std::to_string(m_lease.count()) + " ms").add(TakeoverSize::kSmallest);
-    params.add(m_pipeline.withOldLease()).add(providers).add(rooms);
+    params.add(m_context.options.instance)
+        .add(std::to_string(m_context.options.lease.count()) + " ms")
+        .add(TakeoverSize::kSmallest);
+    params.add(withOldLease(m_context)).add(providers).add(rooms);
     if (fault::at(fault::TakeoverBefore))
         return fault::away();
     const auto rows = connection.run(sql::recovery::takeOver, params);
@@ -111,8 +161,8 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
 Result<void> Recovery::askFailed(db::Connection& connection)
 {
     std::vector<std::int64_t> shut;
-    for (const auto& [provider, recovered] : m_pipeline.recovered())
-        if (recovered.shut)
+    for (const auto& [provider, sender] : m_context.providers.all())
+        if (isOpen(sender))
             shut.push_back(provider);
     const auto rows = connection.run(sql::recovery::takeFailed, db::Params().add(kMaxFailed).add(shut));
     if (!rows)
@@ -120,41 +170,26 @@ Result<void> Recovery::askFailed(db::Connection& connection)
     for (int row = 0; row < rows->count(); ++row) {
         const auto currency = Currency::fromCode(rows->text(row, 5));
         TEKIL_CHECK(currency.ok());
-        m_pipeline.resume({.operationId = rows->uuid(row, 0),
-                           .epoch = 0, // nobody's: it changes nothing of the payment
-                           .merchantId = rows->int64(row, 1),
-                           .key = std::string(rows->text(row, 2)),
-                           .providerId = rows->int64(row, 3),
-                           .invoiceId = {},
-                           .amount = Money(rows->int64(row, 4), *currency),
-                           .chargeBody = {},
-                           .reference = std::string(rows->optionalText(row, 6).value_or(""))},
-                          payments::ResumeAt::AskEnded);
+        resume(m_context, m_pipeline,
+               {.operationId = rows->uuid(row, 0),
+                .epoch = 0, // nobody's: it changes nothing of the payment
+                .merchantId = rows->int64(row, 1),
+                .key = std::string(rows->text(row, 2)),
+                .providerId = rows->int64(row, 3),
+                .request = {.invoiceId = {}, .amount = Money(rows->int64(row, 4), *currency)},
+                .reference = std::string(rows->optionalText(row, 6).value_or("")),
+                .origin = operations::Origin::LateInquiry},
+               operations::Stage::Inquire);
     }
     return {};
 }
 
 void Recovery::goOn(const db::Rows& rows, int row)
 {
+    using operations::IfNotFound, operations::Stage;
     const auto state = paymentStateFromName(rows.text(row, Status));
-    const auto currency = Currency::fromCode(rows.text(row, CurrencyCode));
-    TEKIL_CHECK(state.has_value() && currency.ok());
-    payments::Resumed resumed{.operationId = rows.uuid(row, Id),
-                              .epoch = rows.int64(row, Epoch),
-                              .merchantId = rows.int64(row, Merchant),
-                              .key = std::string(rows.text(row, Key)),
-                              .providerId = rows.int64(row, Provider),
-                              .invoiceId = std::string(rows.text(row, Invoice)),
-                              .invoiceIsNumber = rows.boolean(row, InvoiceIsNumber),
-                              .amount = Money(rows.int64(row, Amount), *currency),
-                              .chargeBody = std::string(rows.optionalText(row, RequestBody).value_or("")),
-                              .openAttempt = static_cast<int>(rows.optionalInt64(row, OpenAttempt).value_or(0)),
-                              .graceOver = rows.boolean(row, GraceOver),
-                              .method = std::string(rows.optionalText(row, Method).value_or("")),
-                              .buyer = std::string(rows.optionalText(row, Buyer).value_or("")),
-                              .reference = std::string(rows.optionalText(row, Reference).value_or("")),
-                              .sent = rows.int64(row, Sent),
-                              .providerVersion = static_cast<std::int32_t>(rows.int64(row, ProviderVersion))};
+    TEKIL_CHECK(state.has_value());
+    operations::Resumed resumed = resumedAt(rows, row);
     Situation situation{.state = *state,
                         .isAccepted = rows.boolean(row, Accepted),
                         .hasOpenAttempt = resumed.openAttempt > 0,
@@ -162,19 +197,25 @@ void Recovery::goOn(const db::Rows& rows, int row)
                         .canIdempotent = rows.boolean(row, Idempotent),
                         .canInquiry = rows.boolean(row, Inquiry),
                         .mayNotBeSent = rows.boolean(row, WindowOver)};
-    const NextStep step = nextStep(situation);
-    situation.wasAsked = true;
-    const bool sendIfNotFound = nextStep(situation) == NextStep::SendAgain;
-    switch (step) {
-    case NextStep::Accept: m_pipeline.resume(std::move(resumed), payments::ResumeAt::Accept); return;
-    case NextStep::Send: m_pipeline.resume(std::move(resumed), payments::ResumeAt::Send); return;
-    case NextStep::SendAgain: m_pipeline.resume(std::move(resumed), payments::ResumeAt::SendAgain); return;
-    case NextStep::CloseAttempt: m_pipeline.resume(std::move(resumed), payments::ResumeAt::CloseAttempt); return;
+    const auto continueAt = [&](Stage stage) { resume(m_context, m_pipeline, std::move(resumed), stage); };
+    switch (nextStep(situation)) {
+    case NextStep::Accept: resumed.ifNotFound = IfNotFound::Send; return continueAt(Stage::Accept);
+    case NextStep::Send:
+        if (rows.boolean(row, IsNew))
+            resumed.origin = operations::Origin::Queue;
+        else
+            resumed.ifNotFound = IfNotFound::Send;
+        return continueAt(Stage::Send);
+    case NextStep::SendAgain: return continueAt(Stage::Send);
+    case NextStep::CloseAttempt: resumed.outcome = operations::senderLost(); return continueAt(Stage::Finish);
     case NextStep::Ask:
-        m_pipeline.resume(std::move(resumed),
-                          sendIfNotFound ? payments::ResumeAt::AskThenSend : payments::ResumeAt::Ask);
-        return;
-    case NextStep::Leave: m_pipeline.resume(std::move(resumed), payments::ResumeAt::GiveBack); return;
+        situation.wasAsked = true;
+        // The grace is judged now, because a request may arrive between the inquiry and its commit.
+        resumed.ifNotFound = nextStep(situation) == NextStep::SendAgain ? IfNotFound::Resend
+                             : rows.boolean(row, GraceOver)             ? IfNotFound::Fail
+                                                                        : IfNotFound::StayUnknown;
+        return continueAt(Stage::Inquire);
+    case NextStep::Leave: resumed.outcome.kind = operations::Outcome::Kind::Left; return continueAt(Stage::Finish);
     }
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/jobs/chore_task.h"
-#include "core/payments/pipeline.h"
+#include "core/operations/pipeline.h"
 #include "core/recovery/takeover_size.h"
 
 #include <chrono>
@@ -12,7 +12,7 @@ namespace tekil::recovery {
 
 class Recovery : public jobs::ChoreTask {
 public:
-    Recovery(payments::Pipeline& pipeline, Uuid instance, std::chrono::milliseconds lease);
+    explicit Recovery(operations::Pipeline& pipeline);
 
 private:
     Result<jobs::NextRun> takeOver(db::Connection& connection);
@@ -20,9 +20,8 @@ private:
     Result<void> askFailed(db::Connection& connection);
     void goOn(const db::Rows& rows, int row);
 
-    payments::Pipeline& m_pipeline;
-    const Uuid m_instance;
-    const std::chrono::milliseconds m_lease;
+    operations::Pipeline& m_pipeline;
+    operations::Context& m_context;
     struct Seen {
         TakeoverSize size;
         std::int64_t left = 0; // when it was measured

@@ -13,7 +13,7 @@ using providers::Proof;
 constexpr std::int64_t kBatch = 50;
 
 // Columns of recovery.take_reevaluations and recovery.stored_responses.
-enum Candidate : std::uint8_t { Id, IsRefund, Kind, Amount, CurrencyCode };
+enum Candidate : std::uint8_t { Id, Kind, ProviderKind, Amount, CurrencyCode };
 enum Attempt : std::uint8_t { State, HttpStatus, Body, IsListed };
 
 // The only place that reads stored response bodies.
@@ -45,16 +45,16 @@ std::optional<providers::ChargeOutcome> refusalOf(const providers::Adapter& adap
 Result<void> reevaluateOne(db::Connection& connection, const db::Rows& candidates, int row, Uuid instance)
 {
     const auto currency = Currency::fromCode(candidates.text(row, CurrencyCode));
-    TEKIL_CHECK(currency.ok());
-    const providers::Subject subject{.kind = candidates.boolean(row, IsRefund) ? OperationKind::Refund
-                                                                               : OperationKind::Charge,
+    const auto kind = operationKindFromName(candidates.text(row, Kind));
+    TEKIL_CHECK(currency.ok() && kind.has_value());
+    const providers::Subject subject{.kind = *kind,
                                      .operationId = candidates.uuid(row, Id),
                                      .amount = Money(candidates.int64(row, Amount), *currency)};
     const auto attempts = connection.run(sql::recovery::storedResponses, db::Params().add(subject.operationId),
                                          db::Mode::Reads);
     if (!attempts)
         return attempts.error();
-    const providers::Adapter* adapter = providers::findAdapter(candidates.text(row, Kind));
+    const providers::Adapter* adapter = providers::findAdapter(candidates.text(row, ProviderKind));
     const auto refusal = adapter ? refusalOf(*adapter, subject, *attempts) : std::nullopt;
     db::Params params;
     params.add(subject.operationId).add(attempts->count());

@@ -3025,6 +3025,18 @@
         <source>no authorization code</source>
         <translation>provizyon kodu yok</translation>
     </message>
+    <message>
+        <source>Refund in doubt</source>
+        <translation>Şüpheli iade</translation>
+    </message>
+    <message>
+        <source>A refund may have been made before a restore, and cannot be accepted now.</source>
+        <translation>Bir iade geri yüklemeden önce yapılmış olabilir ve şu anda kabul edilemiyor.</translation>
+    </message>
+    <message>
+        <source>Do not repeat it. If the provider has the refund, import its settlement file and post the refund first. Closing the case lets the merchant retry.</source>
+        <translation>İadeyi tekrarlamayın. İade sağlayıcıda görünüyorsa önce mutabakat dosyasını içe aktarın ve iadeyi kaydedin. Vaka kapanınca işyeri yeniden deneyebilir.</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>

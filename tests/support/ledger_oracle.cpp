@@ -335,15 +335,17 @@ void Bookkeeper::judgeRecords()
 {
     std::set<std::string> recorded;
     for (const Row& row :
-         m_reader.read("select operation_id, r.status, r.response_status, k.response_body, amount_minor, account_id, "
+         m_reader.read("select operation_id, r.status, r.response_status, k.response_body, amount_minor, r.account_id, "
                        "r.merchant_id, currency, r.shrunk_at is not null, kind from tekil.idempotency_record r "
                        "join tekil.key_response k using (operation_id)")) {
         if (row[9] == "account")
             continue;
         if (row[9] == "refund") {
             const auto refund = m_refunds.find(row[0]);
-            expect(refund != m_refunds.end() && refund->second.status == row[1]
-                       && refund->second.amount == number(row[4]) && refund->second.currency == row[7],
+            expect(refund == m_refunds.end()
+                       ? row[1] == "Processing" // only claimed
+                       : refund->second.status == row[1] && refund->second.amount == number(row[4])
+                             && refund->second.currency == row[7],
                    "record " + row[0] + " is " + row[1] + ", its refund is not");
             expect(row[8] == "t"
                        || row[2]

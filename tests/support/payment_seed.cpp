@@ -71,7 +71,7 @@ void PaymentSeed::finish(const std::string& operationId, const std::string& proo
     const std::string epoch = m_database.sql("select lease_epoch from tekil.idempotency_record where operation_id = '"
                                              + operationId + "'");
     const bool answered = proof != "unknown";
-    m_database.sql("select * from tekil.finish_payments('{" + operationId + "}','{" + epoch + "}','{1}','{" + proof
+    m_database.sql("select * from tekil.finish_operations('{" + operationId + "}','{" + epoch + "}','{1}','{" + proof
                    + "}'," + (proof == "captured" ? "'{bank-77}'" : "array[null]::text[]") + ","
                    + (proof == "declined" ? "'{insufficient_funds}'"
                       : answered          ? "array[null]::text[]"
@@ -92,16 +92,18 @@ void PaymentSeed::endRefunds(const std::string& proof)
 {
     const std::string id = m_database.sql("select refund_id from tekil.refund where completed_at is null limit 1");
     const bool isSent = m_database.sql("select status from tekil.refund where refund_id = '" + id + "'") == "Unknown";
-    const std::string epoch = m_database.sql("select lease_epoch from tekil.refund where refund_id = '" + id + "'");
-    const std::string fenced = "('" + id + "', " + epoch + ", ";
+    const std::string epoch = m_database.sql("select lease_epoch from tekil.idempotency_record where operation_id = '"
+                                             + id + "'");
+    const std::string fenced = "('{" + id + "}', '{" + epoch + "}', ";
     if (!isSent)
-        m_database.sql("select attempt from tekil.open_refund_attempt" + fenced + "'{}', " + kInstance
+        m_database.sql("select attempt from tekil.open_attempts" + fenced + "array['{}'], " + kInstance
                        + ", '30 s', '1 s')");
-    const std::string answer = proof == "refunded"   ? "'bank-r1', null, 200, '{}', "
-                               : proof == "declined" ? "null, 'refund_refused', 200, '{}', "
-                                                     : "null, 'no_answer', null, null, ";
-    m_database.sql("select outcome from tekil.finish_refund" + fenced + "1, '" + proof + "', " + answer + kInstance
-                   + (isSent ? ", true)" : ", false)"));
+    const std::string outcome = proof == "refunded" ? "'{captured}', '{bank-r1}', '{null}', '{200}', array['{}'], "
+                                : proof == "declined"
+                                    ? "'{declined}', '{null}', '{refund_refused}', '{200}', array['{}'], "
+                                    : "'{unknown}', '{null}', '{no_answer}', '{null}', '{null}', ";
+    m_database.sql("select result from tekil.finish_operations" + fenced + "'{1}', " + outcome + kInstance
+                   + (isSent ? ", '{t}')" : ", '{f}')"));
     m_database.sql("select tekil.follow_actions(10)");
 }
 

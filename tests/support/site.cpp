@@ -106,9 +106,9 @@ std::vector<BankRefund> Banks::refunds() const
     return all;
 }
 
-bool Banks::knows(const ProviderClass& provider, const std::string& operationId) const
+bool Banks::knows(const ProviderClass& provider, const std::string& collection, const std::string& operationId) const
 {
-    return exchange(portOf(provider), "GET", "/charges/" + operationId, {}).status == 200;
+    return exchange(portOf(provider), "GET", collection + "/" + operationId, {}).status == 200;
 }
 
 void makeClusterDurable()

@@ -48,7 +48,7 @@ public:
     std::vector<BankCharge> charges() const;
     std::vector<BankRefund> refunds() const;
     // Whether it would find the operation: captured, declined or pending.
-    bool knows(const ProviderClass& provider, const std::string& operationId) const;
+    bool knows(const ProviderClass& provider, const std::string& collection, const std::string& operationId) const;
 
 private:
     struct Bank {

@@ -23,7 +23,7 @@ begin
         clock_timestamp() + shop.key_retention, nextval('tekil.key_event_event_id_seq'), engine, '{"token":"tok_demo"}', wallet);
     perform tekil.accept_payments(array[id], '{1}', engine, false, array[tekil.charge_json(id, invoice, amount_minor, 'TRY', 2::smallint)],
         array[cards.version], '30 seconds', '0.5 seconds');
-    perform tekil.book_outcomes(array[id], '{1}', '{1}', '{captured}', array[reference], '{null}', '{201}', '{null}', engine, '{f}', '{0}', '{f}');
+    perform tekil.finish_operations(array[id], '{1}', '{1}', '{captured}', array[reference], '{null}', '{201}', '{null}', engine, '{f}', '{0}', '{f}');
     perform tekil.transfer(gen_random_uuid(), 'transfer', wallet, a.account_id, amount_minor * 4 / 5, 'demo')
        from tekil.account a where wallet is not null and a.collection_of = shop.merchant_id and a.currency = 'TRY';
 end

@@ -7,5 +7,5 @@ select count(*)
                array_agg(case when i.response is not null then 201 end) as statuses, array_agg(i.response) as responses,
                array_agg(false) as never, array_agg(0::bigint) as sent_after_us
           from unnest($1::uuid[], $2::text[]) i (operation_id, response)) b,
-       tekil.book_outcomes(b.ids, b.epochs, b.attempts, b.proofs, b.refs, b.codes, b.statuses, b.responses, $3::uuid, b.never,
+       tekil.finish_operations(b.ids, b.epochs, b.attempts, b.proofs, b.refs, b.codes, b.statuses, b.responses, $3::uuid, b.never,
            b.sent_after_us, b.never)

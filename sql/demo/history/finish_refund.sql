@@ -2,11 +2,12 @@
 select f.status
   from tekil.refund r
   join tekil.currency c on c.code = r.currency
- cross join lateral tekil.open_refund_attempt(r.refund_id, r.lease_epoch,
-           json_build_object('operationId', r.refund_id, 'originalOperationId', r.operation_id,
-               'amount', tekil.amount_text(r.amount_minor, c.exponent), 'currency', r.currency)::text,
+ cross join lateral tekil.open_attempts(array[r.refund_id], '{1}',
+           array[json_build_object('operationId', r.refund_id, 'originalOperationId', r.operation_id,
+               'amount', tekil.amount_text(r.amount_minor, c.exponent), 'currency', r.currency)::text],
            $3::uuid, '30 seconds', '0.5 seconds') a
- cross join lateral tekil.finish_refund(r.refund_id, r.lease_epoch, a.attempt, coalesce($2::text::jsonb ->> 'status', 'unknown'),
-           $2::text::jsonb ->> 'providerReference', case when $2::text is null then 'no_answer' end,
-           case when $2::text is not null then 201 end, $2::text, $3::uuid, false) f
+ cross join lateral tekil.finish_operations(array[r.refund_id], '{1}', array[a.attempt],
+           array[replace(coalesce($2::text::jsonb ->> 'status', 'unknown'), 'refunded', 'captured')],
+           array[$2::text::jsonb ->> 'providerReference'], array[case when $2::text is null then 'no_answer' end],
+           array[case when $2::text is not null then 201 end], array[$2::text], $3::uuid, '{false}') f
  where r.refund_id = $1::uuid

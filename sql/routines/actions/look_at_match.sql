@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/resolution_effect people/uuid_of recovery/may_be_under_way
+-- needs: actions/effect_json ledger/resolution_effect people/uuid_of operations/may_be_under_way
 -- What matching a case's settlement line to a payment by hand would do. The payment stands in the evidence:
 -- {"payment":"…"} beside what proves it. The money must be the same: of other money an unknown payment is resolved as charged
 -- with its amount.

@@ -1,4 +1,4 @@
--- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect recovery/may_be_under_way evidence/with_evidence
+-- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect operations/may_be_under_way evidence/with_evidence
 -- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of not charged the amount
 -- is none, zero or the payment's own.
 create or replace function tekil.look_at_resolution(look tekil.action_look, paid tekil.payment, resolution text,

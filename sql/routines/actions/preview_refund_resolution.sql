@@ -1,4 +1,4 @@
--- needs: actions/outcome_facts cost/extra_refund_entries people/uuid_of actions/effect_json ledger/reversal_effect evidence/with_evidence refunds/refund_may_be_under_way
+-- needs: actions/outcome_facts cost/extra_refund_entries people/uuid_of actions/effect_json ledger/reversal_effect evidence/with_evidence operations/may_be_under_way
 -- The effect of marking an Unknown refund as refunded or not refunded. A refund is resolved whole.
 create or replace function tekil.preview_refund_resolution(object_id text, refunded boolean, amount_minor bigint)
     returns tekil.action_look
@@ -34,7 +34,7 @@ begin
             || jsonb_build_object('before', '{"status":"Unknown","reservation":null}'::jsonb,
                                   'after', jsonb_build_object('status', look.effect #> '{after,status}'));
     end if;
-    look.warnings := case when tekil.refund_may_be_under_way(refund.refund_id, not refunded) then '["send_under_way"]' else '[]' end::jsonb;
+    look.warnings := case when tekil.may_be_under_way(refund.refund_id, not refunded) then '["send_under_way"]' else '[]' end::jsonb;
     return tekil.with_evidence(look, refund.refund_id, not refunded);
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: cost/review_refunds_due actions/action_run payments/drop_claims
+-- needs: cost/review_refunds_due actions/action_run operations/drop_claims
 -- Ends a case by the word of the people who asked and decided.
 create or replace function tekil.run_closing(held tekil.action_request) returns tekil.action_run
     language plpgsql
@@ -9,7 +9,7 @@ begin
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp(), is_refund_due = false
      where c.case_id = held.object_id::bigint;
     perform tekil.drop_claims(array[c.subject], array['{"code":"cannot_be_booked"}'::jsonb], null, clock_timestamp())
-       from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind = 'claim_in_doubt';
+       from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind in ('claim_in_doubt', 'refund_in_doubt');
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases bookings/reported_money people/uuid_of refunds/tell_refund_cases
+-- needs: cases/open_subject_cases bookings/reported_money people/uuid_of operations/open_outcome_cases
 -- Applies a signed event whose operation id is no payment or refund of Tekil's: a capture or refund opens a case, unless its
 -- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
@@ -16,6 +16,7 @@ declare
     money record;
     paid tekil.payment;
     refund tekil.refund;
+    reported tekil.finish_row;
     truth text;
 begin
     select * into money from tekil.reported_money(event.body);
@@ -28,8 +29,12 @@ begin
     select * into refund from tekil.refund r where r.provider_id = event.provider_id and r.provider_reference = reference
      order by r.created_at desc limit 1;
     if found and status in ('refunded', 'declined') then
-        perform tekil.tell_refund_cases(refund, status, reference,
-            case when status = 'refunded' and money.amount_minor <> refund.amount_minor then 'amount_mismatch' end, event.body, instance);
+        reported.arrival := 1;
+        reported.operation_id := refund.refund_id;
+        reported.outcome := replace(status, 'refunded', 'captured');
+        reported.reference := reference;
+        reported.code := case when status = 'refunded' and money.amount_minor <> refund.amount_minor then 'amount_mismatch' end;
+        perform tekil.open_outcome_cases(array[reported], array[event.body], null, null, instance);
         return 'known';
     end if;
     if kind is null then

@@ -48,8 +48,7 @@ begin
     update tekil.account a set owner_name = null where a.account_id = any (data.wallets);
 
     update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
-     where a.operation_id = any (payments);
-    update tekil.refund_attempt a set request_body = '', answer_body = null where a.refund_id = any (refunds);
+     where a.operation_id = any (payments || refunds);
     delete from tekil.provider_event e
      where e.ended_at is not null and e.provider_id in (select p.provider_id from tekil.payment p where p.operation_id = any (payments))
        and e.received_at >= (select min(p.created_at) from tekil.payment p where p.operation_id = any (payments))

@@ -26,7 +26,8 @@ as $$
         union all
         select 'payment/' || r.operation_id, 'unknown_payment', r.operation_id::text, r.provider_id, r.invoice_id, r.amount_minor, r.currency,
                r.created_at
-          from tekil.idempotency_record r where r.status = 'Unknown' and r.created_at < (select p.ends_at from period p)
+          from tekil.idempotency_record r
+         where r.status = 'Unknown' and r.kind = 'payment' and r.created_at < (select p.ends_at from period p)
         union all
         select 'refund/' || r.refund_id, 'unknown_refund', r.operation_id::text, r.provider_id,
                (select p.invoice_id from tekil.payment p where p.operation_id = r.operation_id), r.amount_minor, r.currency, r.created_at

@@ -1,4 +1,4 @@
--- needs: recovery/server_identity payments/of_earlier_account
+-- needs: recovery/server_identity operations/of_earlier_account operations/operation
 -- No "not found" overruled a provider's report, nothing was re-sent to a provider without idempotency, and no open operation
 -- awaits the handling of a restore. A row names a problem.
 create or replace function tekil.verify_evidence() returns table (subject text, problem text)
@@ -19,11 +19,13 @@ as $$
        and exists (select from tekil.provider_attempt n
                     where n.operation_id = a.operation_id and n.attempt > a.attempt and n.started_at > a.send_before)
     union all
+    select 'operation ' || a.operation_id, 'has attempt ' || a.attempt || ', but was never accepted'
+      from tekil.provider_attempt a where not exists (select from tekil.operation o where o.operation_id = a.operation_id)
+    union all
     select 'server', 'was restored or promoted with open operations; run tekild server restored'
       from tekil.server_state s
      where not pg_is_in_recovery() and s.identity <> tekil.server_identity()
        and (exists (select from tekil.idempotency_record r where r.status in ('Processing', 'Unknown'))
-            or exists (select from tekil.refund r where r.status in ('Processing', 'Unknown'))
             or exists (select from tekil.action_request r where r.state = 'approved'))
 $$;
 revoke all on function tekil.verify_evidence() from public;

@@ -27,7 +27,11 @@ as $$
     union all
     select 'record ' || r.operation_id, 'record is ' || r.status || ', its refund ' || coalesce(f.status, 'missing')
       from tekil.idempotency_record r left join tekil.refund f on f.refund_id = r.operation_id
-     where r.kind = 'refund' and f.status is distinct from r.status
+     where r.kind = 'refund' and f.status is distinct from r.status and not (f.status is null and r.status = 'Processing')
+    union all
+    select 'refund ' || f.refund_id, 'is ' || f.status || ' without a record, so no engine continues it'
+      from tekil.refund f
+     where f.completed_at is null and not exists (select from tekil.idempotency_record r where r.operation_id = f.refund_id)
     union all
     select 'invoice ' || p.invoice_id, count(*) || ' payments that are not Failed'
       from tekil.payment p where p.status <> 'Failed'

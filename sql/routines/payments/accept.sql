@@ -1,4 +1,4 @@
--- needs: payments/lock_claims payments/refuse_duplicates payments/payers_have_enough payments/fold_balances payments/write_acceptance payments/write_declines payments/key_response payments/utc_text
+-- needs: payments/lock_claims payments/refuse_duplicates payments/payers_have_enough payments/fold_balances payments/write_acceptance payments/write_declines operations/stored_acceptance payments/utc_text
 -- Accepts claimed operations of one batch, in arrival order: the business identity is taken, the payer's money is
 -- reserved over the locked balance, and the payment exists. Locks: records, identities, accounts, each in key order.
 -- Outcomes: accepted | declined (with the stored answer) | duplicate (claim deleted) | lost (lease) | again (later).
@@ -61,15 +61,10 @@ begin
     -- The rest is told from its record: declined now or before, accepted before, or lost.
     told := array(select h.operation_id from unnest(held) h where h.decline_code is null);
     return query
-    select i.operation_id,
-           case when i.operation_id = any (refused) then 'again'
-                when r.status = 'Failed' then 'declined'
-                when r.status = 'Processing' and r.lease_epoch = i.lease_epoch then 'accepted'
-                else 'lost' end, null::uuid, r.response_status, r.response_body, null::text, null::bigint
-      from unnest(operation_ids, lease_epochs) as i (operation_id, lease_epoch)
-      left join tekil.key_response r on r.operation_id = i.operation_id
-     where i.operation_id <> all (told)
-       and (r.operation_id is not null or i.operation_id <> all (refused));
+    select s.operation_id, case when s.operation_id = any (refused) then 'again' else s.outcome end, null::uuid,
+           s.response_status, s.response_body, null::text, null::bigint
+      from tekil.stored_acceptance(operation_ids, lease_epochs) s
+     where s.operation_id <> all (told) and (s.has_record or s.operation_id <> all (refused));
 end
 $$;
 revoke all on function tekil.accept_payments(uuid[], bigint[], uuid, boolean, text[], int[], interval, interval) from public;

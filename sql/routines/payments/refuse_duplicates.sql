@@ -1,4 +1,4 @@
--- needs: payments/accept_row payments/drop_claims
+-- needs: payments/accept_row operations/drop_claims
 -- Takes back the claims whose invoice another operation has: the key is not burned, an event says why.
 -- `winners` have just taken their identity. Who is neither there nor in the answer finds the identity gone meanwhile,
 -- or its own, written by a call of the same whose answer was lost: it is tried again.

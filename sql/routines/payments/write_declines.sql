@@ -1,4 +1,4 @@
--- needs: payments/accept_row overview/count_transitions
+-- needs: payments/accept_row overview/count_transitions operations/close_operations
 -- Ends the payments that accept has declined: their history, message and record. Their invoice is free again.
 create or replace function tekil.write_declines(declined tekil.accept_row[], instance uuid, moment timestamptz)
     returns void
@@ -19,11 +19,9 @@ begin
     insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
     select d.operation_id, 1, 'PaymentFailed', moment, moment from unnest(declined) d;
 
-    update tekil.idempotency_record r
-       set status = 'Failed', response_status = 402, completed_at = moment, locked_until = null, lease_holder = null,
-           lease_epoch = r.lease_epoch + 1, claim_event = null, claimed_by = null
-      from unnest(declined) d
-     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key;
+    perform tekil.close_operations(array(
+        select row (d.arrival, d.operation_id, 'payment', d.merchant_id, d.idempotency_key, d.amount_minor, d.currency, null, null, null,
+                    null, null, false, false, 'Processing', 'Failed', null)::tekil.finish_row from unnest(declined) d), moment);
     perform tekil.count_transitions('accept', '{}', array(select d.operation_id from unnest(declined) d), instance, moment);
 end
 $$;

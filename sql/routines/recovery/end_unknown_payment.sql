@@ -1,4 +1,4 @@
--- needs: recovery/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions
+-- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions
 -- Ends an Unknown payment by what people have proved, in one transaction: charged (of amount_minor; null: its own amount)
 -- or not_charged. The state, the record's answer, the reservation, the ledger, the message and the history go together, and
 -- the lease epoch rises, so that whoever held it can change nothing any more.

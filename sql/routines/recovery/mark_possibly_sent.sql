@@ -1,5 +1,5 @@
--- needs: payments/attempt_request recovery/restore_claim recovery/restore_requests recovery/server_identity refunds/restore_refunds
--- Anything open at the restore point may have been sent afterwards. So each open payment and refund gets an attempt without
+-- needs: operations/attempt_request recovery/restore_claim recovery/restore_requests recovery/server_identity
+-- Anything open at the restore point may have been sent afterwards. So each open operation gets an attempt without
 -- a response, from its creation until now. Recovery then inquires, re-sends within the key window, or leaves it Unknown.
 -- Returns counts of payments. Refuses a clock that is behind the data, because key windows depend on it.
 create or replace function tekil.mark_possibly_sent(instance uuid)
@@ -21,41 +21,40 @@ begin
     end if;
     update tekil.server_state set identity = tekil.server_identity(), restored_at = moment;
     open_ids := array(select r.operation_id from tekil.idempotency_record r
-                       where r.kind = 'payment' and r.status in ('Processing', 'Unknown')
+                       where r.status in ('Processing', 'Unknown')
                        order by r.merchant_id, r.idempotency_key for no key update);
     claimed := 0;
     kept := 0;
     for claim in
         select r.* from tekil.idempotency_record r
-         where r.operation_id = any (open_ids) and not exists (select from tekil.payment p where p.operation_id = r.operation_id)
+         where r.operation_id = any (open_ids) and not exists (select from tekil.operation o where o.operation_id = r.operation_id)
          order by r.created_at, r.operation_id
     loop
         claimed := claimed + 1;
         kept := kept + (not tekil.restore_claim(claim, instance))::int;
     end loop;
-    perform tekil.restore_requests(instance);
+    perform tekil.restore_requests(instance); -- may start refunds
+    open_ids := array(select r.operation_id from tekil.idempotency_record r where r.status in ('Processing', 'Unknown'));
     moment := clock_timestamp();
 
     select count(*) filter (where p.status = 'Processing'), count(*) filter (where p.status = 'Unknown')
       into processing, unknown from tekil.payment p where p.operation_id = any (open_ids);
     insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
         send_before, state, why, started_at, ended_at)
-    select p.operation_id, coalesce(a.last, 0) + 1, p.provider_id, r.lease_epoch, instance, coalesce(a.request_body, ''),
-           moment, 'no_answer', 'restored', least(p.created_at, r.created_at), moment
-      from tekil.payment p
-      join tekil.idempotency_record r on r.operation_id = p.operation_id
+    select r.operation_id, coalesce(a.last, 0) + 1, r.provider_id, r.lease_epoch, instance, coalesce(a.request_body, ''),
+           moment, 'no_answer', 'restored', least(o.id_made_at, r.created_at), moment
+      from tekil.idempotency_record r
+     cross join lateral (select x.id_made_at from tekil.operation x where x.operation_id = r.operation_id limit 1) o
      cross join lateral (select max(x.attempt) as last, min(x.request_body) as request_body
-                           from tekil.attempt_request x where x.operation_id = p.operation_id) a
-     where p.operation_id = any (open_ids);
+                           from tekil.attempt_request x where x.operation_id = r.operation_id) a
+     where r.operation_id = any (open_ids);
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
     select r.merchant_id, r.idempotency_key, r.operation_id, 'takeover', instance, '{"from":"restore"}', moment
       from tekil.idempotency_record r where r.operation_id = any (open_ids);
     -- A running engine may hold an epoch that was lost with the restore, so the new one must be far beyond it.
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1000000, lease_holder = null, locked_until = moment, recovery_tries = 0
-      from tekil.payment p
-     where p.operation_id = r.operation_id and p.operation_id = any (open_ids);
-    perform tekil.restore_refunds(instance, moment);
+     where r.operation_id = any (open_ids) and exists (select from tekil.operation o where o.operation_id = r.operation_id offset 0);
     return next;
 end
 $$;

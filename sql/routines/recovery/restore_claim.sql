@@ -1,14 +1,15 @@
--- needs: payments/accept cases/open_cases
--- Accepts a claim that had no payment at the restore point. One that cannot be accepted now may have been charged then:
+-- needs: operations/accept_operations cases/open_cases
+-- Accepts a claim that was not accepted at the restore point. One that cannot be accepted now may have been executed since:
 -- it is parked with a case, and the result is false. Closing the case frees its key.
-create or replace function tekil.restore_claim(claim tekil.idempotency_record, instance uuid) returns boolean
+create or replace function tekil.restore_claim(claim tekil.idempotency_record, instance uuid, seen_outcome text default null)
+    returns boolean
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
     outcome text;
 begin
-    select a.outcome into outcome from tekil.accept_payments(array[claim.operation_id], array[claim.lease_epoch], instance) a;
+    select a.outcome into outcome from tekil.accept_operations(claim.kind, array[claim.operation_id], array[claim.lease_epoch], instance) a;
     if outcome is distinct from 'accepted' then
         raise exception '%', outcome using errcode = 'P0001'; -- rolls the refusal back
     end if;
@@ -17,10 +18,13 @@ exception when raise_exception or integrity_constraint_violation then
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1, lease_holder = null, locked_until = '9999-12-31 00:00:00+00'
      where r.operation_id = claim.operation_id;
-    perform tekil.open_subject_cases('{claim_in_doubt}', '{null}', array[claim.operation_id], null, '{restore}',
-        array[jsonb_build_object('providerId', claim.provider_id, 'operationReference', claim.operation_id,
-            'merchantReference', claim.invoice_id, 'atRiskMinor', claim.amount_minor, 'currency', claim.currency)], instance);
+    perform tekil.open_subject_cases(array[case claim.kind when 'payment' then 'claim' else claim.kind end || '_in_doubt'],
+        array[(select p.operation_id from tekil.payment p where p.operation_id = claim.payment_id)], array[claim.operation_id], null,
+        '{restore}', array[jsonb_build_object('providerId', claim.provider_id, 'operationReference', claim.operation_id,
+            'merchantReference', claim.invoice_id, 'atRiskMinor', claim.amount_minor, 'currency', claim.currency)
+            || case claim.kind when 'payment' then '{}' else jsonb_strip_nulls(jsonb_build_object(claim.kind || 'Id', claim.operation_id,
+                   'proof', replace(seen_outcome, 'captured', 'refunded'), 'code', outcome)) end], instance);
     return false;
 end
 $$;
-revoke all on function tekil.restore_claim(tekil.idempotency_record, uuid) from public;
+revoke all on function tekil.restore_claim from public;

@@ -1,3 +1,4 @@
+-- needs: operations/operation
 -- After lost commits: the instance that remembers these operations takes each that has not ended, and those it had sent
 -- (their request bytes are given) have an attempt again, so that nobody takes them for unsent. What is not in the
 -- records any more does not come back; nor does what the instance has in hand: that goes on as it is.
@@ -15,17 +16,15 @@ begin
     select coalesce(array_agg(l.operation_id), '{}') into held
       from (select r.operation_id from tekil.idempotency_record r
              where r.operation_id = any (operation_ids) and r.status in ('Processing', 'Unknown')
-               and exists (select from tekil.payment p where p.operation_id = r.operation_id)
+               and exists (select from tekil.operation o where o.operation_id = r.operation_id offset 0)
              order by r.merchant_id, r.idempotency_key for no key update) l;
     moment := clock_timestamp();
 
     insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body, send_before,
         state, why, started_at, ended_at)
-    select p.operation_id, (select coalesce(max(a.attempt), 0) + 1 from tekil.provider_attempt a where a.operation_id = p.operation_id),
-           p.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost',
-           p.created_at, moment
+    select r.operation_id, (select coalesce(max(a.attempt), 0) + 1 from tekil.provider_attempt a where a.operation_id = r.operation_id),
+           r.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost', r.created_at, moment
       from unnest(operation_ids, request_bodies) as i (operation_id, request_body)
-      join tekil.payment p on p.operation_id = i.operation_id
       join tekil.idempotency_record r on r.operation_id = i.operation_id
      where i.operation_id = any (held) and i.request_body is not null
        and not exists (select from tekil.provider_attempt a where a.operation_id = i.operation_id and a.state <> 'not_sent')

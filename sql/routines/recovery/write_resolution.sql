@@ -1,4 +1,4 @@
--- needs: recovery/ask_for_aliases payments/payment_json payments/with_charged
+-- needs: recovery/ask_for_aliases payments/payment_json payments/with_charged operations/close_operations operations/decided_row
 -- Writes the end that people have proved for an Unknown payment: its state and history, its record with the answer that
 -- repeats get, its message. What was released is asked for some more times, since it may yet turn out to be captured.
 -- The caller holds record and payment, and has posted the effect.
@@ -31,11 +31,7 @@ begin
     values (held.merchant_id, held.idempotency_key, held.operation_id, 'resolved',
             jsonb_strip_nulls(jsonb_build_object('resolution', resolution, 'cause', cause, 'by', posted_by,
                 'chargedMinor', charged_minor)), moment);
-    update tekil.idempotency_record r
-       set status = becomes, completed_at = moment, response_status = case becomes when 'Completed' then 201 else 402 end,
-           response_body = body, payment_method = null, buyer = null, lease_holder = null, locked_until = null,
-           lease_epoch = r.lease_epoch + 1, claim_event = null, claimed_by = null
-     where r.operation_id = held.operation_id;
+    perform tekil.close_operations(array[tekil.decided_row(held.operation_id, becomes, body)], moment);
     insert into tekil.late_inquiry (operation_id, provider_id, due_at)
     select held.operation_id, v.provider_id, moment + interval '10 seconds'
       from tekil.provider v where becomes = 'Failed' and v.provider_id = held.provider_id and v.can_inquiry

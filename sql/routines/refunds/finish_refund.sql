@@ -1,69 +1,71 @@
--- needs: refunds/decide_refund refunds/change_refund refunds/tell_refund_cases refunds/report_late_refund evidence/keep_reports evidence/report_contradictions
--- Ends a refund's attempt and, where the answer proves it, the refund. Proofs: refunded | declined | refused (a definite
--- refusal) | unknown | not_sent (tried again later) | expired (no byte was ever sent and the send deadline has passed) |
--- not_found (the provider was asked) | left (an Unknown one for which an engine can do nothing: given back for a day).
--- The provider's own word that it refunded or declined counts whoever holds the lease; everything else is fenced by it.
--- What contradicts an end changes nothing and is a case. Outcomes: done | lost. Unknown gives the lease back.
--- Locks: record, payment, refund, reservation, accounts.
-create or replace function tekil.finish_refund(refund_id uuid, lease_epoch bigint, attempt int, proof text, reference text,
-    code text, http_status int, answer text, instance uuid, asked boolean, sent_after_us bigint default null,
-    sent_late boolean default false)
-    returns table (outcome text, status text)
+-- needs: operations/close_operations refunds/tell_refund cost/post_extra_refund ledger/post_effects ledger/reversal_effect ledger/release_effect ledger/system_account disputes/follow_chargebacks evidence/close_contradictions bookings/review_cases
+-- A refund's finish: writes the decided state, and for a final one the payment's sums, the reservation and the reversal.
+-- The caller holds the record. Without an instance, operators or a settlement file have decided it.
+create or replace function tekil.finish_refund(decided tekil.finish_row, posted_by text, instance uuid, moment timestamptz,
+    out response_status smallint, out response_body text)
     language plpgsql
     set search_path = pg_catalog
 as $$
-#variable_conflict use_column
 declare
-    held tekil.refund;
-    becomes text;
-    moment timestamptz;
+    is_final constant boolean := decided.becomes in ('Completed', 'Failed');
+    outcome constant text := replace(decided.outcome, 'captured', 'refunded');
+    facts constant jsonb := case when instance is null then jsonb_build_object('step', 'resolved', 'by', posted_by, 'cause', decided.code)
+        else jsonb_strip_nulls(jsonb_build_object('step', case when decided.asked then 'inquiry' else 'answer' end, 'proof', outcome,
+            'code', decided.code, 'attempt', decided.attempt, 'httpStatus', decided.http_status, 'providerReference', decided.reference)) end;
+    paid tekil.payment;
+    refund tekil.refund;
 begin
-    perform from tekil.idempotency_record r where r.operation_id = finish_refund.refund_id for no key update;
-    perform from tekil.payment p
-     where p.operation_id = (select r.operation_id from tekil.refund r where r.refund_id = finish_refund.refund_id)
-       for no key update;
-    select * into held from tekil.refund r where r.refund_id = finish_refund.refund_id for no key update;
-    if not found then -- lost commits; tekil.rewrite_refund brings it back
-        return query select 'lost', null;
+    select * into paid from tekil.payment p
+     where p.operation_id = (select r.operation_id from tekil.refund r where r.refund_id = decided.operation_id) for no key update;
+    update tekil.refund r
+       set status = decided.becomes, decline_code = case when outcome = 'declined' then coalesce(decided.code, 'declined') end,
+           failure_code = case when decided.becomes = 'Failed' then case outcome when 'expired' then 'not_sent'
+                              when 'refused' then 'provider_refused' when 'declined' then null else 'not_refunded' end end,
+           unknown_reason = case when decided.becomes = 'Unknown' and (outcome in ('unknown', 'not_found') or r.status <> 'Unknown')
+                                 then coalesce(decided.code, 'no_answer') else r.unknown_reason end,
+           provider_reference = coalesce(decided.reference, r.provider_reference),
+           version = r.version + (decided.becomes <> r.status)::int, updated_at = moment, completed_at = case when is_final then moment end
+     where r.refund_id = decided.operation_id
+    returning * into strict refund;
+    if decided.becomes = decided.was then
+        insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
+        select paid.merchant_id, paid.idempotency_key, paid.operation_id, 'refund', instance,
+               jsonb_build_object('refundId', refund.refund_id, 'status', refund.status) || facts, moment
+         where outcome <> 'left';
         return;
     end if;
-    moment := clock_timestamp();
-    perform tekil.report_late_refund(held, finish_refund.attempt, sent_after_us, sent_late, instance);
-    perform tekil.keep_reports(array[held.refund_id], array[finish_refund.code], array[finish_refund.reference])
-      where proof = 'unknown';
-    -- A refusal that comes after a takeover.
-    insert into tekil.reevaluation (operation_id)
-    select a.refund_id from tekil.refund_attempt a
-     where held.lease_epoch <> finish_refund.lease_epoch and proof in ('not_sent', 'refused') and finish_refund.http_status is not null
-       and a.refund_id = held.refund_id and a.attempt = finish_refund.attempt and (a.state = 'open' or a.why = 'sender_lost')
-    on conflict do nothing;
-    update tekil.refund_attempt a
-       set state = case when proof in ('not_sent', 'expired') then 'not_sent'
-                        when finish_refund.http_status is null then 'no_answer' else 'answered' end,
-           http_status = finish_refund.http_status, answer_body = left(tekil.mask_payment_method(finish_refund.answer), 65536),
-           why = finish_refund.code, ended_at = moment
-     where a.refund_id = held.refund_id and a.attempt = finish_refund.attempt
-       and (a.state = 'open' or a.state = 'no_answer' and finish_refund.http_status is not null and (proof <> 'not_sent' or a.why = 'sender_lost'));
-
-    if held.completed_at is not null
-       or held.lease_epoch <> finish_refund.lease_epoch and proof not in ('refunded', 'declined') then
-        perform tekil.tell_refund_cases(held, proof, finish_refund.reference, finish_refund.code, finish_refund.answer,
-                    instance);
-        return query select 'lost', held.status;
-        return;
+    insert into tekil.refund_state_change (refund_id, version, from_status, to_status, cause, instance_id, at)
+    values (refund.refund_id, refund.version, decided.was, refund.status, coalesce(decided.code, outcome), instance, moment);
+    if is_final then
+        update tekil.payment p
+           set refund_held_minor = p.refund_held_minor - refund.amount_minor,
+               refunded_minor = p.refunded_minor + case refund.status when 'Completed' then refund.amount_minor else 0 end,
+               version = p.version + 1, updated_at = moment
+         where p.operation_id = paid.operation_id and refund.charge_reference is null;
+        if refund.charge_reference is not null then
+            perform tekil.post_extra_refund(refund.refund_id, posted_by) where refund.status = 'Completed';
+        elsif refund.status = 'Completed' then
+            perform tekil.system_account('suspense', refund.currency, null)
+               from tekil.account a where a.account_id = paid.account_id and a.status <> 'open';
+            perform tekil.post_effects(array(
+                select row (refund.refund_id, e.part, e.line, e.account_id, e.amount_minor, e.currency, e.reservation_status)::tekil.effect_row
+                  from tekil.reversal_effect(paid.operation_id, refund.amount_minor) e where e.part in ('entry', 'reservation')),
+                'reversal', posted_by, moment);
+        else
+            perform tekil.post_effects(array(select row (e.*)::tekil.effect_row from tekil.release_effect(array[refund.refund_id]) e),
+                'reversal', posted_by, moment);
+            perform tekil.follow_chargebacks(array[paid.operation_id]); -- one may have come meanwhile
+        end if;
+        response_status := case refund.status when 'Completed' then 201 else 402 end;
+        response_body := tekil.refund_json(refund);
+        decided.response_body := response_body;
+        perform tekil.close_operations(array[decided], moment);
+        insert into tekil.kept_body values (refund.refund_id, moment) on conflict do nothing;
+        perform tekil.close_contradictions(array[refund.refund_id]);
+        perform tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c where c.operation_id = paid.operation_id));
     end if;
-    becomes := coalesce(tekil.decide_refund(held, proof, finish_refund.code, moment), held.status);
-    perform tekil.tell_refund_cases(held, proof, finish_refund.reference, finish_refund.code, finish_refund.answer, instance);
-    perform tekil.change_refund(held, becomes, proof, finish_refund.reference, finish_refund.code,
-                jsonb_strip_nulls(jsonb_build_object('step', case when asked then 'inquiry' else 'answer' end,
-                    'proof', proof, 'code', finish_refund.code, 'attempt', finish_refund.attempt,
-                    'httpStatus', finish_refund.http_status, 'providerReference', finish_refund.reference)),
-                'engine ' || instance, instance, moment);
-    if proof = 'not_found' then
-        perform tekil.report_contradictions(array[held.refund_id], instance);
-    end if;
-    return query select 'done', becomes;
+    perform tekil.tell_refund(refund, instance, facts, moment);
 end
 $$;
-revoke all on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean, bigint, boolean) from public;
-grant execute on function tekil.finish_refund(uuid, bigint, int, text, text, text, int, text, uuid, boolean, bigint, boolean) to tekil_engine;
+revoke all on function tekil.finish_refund from public;
+grant execute on function tekil.finish_refund to tekil_engine;

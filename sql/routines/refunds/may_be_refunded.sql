@@ -8,6 +8,6 @@ as $$
                       and not exists (select from tekil.refund r where r.refund_id = q.refund_id))
         or exists (select from tekil.reconciliation_case c
                     where c.operation_id = payment and c.state = 'open'
-                      and (c.kind = 'unexpected_refund' or c.kind = 'commits_lost' and c.facts ? 'refundId'))
+                      and (c.kind in ('unexpected_refund', 'refund_in_doubt') or c.kind = 'commits_lost' and c.facts ? 'refundId'))
 $$;
 revoke all on function tekil.may_be_refunded(uuid) from public;

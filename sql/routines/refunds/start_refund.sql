@@ -1,6 +1,6 @@
--- needs: cost/payment_cost refunds/hold_refund refunds/tell_refund
--- Begins to give back a part of a Completed payment: its amount is reserved on the merchant's collection account and
--- counted against what is left of the payment, and the refund exists, due to be sent at once. Once for each id.
+-- needs: cost/payment_cost ledger/reserve operations/schedule_operation refunds/tell_refund
+-- Starts a refund of a Completed payment, once for each id: its amount is reserved on the collection account and counted
+-- against the payment. An operator's refund is scheduled here; a merchant's has its claim.
 -- Outcomes: started | repeated (the same again: nothing moves) | other (the id is used for something else) | no_payment |
 -- not_completed | exceeds (more than is left) | insufficient (the collection account has too little).
 -- Locks: payment, account. merchant_key is the idempotency key of the merchant who asks; null of an operator.
@@ -41,19 +41,22 @@ begin
                          and c.subject = paid.operation_id), 0) then
         return 'exceeds';
     end if;
-    if not tekil.hold_refund(start_refund.refund_id, paid.collection_account_id, start_refund.amount_minor, paid.currency,
-                             moment) then
+    if not tekil.reserve(paid.collection_account_id, start_refund.refund_id, start_refund.amount_minor) then
         return 'insufficient';
     end if;
+    insert into tekil.balance_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
+    values (start_refund.refund_id, 'refund', paid.collection_account_id, start_refund.amount_minor, paid.currency, 'Active', moment,
+            moment + interval '24 hours');
     update tekil.payment p
        set refund_held_minor = p.refund_held_minor + start_refund.amount_minor, version = p.version + 1, updated_at = moment
      where p.operation_id = start_refund.operation_id;
     insert into tekil.refund (refund_id, operation_id, merchant_id, merchant_key, provider_id, account_id, amount_minor,
-        currency, reason, requested_by, status, locked_until, created_at, updated_at)
+        currency, reason, requested_by, status, created_at, updated_at)
     values (start_refund.refund_id, paid.operation_id, paid.merchant_id, start_refund.merchant_key, paid.provider_id,
             paid.collection_account_id, start_refund.amount_minor, paid.currency, start_refund.reason,
-            start_refund.requested_by, 'Processing', moment, moment, moment)
+            start_refund.requested_by, 'Processing', moment, moment)
     returning * into made;
+    perform tekil.schedule_operation(made.refund_id, made.account_id, made.reason) where made.merchant_key is null;
     perform tekil.tell_refund(made, null, jsonb_build_object('step', 'started', 'by', start_refund.requested_by), moment);
     return 'started';
 end

@@ -1,7 +1,9 @@
+-- needs: operations/operation
 -- Erases provider requests, responses and events that are past their retention, for up to `most` rows of each kind.
 -- Returns the largest of those counts. Bodies stay while their payment or refund is open or the payment has an open case;
 -- a processed event goes by its own age.
--- A cursor over the payments replaces an index that every attempt would pay for; tekil.kept_body remembers what it skipped.
+-- A cursor over the payments replaces an index that every attempt would pay for; tekil.kept_body remembers what it skipped,
+-- and gets every other operation when it ends.
 create or replace function tekil.purge_bodies(most int) returns int
     language plpgsql security definer
     set search_path = pg_catalog
@@ -11,7 +13,6 @@ declare
     cutoff timestamptz;
     passed uuid[];
     kept uuid[];
-    refunds int;
     events int;
 begin
     select * into settings from tekil.storage s where s.provider_bodies is not null for no key update skip locked;
@@ -33,30 +34,21 @@ begin
     select array(select d.operation_id from due d) into kept;
 
     with judged as (
-        select p.operation_id,
-               p.completed_at < cutoff and not exists (select from tekil.reconciliation_case c
-                                                        where c.operation_id = p.operation_id and c.state = 'open') as is_due
-          from tekil.payment p where p.operation_id = any (passed || kept)),
+        select o.operation_id, o.completed_at,
+               o.completed_at < cutoff and not exists (select from tekil.reconciliation_case c
+                                                        where c.operation_id = o.payment_id and c.state = 'open') as is_due
+          from tekil.operation o where o.operation_id = any (passed || kept)),
     purged as (
         update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
           from judged j where j.is_due and a.operation_id = j.operation_id and (a.request_body <> '' or a.answer_body is not null))
-    insert into tekil.kept_body select j.operation_id, now() + interval '1 day' from judged j where j.is_due is not true
+    insert into tekil.kept_body
+    select j.operation_id, greatest(now() + interval '1 day', j.completed_at + settings.provider_bodies) from judged j where j.is_due is not true
     on conflict do nothing;
-
-    update tekil.refund_attempt a set request_body = '', answer_body = null
-      from (select x.refund_id, x.attempt from tekil.refund_attempt x
-             cross join lateral (select * from tekil.refund y where y.refund_id = x.refund_id offset 0) r
-             where x.ended_at < cutoff and (x.request_body <> '' or x.answer_body is not null)
-               and r.status in ('Completed', 'Failed') and r.updated_at < cutoff
-               and not exists (select from tekil.reconciliation_case c where c.operation_id = r.operation_id and c.state = 'open')
-             order by x.ended_at limit most) d
-     where a.refund_id = d.refund_id and a.attempt = d.attempt;
-    get diagnostics refunds = row_count;
 
     delete from tekil.provider_event e
      where e.event_id = any (array(select x.event_id from tekil.provider_event x where x.ended_at < cutoff order by x.ended_at limit most));
     get diagnostics events = row_count;
-    return greatest(cardinality(passed), cardinality(kept), refunds, events);
+    return greatest(cardinality(passed), cardinality(kept), events);
 end
 $$;
 revoke all on function tekil.purge_bodies(int) from public;

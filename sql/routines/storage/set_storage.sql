@@ -30,6 +30,7 @@ begin
            provider_bodies = nullif(coalesce(bodies, s.provider_bodies), '0'), inbox = coalesce(new_inbox, s.inbox),
            uploads = nullif(coalesce(new_uploads, s.uploads), '0')
     returning * into becomes;
+    update tekil.kept_body set due_at = now() where becomes.provider_bodies is distinct from was.provider_bodies;
     if becomes is distinct from was then
         perform tekil.write_audit('owner', null, by, 'storage.set', 'storage', null,
             jsonb_build_object('keys', profile, 'partitions', partitions, 'keyWindow', becomes.key_window,

@@ -235,7 +235,7 @@ public:
         const std::string name = std::to_string(m_number) + "-" + std::to_string(m_next++);
         const Wanted wanted{.key = name, .invoice = name, .amountMinor = amountMinor};
         again([&] {
-            return m_connection.run(sql::payments::claim,
+            return m_connection.run(sql::operations::claim,
                                     Books::claimParams(m_books.merchant, {wanted}, m_books.instance));
         });
         db::Params accept;
@@ -246,7 +246,7 @@ public:
         db::Params open;
         open.add(std::vector{wanted.id}).add(std::vector<std::int64_t>{1}).add(std::vector<std::string>{"{}"});
         open.add(m_books.instance).add("30 s").add("500 ms").addNull().addNull();
-        again([&] { return m_connection.run(sql::payments::openAttempts, open); });
+        again([&] { return m_connection.run(sql::operations::openAttempts, open); });
         for (int tries = 0;; ++tries) {
             const auto done = endOnce(wanted.id, proof);
             if (done)
@@ -266,7 +266,7 @@ private:
         params.add(vector<optional<std::string>>(1)).add(vector<optional<std::int64_t>>{200});
         params.add(vector<optional<std::string>>(1)).add(m_books.instance).add(vector<bool>{false});
         params.add(vector<optional<std::int64_t>>(1)).add(vector<bool>{false});
-        const auto rows = m_connection.run(sql::payments::finish, params);
+        const auto rows = m_connection.run(sql::operations::finish, params);
         if (!rows)
             return rows.error();
         return rows->text(0, 1) == "done" && std::string_view(proof) == "captured";
@@ -465,7 +465,7 @@ void PostingModeTest::aFailureAtAnyStatementLeavesNothing()
         .add(vector<optional<std::string>>(1));
     ends.add(vector<optional<std::int64_t>>{200}).add(vector<optional<std::string>>(1)).add(books.instance);
     ends.add(vector<bool>{false}).add(vector<optional<std::int64_t>>(1)).add(vector<bool>{false});
-    const bool ended = books.engine.run(sql::payments::finish, ends).ok();
+    const bool ended = books.engine.run(sql::operations::finish, ends).ok();
     books.sql("drop trigger cut on tekil." + table.toStdString());
     if (!ended) {
         QCOMPARE(books.statusOf(first.id), std::string("Processing"));

@@ -47,8 +47,13 @@ public:
         const Wanted wanted{.key = "key-" + invoice, .invoice = invoice, .amountMinor = 100};
         claim({wanted});
         const std::vector<Uuid> ids{wanted.id};
-        must(engine.run(sql::payments::acceptQueued,
-                        db::Params().add(ids).add(std::vector<std::int64_t>{1}).add(instance).add(ids).add("1 hour")));
+        must(engine.run(sql::operations::acceptQueued, db::Params()
+                                                           .add(ids)
+                                                           .add(std::vector<std::int64_t>{1})
+                                                           .add(instance)
+                                                           .add(ids)
+                                                           .add("1 hour")
+                                                           .add("payment")));
         return wanted.id;
     }
 

@@ -1,5 +1,6 @@
 // The worker and its inbox: copies of a message, payments that it must leave alone, and rejected messages.
 #include "core/messages/worker.h"
+#include "core/operations/pipeline.h"
 #include "tests/db/messages/outbox.h"
 #include "tests/support/raw_http.h"
 #include "tests/support/test_main.h"
@@ -8,7 +9,7 @@
 
 using namespace tekil;
 using namespace tekil::test;
-using payments::ResumeAt;
+using operations::Origin;
 
 namespace {
 
@@ -19,9 +20,11 @@ struct Workers : Outbox {
                 {.instance = Uuid::next(),
                  .room = [room] { return room; },
                  .start =
-                     [this](const payments::Resumed& resumed, ResumeAt step) {
+                     [this](const operations::Resumed& resumed) {
                          const std::lock_guard lock(mutex);
-                         started.emplace_back(resumed.operationId, step);
+                         started.emplace_back(resumed.operationId, resumed.ifNotFound == operations::IfNotFound::Send
+                                                                       ? Origin::Takeover
+                                                                       : resumed.origin);
                      }}};
     }
     bool work(std::size_t room = 100)
@@ -42,7 +45,7 @@ struct Workers : Outbox {
     }
 
     std::mutex mutex;
-    std::vector<std::pair<Uuid, ResumeAt>> started;
+    std::vector<std::pair<Uuid, Origin>> started;
 };
 
 } // namespace
@@ -59,7 +62,7 @@ private Q_SLOTS:
         workers.drain();
         QCOMPARE(workers.sql("select string_agg(operation_id::text, ' ') from tekil.queue_message"), id.text());
         QVERIFY(workers.work());
-        QVERIFY((workers.started == std::vector{std::pair(id, ResumeAt::SendQueued)}));
+        QVERIFY((workers.started == std::vector{std::pair(id, Origin::Queue)}));
         QCOMPARE(workers.sql("select r.xmin::text = p.xmin::text from tekil.processed_message p, "
                              "tekil.idempotency_record r"
                              + of(id)),
@@ -113,7 +116,7 @@ private Q_SLOTS:
         workers.claim({held, released, expired});
         workers.accept({held, released, expired});
         must(workers.engine.run(
-            sql::payments::releaseLeases,
+            sql::operations::releaseLeases,
             db::Params().add(std::vector{released.id}).add(std::vector<std::int64_t>{1}).add(workers.instance)));
         workers.sql("update tekil.idempotency_record set locked_until = now() - interval '1 day'" + of(expired.id));
         for (const Uuid id : {workers.complete(), held.id, released.id, expired.id})
@@ -133,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(workers.work());
         QCOMPARE(workers.started.size(), std::size_t{2});
         for (const auto& [id, step] : workers.started)
-            QCOMPARE(step, ResumeAt::Send);
+            QCOMPARE(step, Origin::Takeover);
     }
 
     // B93
@@ -160,19 +163,19 @@ private Q_SLOTS:
         outbox.sql("update tekil.provider set base_url = 'http://127.0.0.1:" + std::to_string(silent.port()) + "'");
         http::Loop loop;
         providers::ProviderRegistry providers(loop);
-        payments::Pipeline pipeline(loop, providers,
-                                    {.dsn = outbox.database.dsn(), .instance = Uuid::next(), .maxOfOneProvider = 4});
+        operations::Pipeline pipeline(loop, providers,
+                                      {.dsn = outbox.database.dsn(), .instance = Uuid::next(), .maxOfOneProvider = 4});
         db::Connection blocker = connectTo(outbox.database, "tekil_owner");
         must(blocker.exec("begin; lock table tekil.provider"));
         for (int i = 0; i < 10; ++i)
-            pipeline.resume({.operationId = Uuid::next(),
-                             .key = "k",
-                             .providerId = outbox.provider,
-                             .invoiceId = "1",
-                             .amount = Money(1, must(Currency::fromCode("TRY"))),
-                             .chargeBody = {}},
-                            ResumeAt::SendQueued);
-        const std::size_t held = pipeline.inFlight();
+            resume(pipeline.context(), pipeline,
+                   {.operationId = Uuid::next(),
+                    .key = "k",
+                    .providerId = outbox.provider,
+                    .request = {.invoiceId = "1", .amount = Money(1, must(Currency::fromCode("TRY")))},
+                    .origin = Origin::Queue},
+                   operations::Stage::Send);
+        const std::size_t held = pipeline.context().inFlight.size();
         must(blocker.exec("rollback"));
         loop.stop();
         pipeline.stop();

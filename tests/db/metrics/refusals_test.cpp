@@ -1,5 +1,5 @@
 // Refused requests are counted exactly and findable by key, within bounds; and the order of a key's events.
-#include "core/payments/key_events.h"
+#include "core/operations/key_events.h"
 #include "tests/db/metrics/two_engines.h"
 #include "tests/support/test_main.h"
 
@@ -75,7 +75,7 @@ private Q_SLOTS:
     void retriesOfOneSecondKeepTheirOrder()
     {
         RefundBooks books;
-        payments::KeyEvents events;
+        operations::KeyEvents events;
         for (const char* kind : {"replay", "replay", "mismatch", "replay"})
             events.note(books.merchant, "k1", books.paid.id, kind);
         QVERIFY(events.flush(books.engine, books.instance));

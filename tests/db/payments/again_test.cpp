@@ -19,7 +19,7 @@ private Q_SLOTS:
 void AgainTest::aRetryReplaysAfterEveryDefaultHasChanged()
 {
     Desk desk(100'000);
-    const Answer first = desk.till->pay({.invoice = "1"});
+    const Response first = desk.till->pay({.invoice = "1"});
     QCOMPARE(first.status, 201);
     const std::int64_t other = desk.account(100'000);
     must(providers::addProvider(desk.books.owner, {.name = "another", .url = desk.bank->url(), .canInquiry = true}));
@@ -27,7 +27,7 @@ void AgainTest::aRetryReplaysAfterEveryDefaultHasChanged()
                    + ", default_provider_id = (select provider_id from tekil.provider where name = 'another'), "
                      "key_retention = '72 hours', amount_limit = 100");
     for (int i = 0; i < 2; ++i) {
-        const Answer again = desk.till->pay({.invoice = "1"});
+        const Response again = desk.till->pay({.invoice = "1"});
         QVERIFY(again.replayed);
         QCOMPARE(again.status, 201);
         QCOMPARE(again.body, first.body);
@@ -53,15 +53,15 @@ void AgainTest::aFullEngineRefusesBeforeTheClaimAndTheKeyRunsLater()
     QVERIFY(desk.becomes("select count(*) from tekil.provider_attempt where state = 'open'", "2"));
     QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(2));
     for (int i = 0; i < 3; ++i) {
-        const Answer refused = desk.till->pay({.invoice = "3"});
-        QVERIFY(refused.kind == Answer::Kind::Refused && refused.error.code == ErrorCode::Overloaded);
+        const Response refused = desk.till->pay({.invoice = "3"});
+        QVERIFY(refused.kind == Response::Kind::Refused && refused.error.code == ErrorCode::Overloaded);
     }
     QCOMPARE(desk.books.sql("select count(*) from tekil.idempotency_record"), std::string("2"));
     QVERIFY(desk.bank->setScript("{}").ok());
     desk.bank->release();
     QVERIFY(desk.becomes("select count(*) from tekil.payment where status = 'Unknown'", "2")); // the bank stays silent
-    QVERIFY(first.get().kind == Answer::Kind::Pending);
-    QVERIFY(second.get().kind == Answer::Kind::Pending);
+    QVERIFY(first.get().kind == Response::Kind::Pending);
+    QVERIFY(second.get().kind == Response::Kind::Pending);
     QCOMPARE(desk.till->pay({.invoice = "3"}).status, 201);
     QVERIFY(desk.till->pay({.invoice = "3"}).replayed);
     QCOMPARE(desk.books.sql("select count(*) from tekil.payment where invoice_id = '3'"), std::string("1"));

@@ -24,7 +24,8 @@ T must(Result<T> result)
 {
     if (!result)
         qFatal("%s", result.error().detail.c_str());
-    return *std::move(result);
+    if constexpr (!std::is_void_v<T>)
+        return *std::move(result);
 }
 
 inline db::Connection connectTo(const TestDatabase& database, const char* user = "tekil_engine")
@@ -103,13 +104,14 @@ public:
             .add(std::vector<std::string>(n, "TRY"))
             .add(none);
         params.add(payments::kHashVersion).add(instanceId).add("30 s").add(std::vector<std::int64_t>{});
-        return std::move(params.add("{}").add("{}").add("{}").add("{}"));
+        return std::move(
+            params.add("{}").add("{}").add("{}").add("{}").add(std::vector<std::string>(n, "payment")).add("{}"));
     }
 
     // How many keys were new.
     int claim(const std::vector<Wanted>& batch)
     {
-        return must(engine.run(sql::payments::claim, claimParams(merchant, batch, instance))).count();
+        return must(engine.run(sql::operations::claim, claimParams(merchant, batch, instance))).count();
     }
 
     // Each operation's outcome, in the order given.
@@ -136,7 +138,7 @@ public:
     {
         db::Params params;
         params.add(std::vector<Uuid>{id}).add(std::vector<std::int64_t>{epoch}).add(std::vector<std::string>{"{}"});
-        const db::Rows rows = must(engine.run(sql::payments::openAttempts,
+        const db::Rows rows = must(engine.run(sql::operations::openAttempts,
                                               params.add(instance).add("30 s").add("500 ms").addNull().addNull()));
         return rows.count() == 0 ? "" : std::string(rows.optionalText(0, 2).value_or(""));
     }
@@ -179,7 +181,7 @@ public:
         db::Params params;
         params.add(ids).add(epochs).add(attempts).add(proofs).add(references).add(codes).add(statuses);
         params.add(vector<optional<std::string>>(ids.size())).add(instance).add(asked).add(sentAfter).add(late);
-        const db::Rows rows = must(connection.run(sql::payments::finish, params));
+        const db::Rows rows = must(connection.run(sql::operations::finish, params));
         std::map<Uuid, std::string> outcomes;
         for (int row = 0; row < rows.count(); ++row)
             outcomes[rows.uuid(row, 0)] = rows.text(row, 1);

@@ -24,7 +24,7 @@ bool acceptAndSend(Books& books, const Wanted& wanted, const std::string& body, 
     db::Params params;
     params.add(std::vector<Uuid>{wanted.id}).add(std::vector<std::int64_t>{1}).add(books.instance).add(false);
     params.add(std::vector<std::string>{body}).add(std::vector<std::int64_t>{version}).add("30 s").add("500 ms");
-    return !must(books.engine.run(sql::payments::acceptAndSend, params)).isNull(0, 5);
+    return !must(books.engine.run(sql::operations::accept, params.add("payment"))).isNull(0, 5);
 }
 
 const std::string kAnswerFacts
@@ -73,7 +73,7 @@ private Q_SLOTS:
     {
         Books books(1'000);
         const Wanted wanted{.key = "k", .invoice = "1", .amountMinor = 100};
-        must(books.engine.run(sql::payments::claim, Books::claimParams(books.merchant, {wanted}, Uuid::next())));
+        must(books.engine.run(sql::operations::claim, Books::claimParams(books.merchant, {wanted}, Uuid::next())));
         books.accept({wanted});
         books.openAttempt(wanted.id);
         books.sql("update tekil.provider_attempt set instance_id = gen_random_uuid()");
@@ -141,7 +141,7 @@ private Q_SLOTS:
         RefundBooks books;
         const Wanted processing = books.sent("2", 1), unknown = books.sent("3", 20);
         books.finish({.id = unknown.id, .proof = "unknown"});
-        books.start(Uuid::next(), 300);
+        books.refundWhole(Uuid::next(), 300, {.proof = "unknown"});
         const std::string held = "select sum(amount_minor) from tekil.active_reservation";
         QCOMPARE(books.sql(held), "321"s);
         books.finish({.id = processing.id, .proof = "declined"});
@@ -170,7 +170,7 @@ private Q_SLOTS:
                                            "host=" + cutter.directory()
                                                + " port=5432 user=tekil_engine dbname=" + desk.books.database.name());
         desk.till->pay({.invoice = "1"});
-        cutter.arm(std::string(sql::payments::acceptAndSend.name));
+        cutter.arm(std::string(sql::operations::accept.name));
         QCOMPARE(desk.till->pay({.invoice = "2"}).status, 201);
         QCOMPARE(cutter.cuts(), 1);
         QCOMPARE(desk.books.sql("select accepted_at is null from tekil.payment where invoice_id = '2'"), "t"s);
@@ -186,7 +186,7 @@ private Q_SLOTS:
         const std::vector<std::int64_t> payers{desk.account(1'000), desk.account(1'000), desk.account(1'000)};
         for (int i = 0; i < 60; ++i)
             orders.push_back({.invoice = std::to_string(i), .account = payers[static_cast<std::size_t>(i) % 3]});
-        const std::vector<Answer> answers = desk.till->payAtOnce(orders);
+        const std::vector<Response> answers = desk.till->payAtOnce(orders);
         for (std::size_t i = 0; i < answers.size(); ++i)
             QCOMPARE(answers[i].status, i < 30 ? 201 : 402);
         QCOMPARE(desk.books.sql("select count(distinct application_name) from pg_stat_activity"

@@ -16,7 +16,7 @@ using namespace tekil::test;
 
 namespace {
 
-using Kind = Answer::Kind;
+using Kind = Response::Kind;
 
 std::vector<Order> orders(int count, const std::string& name, std::int64_t amountMinor = 100)
 {
@@ -26,10 +26,10 @@ std::vector<Order> orders(int count, const std::string& name, std::int64_t amoun
     return all;
 }
 
-int paidOf(const std::vector<Answer>& answers)
+int paidOf(const std::vector<Response>& answers)
 {
-    return static_cast<int>(std::count_if(answers.begin(), answers.end(), [](const Answer& answer) {
-        return answer.kind == Kind::Ended && answer.status == 201;
+    return static_cast<int>(std::count_if(answers.begin(), answers.end(), [](const Response& answer) {
+        return answer.kind == Kind::Final && answer.status == 201;
     }));
 }
 
@@ -106,7 +106,7 @@ void GathererTest::whatGathersWhileABatchRunsIsTheNextBatch()
     HeldAccount held(desk);
     auto first = desk.till->submit({.invoice = "first"});
     QVERIFY(someLaneWaits(desk));
-    std::vector<std::future<Answer>> rest;
+    std::vector<std::future<Response>> rest;
     for (const Order& order : orders(60, "rest"))
         rest.push_back(desk.till->submit(order));
     QVERIFY(desk.becomes("select count(*) from tekil.key_history where kind = 'claimed'", "61"));
@@ -147,7 +147,7 @@ void GathererTest::aHundredPaymentsAtOnceOnOneAccountAllSucceed()
 {
     Desk desk(10'000);
     Till second(desk.books, desk.books.database.dsn());
-    std::vector<std::future<Answer>> waiting;
+    std::vector<std::future<Response>> waiting;
     for (int i = 0; i < 100; ++i)
         waiting.push_back((i % 2 == 0 ? *desk.till : second).submit({.invoice = std::to_string(i)}));
     for (auto& one : waiting)
@@ -168,7 +168,7 @@ void GathererTest::crossingAccountsOfThreeEnginesNeverDeadlock()
     auto second = std::make_unique<Till>(desk.books, desk.books.database.dsn());
     auto third = std::make_unique<Till>(desk.books, desk.books.database.dsn());
     std::mt19937 random(7);
-    std::vector<std::future<Answer>> waiting;
+    std::vector<std::future<Response>> waiting;
     for (int i = 0; i < kEach; ++i)
         for (Till* till : {desk.till.get(), second.get(), third.get()})
             waiting.push_back(till->submit({.invoice = std::to_string(waiting.size()),
@@ -246,7 +246,7 @@ void GathererTest::aBadRowAloneIsRefusedBeforeAccept()
     HeldAccount held(desk); // so that they gather
     auto first = desk.till->submit({.invoice = "first"});
     QVERIFY(someLaneWaits(desk));
-    std::vector<std::future<Answer>> rest;
+    std::vector<std::future<Response>> rest;
     for (const Order& order : orders(20, "good"))
         rest.push_back(desk.till->submit(order));
     auto bad = desk.till->submit({.invoice = "bad"});
@@ -257,7 +257,7 @@ void GathererTest::aBadRowAloneIsRefusedBeforeAccept()
     QCOMPARE(first.get().status, 201);
     for (auto& one : rest)
         QCOMPARE(one.get().status, 201);
-    const Answer refused = bad.get();
+    const Response refused = bad.get();
     QVERIFY(refused.kind == Kind::Refused && refused.error.code == ErrorCode::RequestInvalid);
     QVERIFY(desk.becomes("select count(*) from tekil.idempotency_record where invoice_id = 'bad'", "0"));
     QCOMPARE(desk.books.sql("select facts->>'code' from tekil.key_event where kind = 'refused'"),
@@ -283,7 +283,7 @@ void GathererTest::aBadRowAloneIsUnknownAfterItsAnswer()
     auto paying = std::async(std::launch::async, [&] { return desk.till->payAtOnce(all); });
     QTRY_COMPARE(desk.bank->counts().held, std::uint64_t(31));
     desk.bank->release();
-    const std::vector<Answer> answers = paying.get();
+    const std::vector<Response> answers = paying.get();
     QCOMPARE(paidOf(answers), 30);
     QVERIFY(answers[11].kind == Kind::Pending);
     QCOMPARE(desk.books.sql("select status || ' ' || unknown_reason from tekil.payment where invoice_id = 'bad'"),
@@ -331,7 +331,7 @@ void GathererTest::whatStaysInTheWayIsRefusedAndItsKeyRunsLater()
     QCOMPARE(desk.till->pay({.invoice = "opens the collection account"}).status, 201);
     desk.breakTable(table.toStdString(), "before insert or update",
                     "perform nextval('fault.hits'); raise 'busy' using errcode = '40001'");
-    const Answer refused = desk.till->pay({.invoice = "1"});
+    const Response refused = desk.till->pay({.invoice = "1"});
     QVERIFY(refused.kind == Kind::Refused);
     QVERIFY(refused.error.code == ErrorCode::SerializationFailed && retryOf(refused.error.code) == Retry::Safe);
     const std::int64_t tries = std::stoll(desk.books.sql("select last_value from fault.hits"));
@@ -367,7 +367,7 @@ void GathererTest::aRowThatStaysLockedHoldsNoOtherBack()
     HeldAccount held(desk, other);
     auto blocked = desk.till->submit({.invoice = "blocked", .account = other});
     QVERIFY(someLaneWaits(desk));
-    std::vector<std::future<Answer>> rest;
+    std::vector<std::future<Response>> rest;
     for (const Order& order : orders(8, "free"))
         rest.push_back(desk.till->submit(order));
     auto blockedToo = desk.till->submit({.invoice = "blocked too", .account = other});
@@ -375,7 +375,7 @@ void GathererTest::aRowThatStaysLockedHoldsNoOtherBack()
         QCOMPARE(one.get().status, 201); // while the account is still held
     held.letGo();
     for (auto* one : {&blocked, &blockedToo}) {
-        const Answer answer = one->get();
+        const Response answer = one->get();
         QVERIFY(answer.status == 201 || answer.error.code == ErrorCode::SerializationFailed);
     }
     QCOMPARE(desk.books.sql("select count(*) from tekil.payment where status = 'Failed'"), std::string("0"));
@@ -392,9 +392,9 @@ void GathererTest::noErrorOfTheDatabaseIsInsufficientFunds()
         "when 0 then raise 'busy' using errcode = '40001'; when 1 then raise 'busy' using errcode = '40P01';"
         "when 2 then raise 'busy' using errcode = '55P03'; else raise 'busy' using errcode = '57014';"
         "end case; end if");
-    const std::vector<Answer> answers = desk.till->payAtOnce(orders(200, "debit", 1));
+    const std::vector<Response> answers = desk.till->payAtOnce(orders(200, "debit", 1));
     int paid = 0;
-    for (const Answer& answer : answers) {
+    for (const Response& answer : answers) {
         QVERIFY2(answer.status == 201 || answer.kind == Kind::Pending
                      || (answer.kind == Kind::Refused && retryOf(answer.error.code) == Retry::Safe),
                  answer.body.c_str());
@@ -411,7 +411,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce_data()
 {
     QTest::addColumn<QString>("statement");
     for (const auto& statement :
-         {sql::payments::claim, sql::payments::acceptAndSend, sql::payments::openAttempts, sql::payments::finish})
+         {sql::operations::claim, sql::operations::accept, sql::operations::openAttempts, sql::operations::finish})
         QTest::newRow(std::string(statement.name).c_str()) << QString::fromStdString(std::string(statement.name));
 }
 
@@ -423,7 +423,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce()
     desk.till = std::make_unique<Till>(
         desk.books, "host=" + cutter.directory() + " port=5432 user=tekil_engine dbname=" + desk.books.database.name());
     cutter.arm(statement.toStdString());
-    const Answer answer = desk.till->pay({.invoice = "1"});
+    const Response answer = desk.till->pay({.invoice = "1"});
     QCOMPARE(cutter.cuts(), 1);
     QCOMPARE(answer.status, 201);
     QVERIFY(!answer.replayed);

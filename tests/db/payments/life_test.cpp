@@ -33,7 +33,8 @@ Uuid holderOf(db::Connection& connection, const Books& books, const Wanted& want
     params.add(std::vector<std::int64_t>{books.merchant}).add(Outcomes{wanted.key});
     params.add(std::vector<std::optional<std::int64_t>>(1)).add(std::vector<std::optional<std::string>>(1));
     params.add(std::vector<std::int64_t>{wanted.amountMinor}).add(Outcomes{"TRY"});
-    const db::Rows rows = must(connection.run(sql::payments::readBack, params, db::Mode::Reads));
+    params.add("{}").add("{}").add("{}").add(payments::kHashVersion).add("{}");
+    const db::Rows rows = must(connection.run(sql::operations::readBack, params, db::Mode::Reads));
     return rows.optionalUuid(0, 1).value_or(Uuid());
 }
 
@@ -72,10 +73,10 @@ void LifeTest::aClaimWaitsForAnUncommittedOneAndThenSeesIt()
     db::Connection other = connectTo(books.database);
     auto holding = must(db::Transaction::begin(books.engine));
     QCOMPARE(
-        must(holding.run(sql::payments::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
+        must(holding.run(sql::operations::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
         1);
     auto waiting = std::async(std::launch::async, [&] {
-        return must(other.run(sql::payments::claim, Books::claimParams(books.merchant, {second}, books.instance)))
+        return must(other.run(sql::operations::claim, Books::claimParams(books.merchant, {second}, books.instance)))
             .count();
     });
     QVERIFY(waitForALock(books));
@@ -94,10 +95,10 @@ void LifeTest::aClaimWinsWhenTheOneItWaitedForIsRolledBack()
     db::Connection other = connectTo(books.database);
     auto holding = must(db::Transaction::begin(books.engine));
     QCOMPARE(
-        must(holding.run(sql::payments::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
+        must(holding.run(sql::operations::claim, Books::claimParams(books.merchant, {first}, books.instance))).count(),
         1);
     auto waiting = std::async(std::launch::async, [&] {
-        return must(other.run(sql::payments::claim, Books::claimParams(books.merchant, {second}, books.instance)))
+        return must(other.run(sql::operations::claim, Books::claimParams(books.merchant, {second}, books.instance)))
             .count();
     });
     QVERIFY(waitForALock(books));

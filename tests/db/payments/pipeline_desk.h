@@ -2,7 +2,8 @@
 // submitted as the HTTP door submits them.
 #pragma once
 
-#include "core/payments/pipeline.h"
+#include "core/operations/pipeline.h"
+#include "core/payments/request.h"
 #include "core/sandbox/bank.h"
 #include "tests/db/payments/books.h"
 
@@ -13,7 +14,7 @@
 
 namespace tekil::test {
 
-using payments::Answer;
+using operations::Response;
 
 struct Order {
     std::string invoice;
@@ -43,9 +44,9 @@ public:
         m_loop.stop();
         m_pipeline.stop();
     }
-    std::future<Answer> submit(const Order& order)
+    std::future<Response> submit(const Order& order)
     {
-        auto promise = std::make_shared<std::promise<Answer>>();
+        auto promise = std::make_shared<std::promise<Response>>();
         payments::PaymentRequest request{.invoiceId = order.invoice,
                                          .amount = Money(order.amountMinor, must(Currency::fromCode("TRY"))),
                                          .accountId = order.account,
@@ -53,25 +54,27 @@ public:
                                          .paymentType = {},
                                          .description = {},
                                          .provider = {}};
+        const Sha256 hash = payments::canonicalHash(request);
         m_pipeline.submit({.merchantId = m_merchant,
                            .key = order.key.empty() ? "key-" + order.invoice : order.key,
                            .request = std::move(request),
+                           .hash = hash,
                            .wait = std::chrono::seconds(60),
-                           .onAnswer = [promise](Answer answer) { promise->set_value(std::move(answer)); }});
+                           .onResponse = [promise](Response answer) { promise->set_value(std::move(answer)); }});
         return promise->get_future();
     }
-    Answer pay(const Order& order) { return submit(order).get(); }
-    std::vector<Answer> payAtOnce(const std::vector<Order>& orders)
+    Response pay(const Order& order) { return submit(order).get(); }
+    std::vector<Response> payAtOnce(const std::vector<Order>& orders)
     {
-        std::vector<std::future<Answer>> waiting;
+        std::vector<std::future<Response>> waiting;
         for (const Order& order : orders)
             waiting.push_back(submit(order));
-        std::vector<Answer> answers;
+        std::vector<Response> answers;
         for (auto& one : waiting)
             answers.push_back(one.get());
         return answers;
     }
-    payments::Pipeline& pipeline() { return m_pipeline; }
+    operations::Pipeline& pipeline() { return m_pipeline; }
 
 private:
     static constexpr std::chrono::seconds kQueueTarget{5}; // a busy machine must not count as overload
@@ -79,7 +82,7 @@ private:
     std::int64_t m_merchant;
     http::Loop m_loop{{.name = "till", .threads = 1}};
     providers::ProviderRegistry m_providers{m_loop};
-    payments::Pipeline m_pipeline;
+    operations::Pipeline m_pipeline;
 };
 
 // Books, a bank and the first till.

@@ -114,7 +114,7 @@ void TakeoverTest::aLeaseCountsFromWhenItsLockWasHad()
             return m_books->openAttempt(waiting.id).empty() ? 0 : 1;
         db::Params params;
         params.add(std::vector<Uuid>{waiting.id}).add(Numbers{1}).add("30 s");
-        return must(m_books->engine.run(sql::payments::renewLeases, params)).count();
+        return must(m_books->engine.run(sql::operations::renewLeases, params)).count();
     });
     QVERIFY(waitForALock(*m_books));
     m_books->sql("create table public.released as select clock_timestamp() as at");

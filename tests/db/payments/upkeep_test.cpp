@@ -45,10 +45,10 @@ private:
     }
     std::int64_t release(Uuid id, std::int64_t epoch = 1)
     {
-        return must(m_books->engine.run(sql::payments::releaseLeases, db::Params()
-                                                                          .add(std::vector<Uuid>{id})
-                                                                          .add(std::vector<std::int64_t>{epoch})
-                                                                          .add(m_books->instance)))
+        return must(m_books->engine.run(sql::operations::releaseLeases, db::Params()
+                                                                            .add(std::vector<Uuid>{id})
+                                                                            .add(std::vector<std::int64_t>{epoch})
+                                                                            .add(m_books->instance)))
             .int64(0, 0);
     }
     int failedDue()
@@ -191,7 +191,7 @@ void UpkeepTest::anAttemptOpenedWhileTheReleaseWaitedKeepsItsLease()
     auto sending = must(db::Transaction::begin(other));
     db::Params params;
     params.add(std::vector<Uuid>{waiting.id}).add(std::vector<std::int64_t>{1}).add(std::vector<std::string>{"{}"});
-    must(sending.run(sql::payments::openAttempts,
+    must(sending.run(sql::operations::openAttempts,
                      params.add(m_books->instance).add("30 s").add("500 ms").addNull().addNull()));
     auto releasing = std::async(std::launch::async, [&] { return release(waiting.id); });
     for (int i = 0;

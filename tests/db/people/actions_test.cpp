@@ -559,7 +559,10 @@ void ActionsTest::afterARestoreAnApprovedRefundIsPossiblySent()
     for (const Said& request : {pending, waiting})
         QCOMPARE(desk.stateOf(request), std::string("stale stale"));
     QCOMPARE(desk.execute(), std::string());
-    QCOMPARE(desk.sql("select refund_id || why from tekil.refund_attempt"), desk.refundOf(decided).text() + "restored");
+    QCOMPARE(
+        desk.sql(
+            "select refund_id || why from tekil.provider_attempt a join tekil.refund on refund_id = a.operation_id"),
+        desk.refundOf(decided).text() + "restored");
     QCOMPARE(desk.preview(desk.as("ops1"), another)["warnings"_L1].toArray(), QJsonArray{u"possibly_refunded"_s});
     QCOMPARE(desk.complaints(), std::string());
 }

@@ -51,8 +51,8 @@ private Q_SLOTS:
         desk.refundWhole(id, 4'000, kNoResponse);
         desk.approved({.kind = "resolve_not_refunded", .object = id.text(), .reasonCode = "provider_answer"});
         QCOMPARE(desk.execute(), "later"s);
-        desk.sql(
-            "update tekil.refund_attempt set send_before = now(); update tekil.action_request set locked_until = null");
+        desk.sql("update tekil.provider_attempt set send_before = now(); update tekil.action_request set locked_until "
+                 "= null");
         QCOMPARE(desk.execute(), "executed"s);
         QCOMPARE(desk.refundStatus(id), "Failed"s);
         QCOMPARE(desk.collected(), "10000/0"s);

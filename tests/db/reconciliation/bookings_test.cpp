@@ -85,7 +85,9 @@ private Q_SLOTS:
         QCOMPARE(m_desk->sql("select count(*) from tekil.settlement_match m join tekil.refund r on r.refund_id = "
                              "m.leg_id and r.status = 'Completed'"),
                  "1"s);
-        QCOMPARE(m_desk->sql("select count(*) from tekil.refund_attempt"), "0"s);
+        QCOMPARE(m_desk->sql(
+                     "select count(*) from tekil.provider_attempt a join tekil.refund on refund_id = a.operation_id"),
+                 "0"s);
         QCOMPARE(m_desk->start(Uuid::next(), 30'101), "exceeds"s);
     }
 
@@ -195,9 +197,12 @@ private Q_SLOTS:
     void aRefundThatFailsAfterSuccessIsReversedOnce()
     {
         const Uuid id = Uuid::next();
-        m_desk->sql(
-            "update tekil.merchant set refunds_allowed = true; select tekil.start_merchant_refund(merchant_id, 'K', '"
-            + id.text() + "', operation_id, 5000, null, 1::smallint, sha256(''), null) from tekil.payment");
+        m_desk->sql("select count(*) from tekil.payment p, tekil.claim_keys(array[row (p.merchant_id, 'K', '"
+                    + id.text()
+                    + "', 'refund', p.operation_id, 1, sha256(''), p.collection_account_id, p.provider_id, null, "
+                      "p.payment_type, "
+                      "p.invoice_id, false, 5000, p.currency, null, null, null, null)::tekil.claim_row], null, '0') c, "
+                      "tekil.accept_operations('refund', array[c.operation_id], '{1}', null)");
         m_desk->end(id, m_desk->send(id));
         const std::string response = "select response_body from tekil.idempotency_record where kind = 'refund'";
         const std::string stored = m_desk->sql(response);

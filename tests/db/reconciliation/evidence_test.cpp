@@ -16,7 +16,7 @@ class EvidenceTest : public QObject {
     {
         books.sql("update tekil.provider set not_found_final = true, can_inquiry = true, can_idempotent = true;"
                   "update tekil.provider_attempt set send_before = now() - interval '1 h';"
-                  "update tekil.refund_attempt set send_before = now() - interval '1 h'");
+                  "update tekil.provider_attempt set send_before = now() - interval '1 h'");
     }
 
     static void inquire(Books& books, Uuid id, const std::string& proof, const std::string& code)

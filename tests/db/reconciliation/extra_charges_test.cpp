@@ -129,9 +129,7 @@ private Q_SLOTS:
     {
         chargeTwice();
         m_desk->makeDue(startRefund());
-        const db::Rows taken = must(m_desk->engine.run(
-            sql::refunds::take, db::Params().add(m_desk->instance).add("30 s").add(std::vector<Uuid>{}).add(1)));
-        QCOMPARE(taken.text(0, 17), "CAP-2"s);
+        QCOMPARE(m_desk->takeDue().text(0, 24), "CAP-2"s);
     }
 
     void eachOfTwoDuplicatesHasItsOwnRefund()

@@ -6,7 +6,7 @@
 namespace tekil::test {
 
 struct RefundAnswer {
-    std::string proof = "refunded";
+    std::string proof = "captured";
     std::optional<std::string> reference = "BNK-1";
     std::optional<std::string> code = {};
     std::optional<std::int64_t> httpStatus = 200;
@@ -32,17 +32,21 @@ public:
     std::string start(Uuid refund, std::int64_t amountMinor) { return startWith(engine, refund, paid.id, amountMinor); }
     static std::string startWith(db::Connection& connection, Uuid refund, Uuid payment, std::int64_t amountMinor)
     {
-        db::Params params;
-        params.add(refund).add(payment).add(amountMinor).add("goods came back").add("finance1").addNull();
-        return std::string(must(connection.run(sql::refunds::start, params)).text(0, 0));
+        static constexpr sql::Statement kStart{
+            "test.start_refund", "select tekil.start_refund($1, $2, $3, 'goods came back', 'finance1', null)"};
+        return std::string(
+            must(connection.run(kStart, db::Params().add(refund).add(payment).add(amountMinor))).text(0, 0));
     }
 
+    db::Rows takeDue()
+    {
+        return must(engine.run(sql::recovery::takeOver,
+                               db::Params().add(instance).add("30 s").add(100).add("{}").add("{}").add("{}")));
+    }
     // The lease's epoch; 0: nothing was due, or something else.
     std::int64_t take(Uuid refund)
     {
-        db::Params params;
-        params.add(instance).add("30 s").add(std::vector<Uuid>{}).add(100);
-        const db::Rows rows = must(engine.run(sql::refunds::take, params));
+        const db::Rows rows = takeDue();
         for (int row = 0; row < rows.count(); ++row)
             if (rows.uuid(row, 0) == refund)
                 return rows.int64(row, 1);
@@ -52,9 +56,13 @@ public:
     std::int64_t open(Uuid refund, std::int64_t epoch)
     {
         db::Params params;
-        params.add(refund).add(epoch).add("{\"body\":1}").add(instance).add("30 s").add("500 ms").addNull();
-        const db::Rows rows = must(engine.run(sql::refunds::openAttempt, params));
-        return rows.count() == 0 ? 0 : rows.optionalInt64(0, 0).value_or(0);
+        params.add(std::vector{refund})
+            .add(std::vector{epoch})
+            .add(std::vector<std::string>{"{\"body\":1}"})
+            .add(instance);
+        const db::Rows rows = must(
+            engine.run(sql::operations::openAttempts, params.add("30 s").add("500 ms").addNull().addNull()));
+        return rows.count() == 0 ? 0 : rows.optionalInt64(0, 1).value_or(0);
     }
     // The refund's lease after an attempt was opened under it, as it is while the provider is spoken to.
     std::int64_t send(Uuid refund)
@@ -70,15 +78,15 @@ public:
                     std::optional<std::int64_t> attempt = 1)
     {
         db::Params params;
-        params.add(refund).add(epoch).add(attempt).add(answer.proof).add(answer.reference).add(answer.code);
-        params.add(answer.httpStatus)
-            .add(answer.body)
-            .add(instance)
-            .add(answer.asked)
-            .add(answer.sentAfterUs)
-            .add(answer.sentLate);
-        const db::Rows rows = must(engine.run(sql::refunds::finish, params));
-        return std::string(rows.text(0, 0)) + " " + std::string(rows.text(0, 1));
+        params.add(std::vector{refund})
+            .add(std::vector{epoch})
+            .add(std::vector{attempt})
+            .add(std::vector{answer.proof});
+        params.add(std::vector{answer.reference}).add(std::vector{answer.code}).add(std::vector{answer.httpStatus});
+        params.add(std::vector{answer.body}).add(instance).add(std::vector{answer.asked});
+        const db::Rows rows = must(engine.run(
+            sql::operations::finish, params.add(std::vector{answer.sentAfterUs}).add(std::vector{answer.sentLate})));
+        return std::string(rows.text(0, 1)) + " " + std::string(rows.text(0, 2));
     }
     // From its start to its end by this proof.
     std::string refundWhole(Uuid refund, std::int64_t amountMinor, const RefundAnswer& answer = {})
@@ -90,7 +98,8 @@ public:
 
     void makeDue(Uuid refund) const
     {
-        sql("update tekil.refund set locked_until = clock_timestamp() - interval '1 s' where refund_id = '"
+        sql("update tekil.idempotency_record set locked_until = clock_timestamp() - interval '1 s' where operation_id "
+            "= '"
             + refund.text() + "'");
     }
     std::string refundStatus(Uuid refund) const

@@ -303,7 +303,7 @@ void RefundTest::aNotFoundCountsOnlyWhereItIsFinalAndLateEnough()
                             {.proof = "not_found", .reference = {}, .httpStatus = 404, .asked = true}, std::nullopt);
     };
     QCOMPARE(ask(), std::string("done Unknown"));
-    m_books->sql("update tekil.refund_attempt set send_before = send_before - interval '2 hours'");
+    m_books->sql("update tekil.provider_attempt set send_before = send_before - interval '2 hours'");
     QCOMPARE(ask(), std::string("done Unknown"));
     m_books->sql("update tekil.provider set not_found_final = true");
     QCOMPARE(ask(), std::string("done Failed"));
@@ -335,7 +335,9 @@ void RefundTest::aSecondAttemptIsNotOpenedWhileOneIs()
     const std::int64_t epoch = m_books->take(refund);
     for (int i = 0; i < 3; ++i)
         QCOMPARE(m_books->open(refund, epoch), std::int64_t(1));
-    QCOMPARE(m_books->sql("select count(*) from tekil.refund_attempt"), std::string("1"));
+    QCOMPARE(
+        m_books->sql("select count(*) from tekil.provider_attempt a join tekil.refund on refund_id = a.operation_id"),
+        std::string("1"));
     QCOMPARE(m_books->end(refund, epoch), std::string("done Completed"));
 }
 
@@ -380,7 +382,7 @@ void RefundTest::peopleEndAnUnknownRefund()
     QCOMPARE(resolve(given, "refunded"), std::string("not_unknown"));
     QCOMPARE(m_books->refundWhole(lost, 2'000, silence), std::string("done Unknown"));
     QCOMPARE(resolve(lost, "not_refunded"), std::string("send_under_way"));
-    m_books->sql("update tekil.refund_attempt set send_before = clock_timestamp() - interval '1 s'");
+    m_books->sql("update tekil.provider_attempt set send_before = clock_timestamp() - interval '1 s'");
     QCOMPARE(resolve(lost, "not_refunded"), std::string("done"));
     QCOMPARE(m_books->givenBack(), std::string("0/1000"));
     QCOMPARE(m_books->collected(), std::string("9000/0"));

@@ -20,8 +20,7 @@ public:
         const std::string by = " - interval '" + time + "'";
         sql("update tekil.provider_attempt set answer_body = 'response'; update tekil.payment set created_at = "
             "created_at"
-            + by + ", completed_at = completed_at" + by + "; update tekil.refund set updated_at = updated_at" + by
-            + "; update tekil.refund_attempt set ended_at = ended_at" + by);
+            + by + ", completed_at = completed_at" + by + "; update tekil.refund set completed_at = completed_at" + by);
     }
     // The invoices that still have a body.
     std::string purge()
@@ -74,9 +73,29 @@ private Q_SLOTS:
                   {.proof = "unknown", .reference = {}, .code = "no_answer", .httpStatus = {}});
         books.age("401 days");
         books.purge();
-        QCOMPARE(
-            books.sql("select string_agg(refund_id::text, ' ') from tekil.refund_attempt where request_body <> ''"),
-            unknown.text());
+        QCOMPARE(books.sql("select string_agg(refund_id::text, ' ') from tekil.provider_attempt a join tekil.refund on "
+                           "refund_id = a.operation_id where request_body <> ''"),
+                 unknown.text());
+    }
+
+    void aFinishedRefundIsNotLookedAtAgainUntilItIsDue()
+    {
+        Bodies books;
+        books.refundWhole(Uuid::next(), 100);
+        books.age("10 days");
+        books.purge();
+        QCOMPARE(books.sql("select due_at > now() + interval '389 days' from tekil.kept_body"), "t"s);
+        books.sql("select tekil.set_storage(null, null, null, '5 days', null, null, 'test')");
+        books.purge();
+        QCOMPARE(books.sql("select count(answer_body) from tekil.provider_attempt"), "0"s);
+    }
+
+    void aTokenInARefundsResponseIsMasked()
+    {
+        Bodies books;
+        books.refundWhole(Uuid::next(), 100, {.body = R"({"paymentMethod":{"token":"tok_1"}})"});
+        QCOMPARE(books.sql("select max(answer_body) from tekil.provider_attempt"),
+                 R"({"paymentMethod":{"token":"***"}})"s);
     }
 
     void onlyOldProcessedEventsGo()

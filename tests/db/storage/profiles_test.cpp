@@ -104,7 +104,7 @@ private Q_SLOTS:
                 batch.push_back(keys.want(name));
             engines.push_back(std::async(std::launch::async, [&keys, batch] {
                 db::Connection own = connectTo(keys.database);
-                return must(own.run(sql::payments::claim, Books::claimParams(keys.merchant, batch, Uuid::next())))
+                return must(own.run(sql::operations::claim, Books::claimParams(keys.merchant, batch, Uuid::next())))
                     .count();
             }));
         }

@@ -1,6 +1,6 @@
 // An engine is killed at every named place, before providers of every class and banks of every behaviour; another one
-// takes over or is started; the client retries with its key. One payment and one engine of its own for each scenario,
-// so that exactly this payment is at exactly that place. Enumerated, not sampled.
+// takes over or is started; the client retries with its key. Each scenario has an operation and an engine of its own,
+// so that exactly this operation is at exactly that place. Every kind of operation plays the same scenarios.
 #include "tests/support/crash_sample.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
@@ -26,7 +26,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::size_t kWorkers = 16;
-constexpr std::size_t kStride = 11; // a prime, so that a sample has every provider and behaviour
+constexpr std::size_t kStride = 13; // a prime, so that a sample has every provider and behaviour
 constexpr int kTries = 4; // where a machine is so slow that a lease ends before its payment comes to the place
 constexpr const char* kNotReached = "the place was never reached";
 constexpr auto kPatience = 120s; // for one scenario's end, on a machine that does other work
@@ -62,22 +62,57 @@ constexpr const char* kRules = R"(
     {"when":{"amount":"17.00","attempt":1},"do":"capture","hold":"after"})";
 constexpr std::size_t kNeverAnswered = 10; // the hold is not released
 
+// A kind of operation. One that acts on a payment is posted below that payment's path.
+struct Kind {
+    const char* name;
+    const char* pathBelowPayment;
+    const char* idMember;
+    const char* atTheBank;
+};
+constexpr Kind kCharge{"charge", nullptr, "operationId", "/charges"};
+constexpr std::array kOtherKinds{Kind{"refund", "/refunds", "refundId", "/refunds"}};
+
+// The ids of the operations that the banks have executed, once for each execution.
+std::vector<std::string> executed(const Banks& banks)
+{
+    std::vector<std::string> ids;
+    for (const BankCharge& charge : banks.charges())
+        ids.push_back(charge.operationId);
+    for (const BankRefund& refund : banks.refunds())
+        ids.push_back(refund.refundId);
+    return ids;
+}
+
 struct Scenario {
     std::size_t provider;
     std::size_t behaviour;
     std::string first;       // where the engine that the client asked errs: "send.after:crash"
     std::string second = {}; // where the engine that takes over errs; then a third one is started
     bool isWarm = false; // an earlier payment has left a provider connection, so accept also opens the attempt
+    Kind kind = kCharge;
 
     bool crashes() const { return first.ends_with(":crash"); }
     bool pauses() const { return first.ends_with(":pause"); }
     std::string place() const { return first.substr(0, first.find(':')); }
     std::string name() const
     {
-        return std::string(providerClass(provider).name) + " / " + kBehaviours[behaviour].name + " / " + first
-               + (second.empty() ? "" : ", then " + second) + (isWarm ? ", warm" : "");
+        return std::string(kind.name) + " / " + providerClass(provider).name + " / " + kBehaviours[behaviour].name
+               + " / " + first + (second.empty() ? "" : ", then " + second) + (isWarm ? ", warm" : "");
     }
 };
+
+// Only a charge has a preparation, a cancellation, and an attempt that commits with its accept.
+std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
+{
+    std::vector<Scenario> all = charges;
+    for (const Kind& kind : kOtherKinds)
+        for (Scenario scenario : charges) {
+            scenario.kind = kind;
+            if (!scenario.isWarm && scenario.behaviour != kStuck && scenario.place() != "prepare.after")
+                all.push_back(scenario);
+        }
+    return all;
+}
 
 template <class Use>
 void forEachPair(Use use)
@@ -204,9 +239,10 @@ Outcome outcomeOf(const Site& site, const std::string& key)
 }
 
 // A throttled provider is paused only briefly, and a generic one refuses with 400.
-std::unique_ptr<Site> makeSite(const Banks& banks)
+std::unique_ptr<Site> makeSite(const Banks& banks, const std::string& timeout = "2s")
 {
-    auto site = std::make_unique<Site>(banks, SiteOptions{.hasAdapters = true});
+    auto site = std::make_unique<Site>(banks, SiteOptions{.timeout = timeout, .hasAdapters = true});
+    site->sql("update tekil.merchant set refunds_allowed = true");
     site->sql("update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}'");
     return site;
 }
@@ -218,18 +254,23 @@ public:
           m_body(paymentFor(m_provider, kBehaviours[m_scenario.behaviour].amount)), m_key(freshKey())
     {
     }
-    // "" where all is well. `survivor` goes on; without one an engine is started.
-    std::string play(const Engine* survivor);
+    // "" where all is well. `survivor` goes on; without one an engine is started. `shop` takes the payment that the
+    // operation acts on.
+    std::string play(const Engine* survivor, const Engine* shop);
     const std::string& operation() const { return m_operation; }
 
 private:
+    std::string payFirst(const Engine* shop);
     std::string firstEngine();
     std::string secondEngine() const;
     std::string goOn(std::uint16_t port);
     std::string retry(std::uint16_t port);
     std::string judge(std::uint16_t port) const;
     bool isSettled() const;
-    Reply post(std::uint16_t port) const { return Site::post(port, m_scenario.provider, m_body, m_key); }
+    Reply post(std::uint16_t port) const
+    {
+        return exchange(port, "POST", m_path, Site::headers(m_scenario.provider, m_key), m_body);
+    }
     bool waitFor(const std::string& query) const;
     bool waitUntilKilled();
     bool waitUntilStopped() const;
@@ -238,7 +279,8 @@ private:
     const Site& m_site;
     const Scenario m_scenario;
     const ProviderClass& m_provider;
-    const std::string m_body, m_key;
+    std::string m_path = "/payments", m_body;
+    const std::string m_key;
     std::unique_ptr<Engine> m_first;
     std::future<Reply> m_asked;
     Reply m_firstReply, m_lastReply;
@@ -254,6 +296,24 @@ bool Run::waitFor(const std::string& query) const
         std::this_thread::sleep_for(100ms);
     }
     return true;
+}
+
+std::string Run::payFirst(const Engine* shop)
+{
+    const auto own = shop == nullptr ? m_site.startWithLongLease("api") : nullptr;
+    if (shop == nullptr && own == nullptr)
+        return "no engine takes the payment";
+    // Another scenario may have paused the provider for a moment.
+    const std::string body = paymentFor(m_provider, "100.00"), key = freshKey();
+    Reply paid;
+    if (!eventually([&] {
+            paid = Site::post((own ? own.get() : shop)->port(), m_scenario.provider, body, key);
+            return paid.status == 201;
+        }))
+        return "the payment did not complete: " + paid.body;
+    m_path += "/" + paid.member("operationId") + m_scenario.kind.pathBelowPayment;
+    m_body = std::string(R"({"amount":")") + kBehaviours[m_scenario.behaviour].amount + "\"}";
+    return {};
 }
 
 std::string Run::firstEngine()
@@ -273,7 +333,7 @@ std::string Run::firstEngine()
                      + m_key + "')"))
             return "nothing was sent";
         const std::string id = outcomeOf(m_site, m_key).operation;
-        if (!eventually([&] { return std::ranges::count(m_banks.charges(), id, &BankCharge::operationId) > 0; }))
+        if (!eventually([&] { return std::ranges::count(executed(m_banks), id) > 0; }))
             return "nothing reached the bank";
         m_first->process().send(SIGTERM);
     }
@@ -339,7 +399,8 @@ bool Run::isSettled() const
         return false;
     if (now.reevaluations > 0) // a late response may still prove that nothing was charged
         return false;
-    return !m_provider.canInquiry || (now.inquiries > 0 && !m_banks.knows(m_provider, now.operation));
+    return !m_provider.canInquiry
+           || (now.inquiries > 0 && !m_banks.knows(m_provider, m_scenario.kind.atTheBank, now.operation));
 }
 
 // As a client does: the same request under the same key until it is told an end.
@@ -388,16 +449,19 @@ std::string Run::judge(std::uint16_t port) const
     const Reply again = post(port);
     if (ended
         && (again.status != (end.status == "Completed" ? 201 : 402) || again.body != m_lastReply.body
-            || again.header("Idempotent-Replayed") != "true" || again.member("operationId") != end.operation))
+            || again.header("Idempotent-Replayed") != "true"
+            || again.member(m_scenario.kind.idMember) != end.operation))
         return "it is not replayed: " + again.head + again.body;
     if (!ended && again.status != 409)
         return "an Unknown one is answered " + again.head;
     return {};
 }
 
-std::string Run::play(const Engine* survivor)
+std::string Run::play(const Engine* survivor, const Engine* shop)
 {
-    std::string wrong = firstEngine();
+    std::string wrong = m_scenario.kind.pathBelowPayment != nullptr ? payFirst(shop) : "";
+    if (wrong.empty())
+        wrong = firstEngine();
     if (wrong.empty() && !m_scenario.second.empty())
         wrong = secondEngine();
     std::unique_ptr<Engine> started;
@@ -412,7 +476,7 @@ std::string Run::play(const Engine* survivor)
         wrong = retry(port);
     if (wrong.empty() && m_scenario.pauses())
         wrong = goOn(port);
-    else if (m_scenario.pauses())
+    else if (m_scenario.pauses() && m_first)
         m_first->process().kill(); // else its client would wait for ever
     if (wrong.empty())
         wrong = judge(port);
@@ -445,8 +509,7 @@ private Q_SLOTS:
     void noEffectIsDoubledWhereAnEngineIsKilled() { play(firstLife(), m_front.get()); }
     void noEffectIsDoubledWhereAnEngineIsKilledDuringTheCall()
     {
-        const Site site(*m_banks, {.timeout = "30s", .hasAdapters = true});
-        play(duringTheCall(), &site);
+        play(duringTheCall(), makeSite(*m_banks, "30s").get());
     }
     void noEffectIsDoubledWhereTheOneThatTookOverIsKilledToo() { play(secondLife(), nullptr); }
     void noEffectIsDoubledWhereAStepFails() { play(failures(), m_front.get()); }
@@ -457,33 +520,32 @@ private Q_SLOTS:
 private:
     // With a shared site, one engine there survives all scenarios.
     void play(std::vector<Scenario> scenarios, const Site* shared);
-    QStringList doubled(const std::vector<BankCharge>& charges, const std::map<std::string, std::string>& names) const;
+    QStringList doubled(const std::map<std::string, std::string>& names) const;
 
     std::size_t m_played = 0;
     std::unique_ptr<Banks> m_banks;
     std::unique_ptr<Site> m_front; // whose payments go on side by side
 };
 
-QStringList CrashEverywhereTest::doubled(const std::vector<BankCharge>& charges,
-                                         const std::map<std::string, std::string>& names) const
+QStringList CrashEverywhereTest::doubled(const std::map<std::string, std::string>& names) const
 {
     QStringList wrong;
     std::set<std::string> seen;
-    for (const BankCharge& charge : charges)
-        if (!seen.insert(charge.operationId).second)
-            wrong << QString::fromStdString("charged twice: " + charge.operationId + " "
-                                            + (names.contains(charge.operationId) ? names.at(charge.operationId) : ""));
+    for (const std::string& id : executed(*m_banks))
+        if (!seen.insert(id).second)
+            wrong << QString::fromStdString("executed twice: " + id + " " + (names.contains(id) ? names.at(id) : ""));
     return wrong;
 }
 
 void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shared)
 {
     const bool withSurvivor = shared != nullptr;
-    scenarios = crashSample(scenarios, kStride);
+    scenarios = crashSample(ofEveryKind(scenarios), kStride);
     m_played += scenarios.size();
     const auto began = std::chrono::steady_clock::now();
     const std::unique_ptr<Engine> survivor = withSurvivor ? shared->start() : nullptr;
-    QVERIFY(survivor != nullptr || !withSurvivor);
+    const std::unique_ptr<Engine> shop = withSurvivor ? shared->startWithLongLease("api") : nullptr;
+    QVERIFY((survivor && shop) || !withSurvivor);
     // Where the one that takes over is killed, it must find its own payment only: a database for each worker.
     std::vector<std::unique_ptr<Site>> sites;
     for (std::size_t i = 0; i < (withSurvivor ? 0 : std::min(kWorkers, scenarios.size())); ++i)
@@ -502,7 +564,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shar
             std::string operation;
             for (int tries = 0; tries < kTries && complaint == kNotReached; ++tries) {
                 Run run(*m_banks, site, scenarios[i]);
-                complaint = run.play(survivor.get());
+                complaint = run.play(survivor.get(), shop.get());
                 operation = run.operation();
             }
             const std::lock_guard lock(mutex);
@@ -520,10 +582,11 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shar
         worker.join();
 
     const std::vector<BankCharge> charges = m_banks->charges();
-    const QStringList twice = doubled(charges, names);
-    std::string complaints = withSurvivor ? shared->judge(charges) : "";
+    const QStringList twice = doubled(names);
+    const std::vector<BankRefund> refunds = m_banks->refunds();
+    std::string complaints = withSurvivor ? shared->judge(charges, refunds) : "";
     for (const auto& site : sites)
-        complaints += site->judge(charges);
+        complaints += site->judge(charges, refunds);
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - began);
     qInfo("%zu scenarios, %d double effects, %d complaints, %d s", scenarios.size(), static_cast<int>(twice.size()),
           static_cast<int>(wrong.size()), static_cast<int>(seconds.count()));

@@ -156,7 +156,7 @@ void FailureFirstTest::messageTenTimes()
     const std::string before = m_lab->sql(state);
     for (int i = 0; i < 10; ++i)
         for (const char* asked : {"true", "false"})
-            QCOMPARE(m_lab->sql("select outcome from tekil.book_outcomes(array['" + id
+            QCOMPARE(m_lab->sql("select result from tekil.finish_operations(array['" + id
                                 + "']::uuid[], array[1]::bigint[], array[1], array['captured'], array['"
                                 + paid.member("providerReference")
                                 + "'], array[null]::text[], array[200], array[null]::text[], gen_random_uuid(), array["

@@ -281,10 +281,9 @@ void PeoplePathTest::aRequestThatCannotRunHoldsNoOtherBack()
 void PeoplePathTest::aKilledExecutorRefundsOnce_data()
 {
     QTest::addColumn<QByteArray>("place");
-    for (const char* place :
-         {"action.take.before", "action.take.after", "action.execute.before", "action.execute.after",
-          "action.follow.before", "action.follow.after", "refund.take.before", "refund.take.after",
-          "refund.attempt.before", "refund.attempt.after", "refund.finish.before", "refund.finish.after"})
+    for (const char* place : {"action.take.before", "action.take.after", "action.execute.before",
+                              "action.execute.after", "action.follow.before", "action.follow.after", "takeover.before",
+                              "takeover.after", "attempt.before", "attempt.after", "finish.before", "finish.after"})
         QTest::newRow(place) << QByteArray(place).append(":crash");
     // When the refund is over, and its end is what is followed.
     for (const char* place : {"action.follow.before", "action.follow.after"})
@@ -357,7 +356,7 @@ void PeoplePathTest::aKilledExecutorSaysUnknownWhereTheBankCannotBeAsked()
     QVERIFY(keeper);
     desk.lab.engine().terminate();
     const std::string request = desk.approved("reverse_payment", paid, "500");
-    const auto killed = desk.start("actions,recovery", "refund.finish.before:crash");
+    const auto killed = desk.start("actions,recovery", "finish.before:crash");
     if (killed)
         QVERIFY(killed->process().wait().has_value());
     const auto heir = desk.start("actions,recovery");

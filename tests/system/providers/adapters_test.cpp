@@ -113,7 +113,8 @@ private Q_SLOTS:
                       R"({"when":{"attempt":2},"do":"error","status":400}]})");
         const std::string id = m_lab->refund(paid, "1.00").member("refundId");
         QVERIFY(m_lab->becomes(
-            "select count(*) from tekil.refund_attempt where http_status = 400 and refund_id = '" + id + "'", "1"));
+            "select count(*) from tekil.provider_attempt where http_status = 400 and operation_id = '" + id + "'",
+            "1"));
         QVERIFY(m_lab->sql("select status from tekil.refund where refund_id = '" + id + "'") != "Failed");
         m_lab->script("{}");
         QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + id + "'", "Completed"));

@@ -293,7 +293,7 @@ void RefundsTest::aRefundThatTimesOutIsFoundByInquiry()
     const BankHold hold(*m_lab, R"({"rules":[{"when":{"kind":"refund"},"do":"capture","hold":"after"}]})");
     const std::string id = refund("5.00", freshKey(), {"Prefer: respond-async"}, operation).member("refundId");
     QVERIFY(m_lab->becomes("select status from tekil.refund where refund_id = '" + id + "'", "Completed"));
-    QCOMPARE(count("refund_attempt where state = 'no_answer' and refund_id = '" + id + "'"), std::string("1"));
+    QCOMPARE(count("provider_attempt where state = 'no_answer' and operation_id = '" + id + "'"), std::string("1"));
     QCOMPARE(refundsOf(id), std::string("1"));
 }
 

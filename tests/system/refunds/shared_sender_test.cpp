@@ -42,8 +42,8 @@ private Q_SLOTS:
         QCOMPARE(refund(lab, paid, "before").status, 201);
         lab.script(R"({"rules":[{"do":"error","status":401}]})");
         QCOMPARE(refund(lab, paid, "rejected", "respond-async").status, 202);
-        QVERIFY(lab.becomes("select count(*) from tekil.refund_attempt where state = 'not_sent' and http_status = 401",
-                            "1"));
+        QVERIFY(lab.becomes(
+            "select count(*) from tekil.provider_attempt where state = 'not_sent' and http_status = 401", "1"));
         QCOMPARE(lab.post(payment("1.00"), freshKey()).status, 503);
         QCOMPARE(refund(lab, paid, "after").status, 503);
         QCOMPARE(refund(lab, paid, "before").status, 201);
@@ -83,7 +83,9 @@ private Q_SLOTS:
         QVERIFY(lab.becomes("select count(*) from tekil.provider_attempt", "2"));
         QVERIFY(hold.reaches(1));
         auto queued = std::async(std::launch::async, [&] { return refund(lab, paid, "queued"); });
-        QVERIFY(lab.becomes("select count(lease_holder) from tekil.refund", "1"));
+        QVERIFY(lab.becomes("select count(lease_holder) from tekil.idempotency_record r join tekil.refund on refund_id "
+                            "= r.operation_id",
+                            "1"));
         QVERIFY(queued.wait_for(300ms) == std::future_status::timeout);
         QCOMPARE(lab.bankCount("refundRequests"), 0);
         hold.release();

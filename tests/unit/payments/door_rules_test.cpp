@@ -2,14 +2,14 @@
 #include "core/api/prefer.h"
 #include "core/api/token_bucket.h"
 #include "core/http/content_type.h"
-#include "core/payments/admission.h"
+#include "core/operations/admission.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
 using namespace tekil;
 using namespace tekil::api;
-using namespace tekil::payments;
+using namespace tekil::operations;
 using namespace std::chrono_literals;
 
 class DoorRulesTest : public QObject {

@@ -1,12 +1,12 @@
 // Payments leave room where processors are short, and only there.
-#include "core/payments/processor_pressure.h"
+#include "core/operations/processor_pressure.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
 namespace {
 
-using namespace tekil::payments;
+using namespace tekil::operations;
 
 class ProcessorPressureTest : public QObject {
     Q_OBJECT

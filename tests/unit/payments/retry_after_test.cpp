@@ -1,12 +1,12 @@
 // Retry-After comes from the lease and the provider's usual time, in whole seconds within 1..60.
-#include "core/payments/retry_after.h"
+#include "core/operations/retry_after.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
 
 namespace {
 
-using namespace tekil::payments;
+using namespace tekil::operations;
 using namespace std::chrono_literals;
 
 class RetryAfterTest : public QObject {

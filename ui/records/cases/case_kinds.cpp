@@ -90,6 +90,10 @@ constexpr std::array<Kind, 30> kKinds{{
      QT_TRANSLATE_NOOP("CaseWords", "A request may have been charged before a restore, and cannot be accepted now."),
      QT_TRANSLATE_NOOP("CaseWords",
                        "If the provider has the charge, refund it there. Closing the case lets the merchant retry.")},
+    {"refund_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Refund in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A refund may have been made before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP("CaseWords", "Do not repeat it. If the provider has the refund, import its settlement file and "
+                                    "post the refund first. Closing the case lets the merchant retry.")},
     {"unconfirmed_line", QT_TRANSLATE_NOOP("CaseWords", "Listed, but not confirmed"),
      QT_TRANSLATE_NOOP("CaseWords",
                        "A file lists this Unknown operation, but a column that was not read may mark it as declined."),

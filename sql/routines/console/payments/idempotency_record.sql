@@ -17,5 +17,6 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us
   from tekil.idempotency_record r
   join tekil.merchant m on m.merchant_id = r.merchant_id
-  join tekil.currency c on c.code = r.currency;
+  join tekil.currency c on c.code = r.currency
+ where r.idempotency_key not like '§%'; -- see tekil.internal_key
 grant select on console.idempotency_record to tekil_support, tekil_auditor, tekil_admin;

@@ -1,4 +1,4 @@
--- needs: console/version payments/key_history
+-- needs: console/version operations/key_history
 -- The history of keys: with a payment, or of a key that was refused before one existed.
 create view console.key_event as
 select k.event_id, k.operation_id, k.merchant_id, m.name as merchant, k.idempotency_key, k.kind, k.instance_id, k.facts,

@@ -1,4 +1,4 @@
--- needs: console/version payments/key_history
+-- needs: console/version operations/key_history
 -- The latest 500 events of a key, in no order: its own, its refusals, and those of other keys that were refused because the key's
 -- payment had their invoice. A null merchant means every merchant, and requests that were not authenticated.
 create function console.key_requests(merchant bigint, key text)

@@ -1,5 +1,5 @@
 -- needs: console/people/reads_customers console/payments/derived_body
--- The requests sent to providers, and what came back.
+-- The charges sent to providers, and what came back.
 create view console.provider_attempt as
 select a.operation_id, a.attempt, a.state, a.http_status, a.why, v.name as provider, a.instance_id,
        case when console.reads_customers() then coalesce(a.request_body, console.derived_body(a.operation_id, 'charge')) end as request_body,
@@ -9,5 +9,6 @@ select a.operation_id, a.attempt, a.state, a.http_status, a.why, v.name as provi
        (extract(epoch from a.send_before) * 1000000)::bigint as send_before_us,
        -- A call without a response ends before its timeout only if the connection ends.
        a.why = 'no_answer' and a.ended_at < a.started_at + interval '0.9 milliseconds' * v.timeout_ms as connection_closed
-  from tekil.provider_attempt a join tekil.provider v on v.provider_id = a.provider_id;
+  from tekil.provider_attempt a join tekil.provider v on v.provider_id = a.provider_id
+ where not exists (select from tekil.refund f where f.refund_id = a.operation_id);
 grant select on console.provider_attempt to tekil_support, tekil_auditor, tekil_admin;

@@ -1,4 +1,4 @@
--- needs: payments/book_outcomes cases/open_cases
+-- needs: operations/finish_operations cases/open_cases
 -- Completes payments of which a settlement line is the provider's word that it charged them: by the very routine that books
 -- its answers, whoever holds their leases. What the books refuse fails alone, and is a case. Returns what was completed;
 -- what is missing had ended or was refused.
@@ -16,13 +16,12 @@ begin
     begin
         return array(
             select b.operation_id
-              from tekil.book_outcomes(payment_ids, array(select r.lease_epoch from unnest(payment_ids) with ordinality i (id, place)
+              from tekil.finish_operations(payment_ids, array(select r.lease_epoch from unnest(payment_ids) with ordinality i (id, place)
                                                             join tekil.idempotency_record r on r.operation_id = i.id order by i.place),
                        array_fill(null::int, array[times]), array_fill('captured'::text, array[times]), references_,
                        array_fill('settlement'::text, array[times]), array_fill(null::int, array[times]),
-                       array_fill(null::text, array[times]), instance, array_fill(false, array[times]),
-                       array_fill(null::bigint, array[times]), array_fill(false, array[times])) b
-             where b.outcome = 'done');
+                       array_fill(null::text, array[times]), instance, array_fill(false, array[times])) b
+             where b.result = 'done');
     exception when data_exception or integrity_constraint_violation or raise_exception then
         if times = 1 then
             perform tekil.open_cases(array['cannot_post'], payment_ids, array[coalesce(references_[1], '')],

@@ -1,0 +1,230 @@
+#include "core/operations/claim_step.h"
+
+#include "core/base/fault.h"
+#include "core/operations/provider_load.h"
+#include "core/providers/adapters.h"
+#include "sql_queries.h"
+
+#include <spdlog/spdlog.h>
+
+namespace tekil::operations {
+
+namespace {
+
+using Text = std::optional<std::string>;
+using Number = std::optional<std::int64_t>;
+
+// Of operations.read_back.
+enum Column : std::uint8_t { Verdict, Holder, EarlierPayment, Detail, ProviderKind, Status, Body, State, Provider };
+
+template <class Value, class Get>
+std::vector<Value> ofRequests(const Batch& batch, Get get)
+{
+    return column<Value>(batch, [&get](const Operation& operation) { return std::invoke(get, operation.request()); });
+}
+
+template <class Value>
+std::vector<Value> ofSubmissions(const Batch& batch, Value Submission::* member)
+{
+    return column<Value>(batch, [member](const Operation& operation) { return operation.submission().*member; });
+}
+
+std::int64_t amountOf(const Request& request)
+{
+    return request.amount.minor();
+}
+
+std::string currencyOf(const Request& request)
+{
+    return std::string(request.amount.currency().code());
+}
+
+Number accountOf(const Request& request)
+{
+    return request.method.empty() ? request.accountId : request.creditAccountId.value_or(0);
+}
+
+Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
+{
+    db::Params params;
+    params.add(ofSubmissions(batch, &Submission::merchantId)).add(ofSubmissions(batch, &Submission::key));
+    params.add(ofRequests<Number>(batch, accountOf)).add(ofRequests<Text>(batch, &Request::provider));
+    params.add(ofRequests<std::int64_t>(batch, amountOf)).add(ofRequests<std::string>(batch, currencyOf));
+    params.add(ofRequests<std::string>(batch, &Request::invoiceId));
+    params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
+    params.add(ofSubmissions(batch, &Submission::hash)).add(kHashVersion);
+    params.add(ofRequests<bool>(batch, [](const Request& request) { return !request.method.empty(); }));
+    auto rows = connection.run(sql::operations::readBack, params, db::Mode::Reads);
+    TEKIL_CHECK(!rows || std::cmp_equal(rows->count(), batch.size()));
+    return rows;
+}
+
+} // namespace
+
+Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
+                           const std::vector<std::int64_t>& closedProviders)
+{
+    const auto encrypted = [&](providers::TextFields Request::* member) {
+        return ofRequests<Text>(batch, [&](const Request& request) {
+            const Text json = (request.*member).json();
+            return json && options.secretsKey ? options.secretsKey->encryptToken(*json) : json;
+        });
+    };
+    const auto typeOf = [](const Request& request) {
+        return request.paymentType.value_or(std::string(kDefaultPaymentType));
+    };
+    const auto refusingKinds = [](const Operation& operation) { return providers::refusingKinds(operation.subject()); };
+    db::Params params;
+    params.add(ofSubmissions(batch, &Submission::merchantId)).add(ofSubmissions(batch, &Submission::key));
+    params.add(column<Uuid>(batch, &Operation::id)).add(ofSubmissions(batch, &Submission::hash));
+    params.add(ofRequests<Number>(batch, &Request::accountId)).add(ofRequests<Text>(batch, &Request::provider));
+    params.add(ofRequests<Text>(batch, &Request::customerId)).add(ofRequests<std::string>(batch, typeOf));
+    params.add(ofRequests<std::string>(batch, &Request::invoiceId));
+    params.add(ofRequests<bool>(batch, &Request::invoiceIsNumber)).add(ofRequests<std::int64_t>(batch, amountOf));
+    params.add(ofRequests<std::string>(batch, currencyOf)).add(ofRequests<Text>(batch, &Request::description));
+    params.add(kHashVersion).add(options.instance).add(milliseconds(options.lease)).add(closedProviders);
+    params.add(encrypted(&Request::method)).add(encrypted(&Request::buyer));
+    params.add(ofRequests<Number>(batch, &Request::creditAccountId)).add(column<std::string>(batch, refusingKinds));
+    params.add(ofRequests<std::string_view>(batch, [](const Request& request) { return nameOf(request.kind); }));
+    params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
+    return connection.run(sql::operations::claim, params);
+}
+
+Result<void> ClaimStep::run(db::Connection& connection, Batch& batch)
+{
+    if (m_context.halted()) { // found while these waited: one may be the retry of an operation whose record was lost
+        fail(batch, {ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
+        return {};
+    }
+    if (fault::at(fault::ClaimBefore))
+        return fault::away();
+    const auto won = claimKeys(connection, batch, m_context.options, closedProviders(m_context));
+    if (!won)
+        return won.error();
+    if (fault::at(fault::ClaimAfter))
+        return fault::inDoubt();
+    std::unordered_map<Uuid, std::int64_t> providerOf;
+    for (int row = 0; row < won->count(); ++row)
+        providerOf.emplace(won->uuid(row, 0), won->int64(row, 1));
+    for (const OperationPtr& operation :
+         std::exchange(batch, {})) { // in arrival order, which decides who gets the last money
+        if (const auto provider = providerOf.find(operation->id); provider != providerOf.end())
+            claimed(operation, provider->second);
+        else
+            batch.push_back(operation);
+    }
+    if (batch.empty())
+        return {};
+    const auto rows = readBack(connection, batch);
+    if (!rows)
+        return rows.error();
+    for (int row = 0; row < rows->count(); ++row)
+        notClaimed(batch[static_cast<std::size_t>(row)], *rows, row);
+    return {};
+}
+
+void ClaimStep::fail(const Batch& batch, const Error& error)
+{
+    const bool isInvalid = error.code == ErrorCode::ConstraintViolated;
+    if (isInvalid)
+        spdlog::warn("a request was refused by the database: {}", error.detail);
+    for (const OperationPtr& operation : batch)
+        respond(operation, isInvalid ? refused(ErrorCode::RequestInvalid, "the database refused to store the request")
+                                     : Response{.error = error});
+}
+
+Result<void> ClaimStep::replayOnly(db::Connection& connection, const Batch& batch, const Response& refusal)
+{
+    const auto rows = readBack(connection, batch);
+    if (!rows)
+        return rows.error();
+    for (int row = 0; row < rows->count(); ++row) {
+        Operation& operation = *batch[static_cast<std::size_t>(row)];
+        operation.respond(rows->isNull(row, Holder) ? refusal : responseToRepeat(operation, *rows, row));
+    }
+    return {};
+}
+
+void ClaimStep::claimed(const OperationPtr& operation, std::int64_t providerId)
+{
+    m_context.traffic.claimed(*operation, false);
+    m_context.inFlight.assign(operation, providerId);
+    m_context.watch.remember(operation);
+    operation->tries = 0;
+    m_flow.advance(operation, Stage::Accept);
+}
+
+void ClaimStep::notClaimed(const OperationPtr& operation, const db::Rows& rows, int row)
+{
+    if (rows.optionalUuid(row, Holder) == operation->id) { // our own claim, whose response was lost
+        claimed(operation, rows.int64(row, Provider));
+    } else if (!rows.isNull(row, Holder)) {
+        m_context.traffic.conflicted(*operation);
+        respond(operation, responseToRepeat(*operation, rows, row));
+    } else if (const auto refusal = refusalOf(*operation, rows, row); refusal || ++operation->tries >= kMaxTries) {
+        m_context.traffic.claimed(*operation, false);
+        respond(operation,
+                refusal.value_or(refused(ErrorCode::Overloaded, "a request with this key is being processed; retry")));
+    } else {
+        m_flow.advance(operation, Stage::Claim); // the obstacle has gone meanwhile
+    }
+}
+
+Response ClaimStep::responseToRepeat(const Operation& operation, const db::Rows& rows, int row)
+{
+    const Uuid first = rows.uuid(row, Holder);
+    const std::string_view verdict = rows.text(row, Verdict);
+    m_context.traffic.claimed(operation, true);
+    if (verdict == "expired")
+        return {.kind = Response::Kind::Expired, .operationId = first};
+    m_context.note(operation, first, verdict);
+    if (verdict == "mismatch")
+        return {.kind = Response::Kind::Mismatch};
+    if (verdict == "duplicate")
+        return {.kind = Response::Kind::InFlight,
+                .operationId = first,
+                .retryAfterSeconds = retryAfterAt(m_context, rows, row, State)};
+    return {.kind = Response::Kind::Final,
+            .status = static_cast<int>(rows.int64(row, Status)),
+            .body = std::string(rows.text(row, Body)),
+            .replayed = true,
+            .operationId = first};
+}
+
+// Why a request with a free key was not claimed; nothing if no reason is left.
+std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const db::Rows& rows, int row) const
+{
+    const std::string_view verdict = rows.optionalText(row, Verdict).value_or("");
+    const std::string detail(rows.optionalText(row, Detail).value_or(""));
+    if (verdict == "merchant_disabled")
+        return refused(ErrorCode::Forbidden, "this merchant is disabled");
+    if (const auto earlier = rows.optionalUuid(row, EarlierPayment))
+        return Response{.kind = verdict == "expired" ? Response::Kind::Expired : Response::Kind::Mismatch,
+                        .operationId = *earlier};
+    if (verdict == "key_refused")
+        return refused(ErrorCode::KeyInvalid, detail);
+    if (verdict == "no_account")
+        return refused(ErrorCode::NotFound,
+                       std::string(operation.request().method.empty() ? "accountId" : "creditAccountId")
+                           + ": this merchant has no such account");
+    if (verdict == "other_currency")
+        return refused(ErrorCode::CurrencyInvalid, "currency: the account is in " + detail);
+    if (verdict == "no_provider")
+        return refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name");
+    if (verdict == "foreign_provider")
+        return refused(ErrorCode::NotFound, "provider: this merchant has no such provider");
+    if (verdict == "wallet")
+        return refused(ErrorCode::RequestInvalid, "provider: a wallet pays only through an internal provider");
+    if (const auto taken = providers::checkSubject(rows.text(row, ProviderKind), operation.subject()); !taken)
+        return Response{.error = taken.error()};
+    if (verdict == "above_limit")
+        return refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment");
+    if (verdict == "provider_disabled")
+        return Response{.retryAfterSeconds = 60,
+                        .error = {ErrorCode::ProviderUnavailable, "the payment provider is disabled"},
+                        .refusingProvider = rows.int64(row, Provider),
+                        .providerCause = "disabled"};
+    return refusalIfClosed(m_context, rows.int64(row, Provider));
+}
+
+} // namespace tekil::operations

@@ -1,0 +1,29 @@
+// The last step: records each outcome, which the kind's finish routine posts, and responds to the client.
+#pragma once
+
+#include "core/operations/context.h"
+
+namespace tekil::operations {
+
+// An outcome as tekil.finish_operations takes it.
+struct Report {
+    Uuid operationId;
+    std::int64_t epoch = 0;
+    const Outcome& outcome;
+    const Attempt& attempt;
+    const providers::TextFields& method; // its token is masked in the stored response
+};
+// Columns: operation, done or lost, state, response status and body.
+Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance);
+
+class FinishStep : public Step {
+public:
+    using Step::Step;
+    Result<void> run(db::Connection& connection, Batch& batch) override;
+    void fail(const Batch& batch, const Error& error) override;
+
+private:
+    void recorded(const OperationPtr& operation, const db::Rows& rows, int row);
+};
+
+} // namespace tekil::operations

@@ -1,0 +1,81 @@
+// Wires the steps of an operation to their workers: claim → accept → send → finish. Each database step runs set-based
+// statements over whatever has gathered, and commits before the next step starts.
+#pragma once
+
+#include "core/jobs/lane_group.h"
+#include "core/operations/accept_step.h"
+#include "core/operations/attempt_step.h"
+#include "core/operations/claim_step.h"
+#include "core/operations/finish_step.h"
+#include "core/operations/queue_follower.h"
+#include "core/operations/send_step.h"
+#include "core/operations/status_reader.h"
+
+namespace tekil::operations {
+
+class Pipeline : public Flow {
+public:
+    Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, Options options);
+    ~Pipeline() override { stop(); }
+
+    // From any thread. The callback runs once, on any thread.
+    void submit(Submission submission);
+    void lookUp(StatusQuery query);
+    // Database work for API requests, on its own worker, so that a flood of them delays no lease.
+    [[nodiscard]] bool pushLookUp(jobs::Chore chore) { return m_lookUps.push(std::move(chore)); }
+
+    void advance(const OperationPtr& operation, Stage stage) override;
+    void respondWithStatus(const OperationPtr& operation) override;
+    void defer(jobs::Chore chore) override;
+
+    Context& context() { return m_context; }
+    const Context& context() const { return m_context; }
+    jobs::ChoreLane& chores() { return m_chores; }
+    const jobs::ChoreLane& chores() const { return m_chores; }
+    bool halted() const { return m_context.halted(); }
+
+    // How long an operation waits for the four steps together, and whether new ones are refused for it.
+    std::chrono::nanoseconds delay() const;
+    bool overloaded() const { return m_admission.overloaded(); }
+    std::uint64_t conflicts() const; // batches that were retried
+    // What any connection that claims or sends must do first: detect lost commits and a restored server.
+    Result<void> settle(db::Connection& connection);
+    // Keeps the steps' connections open while there is no traffic.
+    void checkConnections();
+    std::optional<std::string> connectionProblem() const;
+
+    // Waits until nothing is in flight, then releases what was not sent. False if the time ran out.
+    bool drain(std::chrono::milliseconds within);
+    void stop(); // after the loop has ended
+
+private:
+    using Workers = jobs::LaneGroup<OperationPtr>;
+
+    jobs::LaneOptions lane(std::string name, std::chrono::milliseconds patience, std::size_t maxBatch = 512);
+    Workers workersFor(Step& step, std::string name, std::chrono::milliseconds patience);
+    std::vector<jobs::Lane<OperationPtr>*> stepLanes() const;
+    bool enqueue(const Workers& workers, Step& step, const OperationPtr& operation);
+    Response overloadRefusal() const;
+    void endWaits();
+    void maintain(int tick);
+
+    Context m_context;
+    Admission m_admission;
+    ClaimStep m_claim{m_context, *this};
+    AcceptStep m_accept{m_context, *this};
+    AttemptStep m_attempt{m_context, *this};
+    SendStep m_send{m_context, *this};
+    FinishStep m_finish{m_context, *this};
+    QueueFollower m_queued{m_context, *this};
+    std::atomic<bool> m_isServerUnfit = false; // checkServer failed last time, so open connections take no new work
+    std::mutex m_unsentMutex;
+    Batch m_unsent;
+
+    jobs::ChoreLane m_chores, m_lookUps;
+    jobs::ChoreLane m_unbatched; // see enqueue()
+    jobs::Lane<StatusQuery> m_statuses;
+    jobs::Lane<OperationPtr> m_replays; // repeats, while the engine is too busy for anything new
+    Workers m_finishes, m_attempts, m_accepts, m_claims;
+};
+
+} // namespace tekil::operations

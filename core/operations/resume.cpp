@@ -1,0 +1,47 @@
+#include "core/operations/resume.h"
+
+#include "core/operations/provider_load.h"
+
+namespace tekil::operations {
+
+void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
+{
+    const auto method = openToken(resumed.method, context.options.secretsKey);
+    const auto buyer = openToken(resumed.buyer, context.options.secretsKey);
+    const bool isQueued = resumed.origin == Origin::Queue;
+    // A slow provider must not fill the engine. Recovery, which is fair over providers, takes these when the lease
+    // ends.
+    if (isQueued && (isCrowded(context, resumed.providerId) || !method || !buyer))
+        return;
+    if (!resumed.method.empty()) {
+        resumed.request.method = providers::TextFields::fromJson(method.value_or(""));
+        resumed.request.buyer = providers::TextFields::fromJson(buyer.value_or(""));
+    }
+    Submission submission{.merchantId = resumed.merchantId,
+                          .key = std::move(resumed.key),
+                          .request = std::move(resumed.request),
+                          .wait = std::chrono::hours(isQueued ? 0 : 24)};
+    const auto operation = std::make_shared<Operation>(resumed.operationId, std::move(submission), resumed.origin);
+    operation->progress = stage == Stage::Accept ? Progress::Claimed
+                          : resumed.sent > 0     ? Progress::PossiblySent
+                                                 : Progress::Accepted;
+    operation->epoch = resumed.epoch;
+    operation->attempt.number = resumed.openAttempt;
+    operation->outcome = std::move(resumed.outcome);
+    Operation::Call& call = operation->call;
+    call.leastVersion = resumed.providerVersion;
+    call.body = std::move(resumed.body);
+    call.reference = std::move(resumed.reference);
+    call.paymentReference = std::move(resumed.paymentReference);
+    call.earlierSends = resumed.sent;
+    call.lacksToken = !method || !buyer;
+    call.ifNotFound = resumed.ifNotFound;
+    if (!context.inFlight.add(operation))
+        return; // still held under its old lease, which the holder will find lost
+    context.inFlight.assign(operation, resumed.providerId);
+    if (operation->submission().key.starts_with("§")) // tekil.internal_key: no other engine remembers it
+        context.watch.remember(operation);
+    flow.advance(operation, stage);
+}
+
+} // namespace tekil::operations

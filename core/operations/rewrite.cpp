@@ -1,0 +1,92 @@
+#include "core/operations/rewrite.h"
+
+#include "core/operations/claim_step.h"
+#include "core/operations/resume.h"
+#include "sql_queries.h"
+
+#include <spdlog/spdlog.h>
+
+namespace tekil::operations {
+
+namespace {
+
+constexpr int kBatch = 32; // accepted one by one, within one statement timeout
+
+Result<void> acceptAgain(const Context& context, db::Connection& connection, const Batch& batch)
+{
+    std::vector<std::int64_t> agesMs;
+    std::vector<std::optional<std::string>> outcomes, references, codes;
+    for (const OperationPtr& operation : batch) {
+        const Outcome& outcome = operation->outcome;
+        const bool isKnown = !context.inFlight.contains(operation->id) && outcome.isFinal();
+        agesMs.push_back((bootTime() - operation->started) / std::chrono::milliseconds(1));
+        outcomes.push_back(isKnown ? std::optional<std::string>(nameOf(outcome.kind)) : std::nullopt);
+        references.push_back(isKnown ? outcome.details.reference : std::nullopt);
+        codes.push_back(isKnown ? outcome.details.code : std::nullopt);
+    }
+    db::Params params;
+    params.add(column<Uuid>(batch, &Operation::id)).add(agesMs).add(outcomes).add(references).add(codes);
+    const auto accepted = connection.run(sql::recovery::rewriteClaims, params.add(context.options.instance));
+    return accepted ? Result<void>() : accepted.error();
+}
+
+void resumeAfterLoss(Context& context, Flow& flow, const Operation& operation, std::int64_t epoch, int attempt)
+{
+    const bool isKnown = operation.outcome.isFinal();
+    Resumed resumed{.operationId = operation.id,
+                    .epoch = epoch,
+                    .merchantId = operation.submission().merchantId,
+                    .key = operation.submission().key,
+                    .providerId = operation.call.providerId,
+                    .request = operation.request(),
+                    .body = operation.call.body,
+                    .paymentReference = operation.call.paymentReference,
+                    .openAttempt = attempt,
+                    .sent = attempt,
+                    .ifNotFound = IfNotFound::Send,
+                    .outcome = isKnown ? operation.outcome : senderLost()};
+    resumed.outcome.details.sentAt = {}; // of the lost attempt, so it cannot be compared with the new one's deadline
+    resume(context, flow, std::move(resumed), isKnown || attempt > 0 ? Stage::Finish : Stage::Send);
+}
+
+Result<void> rewriteBatch(Context& context, Flow& flow, db::Connection& connection, const Batch& batch)
+{
+    const auto claimed = claimKeys(connection, batch, context.options, {});
+    if (!claimed)
+        return claimed.error();
+    if (auto accepted = acceptAgain(context, connection, batch); !accepted)
+        return accepted;
+    const auto sentBody = [](const Operation& operation) {
+        return operation.progress == Progress::PossiblySent ? std::optional(operation.call.body) : std::nullopt;
+    };
+    // What is not in flight any more cannot change, so that is read first.
+    const auto held = column<bool>(batch,
+                                   [&](const Operation& operation) { return context.inFlight.contains(operation.id); });
+    db::Params params;
+    params.add(column<Uuid>(batch, &Operation::id)).add(column<std::optional<std::string>>(batch, sentBody)).add(held);
+    const auto rows = connection.run(sql::recovery::restoreSent,
+                                     params.add(context.options.instance).add(milliseconds(context.options.lease)));
+    if (!rows)
+        return rows.error();
+    if (claimed->count() > 0)
+        spdlog::critical("{} operations whose records were lost have been written again", claimed->count());
+    ByOperation remembered(batch);
+    for (int row = 0; row < rows->count(); ++row)
+        resumeAfterLoss(context, flow, *remembered.take(rows->uuid(row, 0)), rows->int64(row, 1),
+                        static_cast<int>(rows->int64(row, 2)));
+    return {};
+}
+
+} // namespace
+
+Result<void> rewrite(Context& context, Flow& flow, db::Connection& connection, const Batch& remembered)
+{
+    for (auto from = remembered.begin(); from != remembered.end();) {
+        const auto until = std::ranges::next(from, kBatch, remembered.end());
+        if (auto done = rewriteBatch(context, flow, connection, Batch(std::exchange(from, until), until)); !done)
+            return done;
+    }
+    return {};
+}
+
+} // namespace tekil::operations

@@ -1,0 +1,65 @@
+#include "core/operations/status_reader.h"
+
+#include "core/operations/provider_load.h"
+#include "sql_queries.h"
+
+namespace tekil::operations {
+
+namespace {
+
+// Of operations.look_up.
+enum Column : std::uint8_t { Position, Id, Body, RefundedAmount, State };
+
+Response responseOf(const Result<std::optional<Status>>& found)
+{
+    if (!found)
+        return {.error = found.error()};
+    if (!*found)
+        return refused(ErrorCode::Overloaded, "the request is being processed; retry");
+    const Status& status = **found;
+    const int code = status.state == "Completed" ? 201 : status.state == "Failed" ? 402 : 202;
+    return {.kind = code == 202 ? Response::Kind::Pending : Response::Kind::Final,
+            .status = code,
+            .body = status.body,
+            .operationId = status.operationId,
+            .retryAfterSeconds = status.retryAfterSeconds};
+}
+
+} // namespace
+
+Result<void> readStatuses(const Context& context, db::Connection& connection, const std::vector<StatusQuery>& queries)
+{
+    std::vector<std::int64_t> merchants;
+    std::vector<std::optional<Uuid>> ids;
+    std::vector<std::optional<std::string>> keys;
+    std::vector<std::string_view> kinds;
+    for (const StatusQuery& query : queries) {
+        merchants.push_back(query.merchantId);
+        ids.push_back(query.operationId);
+        keys.push_back(query.key);
+        kinds.push_back(nameOf(query.kind));
+    }
+    const auto rows = connection.run(sql::operations::lookUp, db::Params().add(merchants).add(ids).add(keys).add(kinds),
+                                     db::Mode::Reads);
+    if (!rows)
+        return rows.error();
+    std::vector<std::optional<Status>> found(queries.size());
+    for (int row = 0; row < rows->count(); ++row)
+        found[static_cast<std::size_t>(rows->int64(row, Position) - 1)] = Status{
+            rows->uuid(row, Id), std::string(rows->text(row, Body)), std::string(rows->text(row, State)),
+            retryAfterAt(context, *rows, row, State),
+            std::optional<std::string>(rows->optionalText(row, RefundedAmount))};
+    for (std::size_t i = 0; i < queries.size(); ++i)
+        queries[i].onStatus(std::move(found[i]));
+    return {};
+}
+
+StatusQuery statusQueryFor(const OperationPtr& operation)
+{
+    return {.merchantId = operation->submission().merchantId,
+            .kind = operation->request().kind,
+            .operationId = operation->id,
+            .onStatus = [operation](const auto& found) { operation->respond(responseOf(found)); }};
+}
+
+} // namespace tekil::operations

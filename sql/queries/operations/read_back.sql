@@ -1,0 +1,39 @@
+-- Why each request was not claimed. It is a statement of its own, because a claim's snapshot misses the record that it waited for.
+-- The verdict is that of the key's first request (mismatch | expired | replay | duplicate), or else the first failed check.
+-- Where a payment's record has lost its hash or is gone for good, the payment's invoice and amount decide.
+-- $3 is the payer or the credited account, and 0 if the request has neither.
+select case when r.operation_id is null and m.merchant_id is null then 'merchant_disabled'
+            when p.operation_id is not null and (r.operation_id is null or r.operation_id = p.operation_id) then
+                 case when i.payment_id is null and (p.invoice_id, p.amount_minor, p.currency) = (i.invoice_id, i.amount_minor, i.currency)
+                      then 'expired' else 'mismatch' end
+            when r.operation_id is not null then
+                 case when (r.hash_version, r.request_hash) = ($10::smallint, i.request_hash) then r.on_repeat else 'mismatch' end
+            when k.refusal is not null then 'key_refused'
+            when i.payment_id is not null then null
+            when i.account_id is distinct from 0 and a.account_id is null then 'no_account'
+            when a.currency <> i.currency then 'other_currency'
+            when v.provider_id is null then 'no_provider'
+            when not tekil.may_use_provider(i.merchant_id, v.provider_id) then 'foreign_provider'
+            when a.is_wallet and not i.has_token and v.kind <> 'internal' then 'wallet'
+            when i.amount_minor > m.amount_limit * 10::numeric ^ c.exponent then 'above_limit'
+            when v.disabled then 'provider_disabled' end,
+       r.operation_id, p.operation_id, coalesce(k.refusal, a.currency), v.kind, r.response_status, r.response_body,
+       r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
+       (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null
+  from unnest($1::bigint[], $2::text[], $3::bigint[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::uuid[], $9::bytea[],
+              $11::boolean[]) with ordinality
+       as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
+             has_token, ord)
+  left join tekil.key_response r on r.merchant_id = i.merchant_id and r.idempotency_key = i.idempotency_key
+  cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
+  left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency from tekil.payment x
+                      where (k.refusal is not null or r.hash_version = 0) and x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
+                      order by x.created_at desc limit 1) p on true
+  left join tekil.merchant m on m.merchant_id = i.merchant_id and not m.disabled
+  left join tekil.merchant_account g on g.merchant_id = i.merchant_id
+        and g.account_id = coalesce(i.account_id, m.default_account_id)
+  left join tekil.account a on a.account_id = g.account_id and a.kind <> 'system' and a.status = 'open'
+  left join tekil.currency c on c.code = i.currency
+  left join tekil.provider v on case when i.provider_name is null then v.provider_id = m.default_provider_id
+                                     else v.name = i.provider_name end
+ order by i.ord

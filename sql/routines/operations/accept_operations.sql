@@ -1,0 +1,42 @@
+-- needs: operations/operation operations/drop_claims operations/stored_acceptance payments/accept refunds/accept_refund
+-- Accepts claims of one kind: checks and reserves what the kind needs. Safe to repeat.
+-- Charges are accepted as a batch; see tekil.accept_payments for the further parameters and outcomes. Any other kind gets one
+-- locked claim at a time and may return a refusal, which frees the key and becomes the outcome.
+create or replace function tekil.accept_operations(kind text, operation_ids uuid[], lease_epochs bigint[], instance uuid,
+    announce boolean default true, request_bodies text[] default null, provider_versions int[] default null,
+    lease interval default null, margin interval default null)
+    returns table (operation_id uuid, outcome text, first_operation_id uuid, response_status smallint, response_body text,
+                   send_before text, remaining_us bigint, payment_reference text)
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    claim tekil.idempotency_record;
+    refusal text;
+begin
+    if kind = 'payment' then
+        return query select a.*, null from tekil.accept_payments(operation_ids, lease_epochs, instance, announce, request_bodies,
+                                               provider_versions, lease, margin) a;
+        return;
+    end if;
+    for i in 1 .. cardinality(operation_ids) loop
+        refusal := null;
+        select * into claim from tekil.idempotency_record r
+         where r.operation_id = operation_ids[i] and r.lease_epoch = lease_epochs[i] for no key update;
+        if found and not exists (select from tekil.operation o where o.operation_id = claim.operation_id) then
+            case claim.kind
+                when 'refund' then refusal := tekil.accept_refund(claim, instance);
+            end case;
+        end if;
+        if refusal is not null then
+            perform tekil.drop_claims(operation_ids[i:i], array[jsonb_build_object('code', refusal)], instance, clock_timestamp());
+        end if;
+        return query
+        select s.operation_id, coalesce(refusal, s.outcome), null::uuid, s.response_status, s.response_body, null, null::bigint,
+               (select o.payment_reference from tekil.operation o where o.operation_id = operation_ids[i])
+          from tekil.stored_acceptance(operation_ids[i:i], lease_epochs[i:i]) s;
+    end loop;
+end
+$$;
+revoke all on function tekil.accept_operations from public;
+grant execute on function tekil.accept_operations to tekil_engine;

@@ -1,0 +1,30 @@
+-- needs: operations/claim_row operations/internal_key storage/key_refusal
+-- The one claim: stores each request whose key is free, under a lease for `instance`, and returns those that it stored.
+-- The conflict has no target, because under the time profile each partition has its own primary key.
+create or replace function tekil.claim_keys(claims tekil.claim_row[], instance uuid, lease interval)
+    returns table (operation_id uuid, provider_id bigint)
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    moment constant timestamptz := clock_timestamp();
+begin
+    return query
+    insert into tekil.idempotency_record as r (merchant_id, idempotency_key, operation_id, kind, payment_id, hash_version,
+        request_hash, account_id, provider_id, customer_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency,
+        description, payment_method, buyer, credit_account_id, status, lease_holder, locked_until, lease_epoch, created_at,
+        expires_at, claim_event, claimed_by)
+    select c.*, 'Processing', instance, moment + lease, 1, moment,
+           moment + (select m.key_retention from tekil.merchant m where m.merchant_id = c.merchant_id),
+           nextval('tekil.key_event_event_id_seq'), instance
+      from unnest(claims) c
+     where case when (select s.key_profile = 'time' or isfinite(s.keys_dropped_before) from tekil.storage s)
+                then c.idempotency_key = tekil.internal_key(c.operation_id) or tekil.key_refusal(c.idempotency_key) is null
+                else true end
+     order by c.merchant_id, c.idempotency_key collate "C"
+    on conflict do nothing
+    returning r.operation_id, r.provider_id;
+end
+$$;
+revoke all on function tekil.claim_keys from public;
+grant execute on function tekil.claim_keys to tekil_engine;

@@ -1,0 +1,19 @@
+-- needs: operations/finish_row
+-- Closes the records of the operations that reach a final state: the lease ends, and repeats get the response.
+-- A payment's response and claim event are derived from its row, so its record keeps neither.
+create or replace function tekil.close_operations(decided tekil.finish_row[], moment timestamptz) returns void
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+begin
+    update tekil.idempotency_record r
+       set status = d.becomes, completed_at = moment, response_status = case d.becomes when 'Completed' then 201 else 402 end,
+           response_body = d.response_body, lease_holder = null, locked_until = null, lease_epoch = r.lease_epoch + 1,
+           payment_method = null, buyer = null, claim_event = case when r.payment_id is not null then r.claim_event end,
+           claimed_by = case when r.payment_id is not null then r.claimed_by end
+      from unnest(decided) d
+     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key and d.becomes in ('Completed', 'Failed');
+end
+$$;
+revoke all on function tekil.close_operations from public;
+grant execute on function tekil.close_operations to tekil_engine;

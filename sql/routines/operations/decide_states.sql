@@ -1,0 +1,33 @@
+-- needs: evidence/provider_evidence operations/finish_row operations/of_earlier_account operations/operation
+-- Decides the states that a capture or a decline has not decided, from the attempts, which are closed by now.
+-- An operation whose accept was lost in a failover is left out.
+create or replace function tekil.decide_states(held tekil.finish_row[], moment timestamptz) returns tekil.finish_row[]
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+begin
+    return array(
+        select row (h.arrival, h.operation_id, h.kind, h.merchant_id, h.idempotency_key, h.amount_minor, h.currency, h.attempt,
+                    h.outcome, h.reference, h.code, h.http_status, h.asked, h.is_overtaken, h.was, coalesce(h.becomes, (select case
+            -- The server has restarted since, perhaps from a snapshot, and the provider could not be asked.
+            when h.outcome = 'expired' and h.code = 'inquiry_failed' and o.created_at + v.send_deadline <= moment
+                 and (select x.id_made_at from tekil.operation x where x.operation_id = h.operation_id limit 1)
+                     < pg_postmaster_start_time() then 'Unknown'
+            -- No byte was ever sent, and none will be.
+            when h.outcome = 'expired' and o.created_at + v.send_deadline <= moment
+                 and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent')
+                then 'Failed'
+            when h.outcome = 'not_found' and v.not_found_final and tekil.provider_evidence(h.operation_id) is null
+                 and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'
+                                    and tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until))
+                 and (select coalesce(max(a.send_before), o.created_at + v.send_deadline)
+                        from tekil.provider_attempt a where a.operation_id = h.operation_id)
+                     + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'
+            when h.outcome in ('unknown', 'not_found') then 'Unknown' else h.was end
+              from tekil.provider v where v.provider_id = o.provider_id)), null)::tekil.finish_row
+          from unnest(held) h
+         cross join lateral (select x.provider_id, x.created_at from tekil.operation x where x.operation_id = h.operation_id limit 1) o);
+end
+$$;
+revoke all on function tekil.decide_states from public;
+grant execute on function tekil.decide_states to tekil_engine;

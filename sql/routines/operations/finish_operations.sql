@@ -1,0 +1,71 @@
+-- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
+-- Closes attempts, decides each operation's state, and has its kind post the result, all in one transaction. Outcomes:
+--   captured            the provider executed it: Completed
+--   declined, refused   Failed
+--   unknown             Unknown
+--   not_sent            no byte left, or the request was not executed: no change
+--   expired             Failed if nothing was ever sent and the send deadline has passed; else no change
+--   not_found           Failed if that is final at this provider and late enough; else Unknown
+--   left                an Unknown one that no engine can advance: it is due again in a day
+-- sent_after_us counts from the attempt's start to its first byte. Results: done | lost (the lease). Safe to repeat.
+-- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.
+create or replace function tekil.finish_operations(operation_ids uuid[], lease_epochs bigint[], attempts int[],
+    outcomes text[], references_ text[], codes text[], http_statuses int[], answers text[], instance uuid, asked boolean[],
+    sent_after_us bigint[] default null, sent_late boolean[] default null)
+    returns table (operation_id uuid, result text, status text, response_status smallint, response_body text)
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+#variable_conflict use_column
+declare
+    held tekil.finish_row[] := tekil.lock_outcomes(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses, asked);
+    moment constant timestamptz := clock_timestamp();
+    ordinary constant uuid[] := tekil.close_attempts(held, answers, instance, moment);
+    lost tekil.finish_row[] := '{}';
+    batch record;
+    may_open_case boolean := true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed'];
+begin
+    if cardinality(ordinary) < cardinality(held) then
+        held := tekil.decide_states(held, moment);
+        perform tekil.record_unusual_outcomes(array(select h from unnest(held) h where h.operation_id not in (select unnest(ordinary))),
+            instance, moment);
+    end if;
+    if cardinality(held) < cardinality(operation_ids) then
+        lost := array(select row (i.arrival, i.id, null, null, null, null, null, i.attempt, i.outcome, i.reference, i.code, i.http_status,
+                                  i.asked, true, null, null, null)::tekil.finish_row
+                        from unnest(operation_ids, attempts, outcomes, references_, codes, http_statuses, asked)
+                             with ordinality as i (id, attempt, outcome, reference, code, http_status, asked, arrival)
+                       where i.id not in (select h.operation_id from unnest(held) h));
+        perform tekil.keep_late_outcomes(lost, answers, instance, moment);
+        may_open_case := true;
+        return query select l.operation_id, 'lost', r.status, r.response_status, r.response_body
+                       from unnest(lost) l left join tekil.key_response r on r.operation_id = l.operation_id;
+    end if;
+
+    for batch in select h.kind, array_agg(h) as decided, bool_or(h.is_overtaken) as is_overtaken from unnest(held) h group by h.kind loop
+        may_open_case := may_open_case or batch.is_overtaken;
+        case batch.kind
+            when 'payment' then
+                return query select f.operation_id, 'done', f.status, f.response_status, f.response_body
+                               from tekil.finish_charges(batch.decided, instance, moment) f;
+            when 'refund' then
+                return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
+                               from unnest(batch.decided) d, tekil.finish_refund(d, 'engine ' || instance, instance, moment) f;
+        end case;
+    end loop;
+
+    if 'unknown' = any (outcomes) then
+        perform tekil.keep_reports(operation_ids, codes, references_);
+    end if;
+    if true = any (asked) or 'settlement' = any (codes) then
+        perform tekil.report_contradictions(
+            array(select i.id from unnest(operation_ids, outcomes) i (id, outcome) where i.outcome = 'not_found'), instance);
+        perform tekil.close_contradictions(operation_ids);
+    end if;
+    if may_open_case then
+        perform tekil.open_outcome_cases(held || lost, answers, sent_after_us, sent_late, instance);
+    end if;
+end
+$$;
+revoke all on function tekil.finish_operations from public;
+grant execute on function tekil.finish_operations to tekil_engine;

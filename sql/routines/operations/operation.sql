@@ -1,0 +1,16 @@
+-- needs: operations/internal_key
+-- Every accepted operation, with one branch for each kind. The engine reads a kind's table only through this view.
+-- payment_reference: the provider's id of the charge that it acts on. id_made_at: from when it could have been sent.
+create or replace view tekil.operation as
+select p.operation_id, 'payment' as kind, p.operation_id as payment_id, p.merchant_id, p.idempotency_key, p.provider_id,
+       p.amount_minor, p.currency, p.status, p.decline_code, p.failure_code, p.provider_reference, null as payment_reference,
+       p.created_at, p.created_at as id_made_at, p.completed_at, false as is_reversed
+  from tekil.payment p
+union all
+select f.refund_id, 'refund', f.operation_id, f.merchant_id, coalesce(f.merchant_key, tekil.internal_key(f.refund_id)), f.provider_id,
+       f.amount_minor, f.currency, f.status, f.decline_code, f.failure_code, f.provider_reference,
+       coalesce(f.charge_reference, (select p.provider_reference from tekil.payment p where p.operation_id = f.operation_id)),
+       f.created_at, least(f.created_at, (select q.created_at from tekil.action_request q where q.refund_id = f.refund_id)),
+       f.completed_at, f.reversed_at is not null
+  from tekil.refund f;
+grant select on tekil.operation to tekil_engine;
