@@ -1,9 +1,12 @@
 // Rows that the released schema allowed and that later rules would reject.
 #include "core/db/migrator.h"
+#include "sql_queries.h"
 #include "tests/support/cluster.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
+
+#include <set>
 
 using namespace tekil;
 using namespace std::string_literals;
@@ -79,6 +82,34 @@ const std::string kChargebackRows = R"(
     select transaction_id, n, n, (array[-2000, 10000, -8000])[n], 'TRY', now() from tekil.ledger_transaction, generate_series(1, 3) n;
     insert into tekil.clearing_chargeback select 1, operation_id, 2000, 8000 from tekil.payment)";
 
+// Refunds of one payment, by amount: 1 an operator's, not sent yet; 2 an operator's, Unknown; 3 a merchant's, whose
+// engine has died during the call; 4 a merchant's, Completed.
+const std::string kRefundRows = R"(
+    set session_replication_role = replica;
+    insert into tekil.provider (name, base_url, can_idempotent, can_inquiry) values ('bank', 'http:' || '/' || '/a', true, true);
+    insert into tekil.account (account_id, kind, currency, normal_side) overriding system value
+    values (1, 'customer', 'TRY', 'credit'), (2, 'merchant', 'TRY', 'credit');
+    insert into tekil.merchant (name, api_key_hash, default_account_id, default_provider_id) values ('shop', sha256(''), 1, 1);
+    insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_id, collection_account_id, provider_id,
+        payment_type, invoice_id, invoice_is_number, amount_minor, currency, status, provider_reference, created_at, updated_at, completed_at)
+    values (gen_random_uuid(), 1, 'K', 1, 2, 1, 'sale', '1', true, 100, 'TRY', 'Completed', 'CAP', now(), now(), now());
+    insert into tekil.refund (refund_id, operation_id, merchant_id, merchant_key, provider_id, account_id, amount_minor, currency,
+        requested_by, status, unknown_reason, lease_holder, lease_epoch, recovery_tries, locked_until, created_at, updated_at, completed_at)
+    select gen_random_uuid(), operation_id, 1, case when n > 2 then 'R' || n end, 1, 2, n, 'TRY', 'x',
+           (array['Processing', 'Unknown', 'Processing', 'Completed'])[n], 'no_answer', case n when 3 then operation_id end, n * 10, n,
+           now(), now(), now(), case n when 4 then now() end
+      from tekil.payment, generate_series(1, 4) n;
+    insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, kind, hash_version, request_hash, status, account_id,
+        provider_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, expires_at,
+        completed_at, response_status, response_body)
+    select 1, merchant_key, refund_id, 'refund', 1, sha256(''), status, 2, 1, 'sale', '1', true, amount_minor, 'TRY', 1, now(),
+           'infinity', completed_at, case status when 'Completed' then 201 end, case status when 'Completed' then 'as stored' end
+      from tekil.refund where merchant_key is not null;
+    insert into tekil.refund_attempt (refund_id, attempt, lease_epoch, instance_id, request_body, send_before, state, started_at, ended_at)
+    select refund_id, 1, lease_epoch, refund_id, 'body ' || amount_minor, now(), (array['', 'no_answer', 'open', 'answered'])[amount_minor],
+           now(), case when amount_minor <> 3 then now() end
+      from tekil.refund where amount_minor > 1)";
+
 db::Schema schemaOfRelease(int version)
 {
     db::Schema released = db::embeddedSchema();
@@ -109,6 +140,47 @@ private Q_SLOTS:
         QCOMPARE(database.sql("select code from tekil.provider_report"), "pending"s);
         QCOMPARE(database.sql("select count(*) from tekil.reevaluation"), "1"s);
         QCOMPARE(database.sql("select num_nulls(provider_bodies, uploads) from tekil.storage"), "2"s); // kept for ever
+    }
+
+    void openRefundsKeepTheirLeasesAndAttempts_data()
+    {
+        QTest::addColumn<int>("version");
+        QTest::newRow("schema 27") << 27;
+        QTest::newRow("schema 43") << 43;
+    }
+
+    void openRefundsKeepTheirLeasesAndAttempts()
+    {
+        QFETCH(int, version);
+        const test::TestDatabase database(test::TestDatabase::Content::Empty);
+        auto owner = db::Connection::open(database.dsn("tekil_owner"));
+        QVERIFY(db::migrate(*owner, schemaOfRelease(version)).ok());
+        database.sql(kRefundRows);
+
+        const auto migrated = db::migrate(*owner, db::embeddedSchema());
+        QVERIFY2(migrated.ok(), migrated.ok() ? "" : migrated.error().detail.c_str());
+        auto engine = db::Connection::open(database.dsn("tekil_engine"));
+        const auto taken = engine->run(
+            sql::recovery::takeOver, db::Params().add(Uuid::next()).add("30 s").add(10).add("{}").add("{}").add("{}"));
+        QVERIFY(taken.ok());
+        std::set<std::string> found;
+        for (int row = 0; row < taken->count(); ++row) {
+            std::string text;
+            for (const int column : {8, 1, 2, 13, 14, 15, 22, 24,
+                                     29}) // amount, epoch, state, open attempt, body, sends, kind, charge, is new
+                text += std::string(taken->optionalText(row, column).value_or("-")) + " ";
+            found.insert(text);
+        }
+        QCOMPARE(found, (std::set{"1 11 Processing - - 0 refund CAP f "s, "2 21 Unknown - body 2 1 refund CAP f "s,
+                                  "3 31 Processing 1 body 3 1 refund CAP f "s}));
+        QCOMPARE(database.sql(
+                     "select on_repeat || ' ' || response_body from tekil.key_response where idempotency_key = 'R4'"),
+                 "replay as stored"s);
+        QCOMPARE(database.sql("select count(*) from tekil.provider_attempt"), "3"s);
+        QCOMPARE(database.sql("select count(*) from tekil.kept_body"), "1"s);
+        QCOMPARE(database.sql("select count(*) from console.provider_attempt"), "0"s);
+        QCOMPARE(database.sql("select count(*) from console.idempotency_record"), "2"s);
+        QCOMPARE(database.sql("select count(due_us) from console.unknown_refund"), "1"s);
     }
 
     void aPostedChargebackBecomesADisputeAndItsSuspenseGetsACase()
