@@ -21,7 +21,7 @@
 #include <thread>
 
 using namespace tekil::test;
-using namespace std::chrono_literals;
+using namespace std::literals;
 
 namespace {
 
@@ -399,8 +399,11 @@ bool Run::isSettled() const
         return false;
     if (now.reevaluations > 0) // a late response may still prove that nothing was charged
         return false;
-    return !m_provider.canInquiry
-           || (now.inquiries > 0 && !m_banks.knows(m_provider, m_scenario.kind.atTheBank, now.operation));
+    if (!m_provider.canInquiry || now.inquiries == 0)
+        return !m_provider.canInquiry;
+    if (m_scenario.kind.pathBelowPayment != nullptr && m_provider.name == "iyzico"sv) // it lists no declined refund
+        return std::ranges::count(executed(m_banks), now.operation) == 0;
+    return !m_banks.knows(m_provider, m_scenario.kind.atTheBank, now.operation);
 }
 
 // As a client does: the same request under the same key until it is told an end.
