@@ -58,6 +58,7 @@ public:
     providers::Subject subject() const;
     // Picks the worker of each step. Requests that name the same payer share one, and are accepted in arrival order.
     std::size_t route() const;
+    bool isCharge() const { return request().kind == OperationKind::Charge; }
     bool isRecovered() const { return origin == Origin::Takeover || origin == Origin::LateInquiry; }
     bool isAccepted() const { return progress != Progress::Claimed; }
 

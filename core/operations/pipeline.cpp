@@ -19,6 +19,7 @@ constexpr auto kMaintenanceTick = 1s;
 constexpr auto kWaitTick = 20ms; // one sweep for all waits: a timer each would outlive its request
 constexpr std::size_t kReplays = 128; // what cannot be looked up at once is refused at once
 constexpr std::size_t kWorthwhile = 48; // operations in a batch: with so many, most of its cost is in its rows
+constexpr std::size_t kMostNonCharges = 2'000; // in flight; the rest of the room is for charges
 constexpr int kProviderTicks = 5; // between reloads of the providers' settings
 
 jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity, bool runsRestOnStop)
@@ -79,7 +80,8 @@ void Pipeline::submit(Submission submission)
         operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database has lost committed data"));
     } else if (m_isServerUnfit) {
         operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database failed the last check"));
-    } else if (!m_admission.refuses(m_context.inFlight.size(), delay(), operation->started)) {
+    } else if ((operation->isCharge() || m_context.inFlight.nonCharges() < kMostNonCharges)
+               && !m_admission.refuses(m_context.inFlight.size(), delay(), operation->started)) {
         m_context.inFlight.add(operation);
         advance(operation, Stage::Claim);
     } else if (!m_replays.push(operation)) {
@@ -100,7 +102,10 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
             return;
         operation->respond(refused(ErrorCode::Draining, "this engine is shutting down; retry"));
         break;
-    case Stage::Send: return m_send.send(operation);
+    case Stage::Send:
+        if (operation->isCharge() || m_turns.take(operation))
+            m_send.send(operation);
+        return;
     case Stage::OpenAttempt:
         if (!m_attempts.at(operation->route()).push(operation))
             advance(operation, Stage::Pending);
@@ -122,6 +127,8 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
     case Stage::Done: break;
     }
     operation->call.slot.reset();
+    if (const OperationPtr next = operation->isCharge() ? nullptr : m_turns.release(*operation))
+        m_context.loop.post([this, next] { m_send.send(next); });
     m_context.inFlight.remove(*operation);
 }
 
@@ -129,7 +136,7 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
 // at a time, so they get a transaction each, on a worker where they hold up no batch.
 bool Pipeline::enqueue(const Workers& workers, Step& step, const OperationPtr& operation)
 {
-    if (operation->request().kind == OperationKind::Charge)
+    if (operation->isCharge())
         return workers.at(operation->route()).push(operation);
     const auto run = [&step, operation](db::Connection& connection) {
         Batch batch{operation};

@@ -10,6 +10,7 @@
 #include "core/operations/queue_follower.h"
 #include "core/operations/send_step.h"
 #include "core/operations/status_reader.h"
+#include "core/operations/turns.h"
 
 namespace tekil::operations {
 
@@ -67,6 +68,7 @@ private:
     SendStep m_send{m_context, *this};
     FinishStep m_finish{m_context, *this};
     QueueFollower m_queued{m_context, *this};
+    Turns m_turns; // of all kinds but charges
     std::atomic<bool> m_isServerUnfit = false; // checkServer failed last time, so open connections take no new work
     std::mutex m_unsentMutex;
     Batch m_unsent;

@@ -18,7 +18,7 @@ enum Column : std::uint8_t { Id, Status, Body, OutcomeName, Reference, Code };
 
 void QueueFollower::follow(const OperationPtr& operation)
 {
-    if (operation->request().kind != OperationKind::Charge)
+    if (!operation->isCharge())
         m_context.options.wakeRecovery();
     const bool isWaitOver = operation->isWaitOver;
     if (isWaitOver)

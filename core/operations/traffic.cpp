@@ -2,38 +2,29 @@
 
 namespace tekil::operations {
 
-namespace {
-
-bool isPayment(const Operation& operation)
-{
-    return operation.request().kind == OperationKind::Charge;
-}
-
-} // namespace
-
 void Traffic::claimed(const Operation& operation, bool keyExisted)
 {
-    if (isPayment(operation))
+    if (operation.isCharge())
         m_recorder.claimed(operation.submission().merchantId, keyExisted);
 }
 
 void Traffic::conflicted(const Operation& operation)
 {
-    if (isPayment(operation))
+    if (operation.isCharge())
         m_recorder.conflicted(operation.submission().merchantId);
 }
 
 void Traffic::accepted(const Operation& operation)
 {
     m_changed = true;
-    if (isPayment(operation))
+    if (operation.isCharge())
         m_recorder.accepted(operation.submission().merchantId, operation.call.providerId);
 }
 
 void Traffic::finished(const Operation& operation, bool isFinal)
 {
     m_changed = true;
-    if (isFinal && isPayment(operation))
+    if (isFinal && operation.isCharge())
         ++m_ended;
 }
 
@@ -46,7 +37,7 @@ void Traffic::providerResponded(const Operation& operation, const providers::Cha
     const std::int64_t provider = operation.call.providerId;
     if (outcome.isForbidden())
         m_recorder.providerVerdict(provider, Forbidden);
-    if (!isPayment(operation))
+    if (!operation.isCharge())
         return;
     if (outcome.proof != Proof::Unknown && outcome.proof != Proof::NotSent)
         m_recorder.providerVerdict(provider, outcome.proof == Proof::Refused ? Rejected : Processed);

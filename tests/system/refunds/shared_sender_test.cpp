@@ -93,6 +93,21 @@ private Q_SLOTS:
         QCOMPARE(lab.charges().size(), 2U);
     }
 
+    void aMassRefundLeavesConnectionsForCharges()
+    {
+        EngineLab lab({.providerArguments = {"--timeout", kLongTimeout}});
+        lab.owner("update tekil.provider set max_concurrency = 34");
+        const std::string paid = pay(lab);
+        BankHold hold(lab, R"({"rules":[{"when":{"kind":"refund"},"do":"capture","hold":"before"}]})");
+        for (int i = 0; i < 40; ++i)
+            QCOMPARE(refund(lab, paid, "mass-" + std::to_string(i), "respond-async").status, 202);
+        QVERIFY(hold.reaches(32));
+        QCOMPARE(lab.post(payment("1.00"), freshKey()).status, 201);
+        hold.release();
+        QVERIFY(lab.becomes("select count(*) from tekil.refund where status = 'Completed'", "40"));
+        QCOMPARE(lab.judge(), ""s);
+    }
+
     void credentialsInAUrlAreRefusedAndNeverLogged()
     {
         EngineLab lab;
