@@ -17,7 +17,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 30> kKinds{{
+constexpr std::array<Kind, 31> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
