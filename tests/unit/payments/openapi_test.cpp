@@ -75,8 +75,8 @@ void OpenApiTest::itIsOfThisVersion()
 void OpenApiTest::itDescribesExactlyTheRouteTable()
 {
     const auto line = [](std::string_view method, std::string_view path, bool isPublic) {
-        return QByteArray(method.data(), std::ssize(method)).toUpper().toStdString() + " " + std::string(path)
-               + (isPublic ? " (public)" : "");
+        return QByteArray(std::string(method).c_str(), std::ssize(method)).toUpper().toStdString() + " "
+               + std::string(path) + (isPublic ? " (public)" : "");
     };
     std::set<std::string> described, routed;
     for (const JsonMember& path : at({"paths"}).members)
