@@ -1040,6 +1040,7 @@ CREATE TABLE idempotency_record (
     claimed_by uuid,
     -- The existing payment that the operation acts on, such as the one it refunds.
     payment_id uuid,
+    checkout text,
     CONSTRAINT idempotency_record_pkey PRIMARY KEY (merchant_id, idempotency_key),
     CONSTRAINT idempotency_record_operation_id_key UNIQUE (operation_id),
     CONSTRAINT idempotency_record_rules CHECK (check_record(idempotency_key, kind, request_hash, status, provider_id, customer_id, payment_type, invoice_id, amount_minor, description, buyer, lease_epoch, response_status, response_body, completed_at, shrunk_at)) NOT VALID
@@ -1047,6 +1048,13 @@ CREATE TABLE idempotency_record (
 CREATE INDEX idempotency_record_expiry ON idempotency_record USING btree (expires_at) WHERE status = ANY (ARRAY['Completed'::text, 'Failed'::text]);
 CREATE INDEX idempotency_record_lease ON idempotency_record USING btree (status, provider_id, locked_until) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX idempotency_record_open ON idempotency_record USING btree (created_at, operation_id) WHERE status = 'Unknown'::text;
+
+CREATE TABLE inquiry_allowance (
+    provider_id bigint NOT NULL,
+    spent_until timestamp with time zone NOT NULL,
+    CONSTRAINT inquiry_allowance_pkey PRIMARY KEY (provider_id),
+    CONSTRAINT inquiry_allowance_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
+);
 
 CREATE TABLE kept_body (
     operation_id uuid NOT NULL,
@@ -1066,8 +1074,7 @@ CREATE TABLE key_event (
     facts jsonb NOT NULL DEFAULT '{}'::jsonb,
     at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     CONSTRAINT key_event_pkey PRIMARY KEY (event_id),
-    -- The kinds in tekil.key_event_kind. Add a new kind to both.
-    CONSTRAINT key_event_kind CHECK (kind = ANY ('{accepted,answer,attempt,claimed,declined,dequeued,duplicate,event,inquiry,lease_lost,mismatch,no_answer,not_sent,operator_act,queued,refund,refused,released,replay,resolved,restored,settlement,takeover,webhook}'::text[])) NOT VALID
+    CONSTRAINT key_event_kind CHECK (kind = ANY ('{accepted,answer,attempt,claimed,declined,dequeued,duplicate,event,inquiry,lease_lost,mismatch,no_answer,not_sent,operator_act,queued,refund,refused,released,replay,resolved,restored,settlement,step,takeover,webhook}'::text[])) NOT VALID
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX key_event_first_operation ON key_event USING btree ((facts ->> 'firstOperationId'::text)) WHERE kind = 'refused'::text;
 CREATE INDEX key_event_key ON key_event USING btree (merchant_id, idempotency_key, event_id);
@@ -1340,7 +1347,7 @@ CREATE TABLE outbox_message (
     last_error text,
     CONSTRAINT outbox_message_pkey PRIMARY KEY (operation_id, sequence),
     CONSTRAINT outbox_message_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
-    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided}'::text[])) NOT VALID,
+    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,PaymentAuthorized,PaymentCanceled,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided}'::text[])) NOT VALID,
     CONSTRAINT outbox_message_sequence_check CHECK (sequence > 0),
     CONSTRAINT outbox_message_state_check CHECK (state = ANY (ARRAY['pending'::text, 'sent'::text, 'parked'::text]))
 ) WITH (fillfactor=100, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=50000, vacuum_truncate=false);
@@ -1388,6 +1395,7 @@ CREATE TABLE payment (
     accepted_by uuid,
     -- Null if the engine that claimed the key also accepted the payment.
     claimed_by uuid,
+    stage text,
     CONSTRAINT payment_pkey PRIMARY KEY (operation_id),
     CONSTRAINT payment_given_back CHECK ((refund_held_minor + refunded_minor + charged_back_minor) <= COALESCE(captured_minor, amount_minor)),
     CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at)) NOT VALID
@@ -1396,6 +1404,7 @@ CREATE INDEX payment_created ON payment USING btree (created_at, operation_id);
 CREATE INDEX payment_customer ON payment USING btree (customer_id, created_at, operation_id) WHERE customer_id IS NOT NULL;
 CREATE INDEX payment_invoice ON payment USING btree (invoice_id text_pattern_ops, created_at);
 CREATE INDEX payment_key ON payment USING btree (idempotency_key);
+CREATE INDEX payment_stage ON payment USING btree (stage, created_at, operation_id) WHERE stage IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF status ON payment FOR EACH ROW WHEN (new.source <> 'account'::text AND new.status = 'Completed'::text) EXECUTE FUNCTION queue_clearing_change();
 CREATE TRIGGER other_parties AFTER UPDATE OF merchant_id, provider_id, account_id, collection_account_id, currency ON payment FOR EACH ROW EXECUTE FUNCTION check_parties();
 CREATE TRIGGER parties AFTER INSERT ON payment REFERENCING NEW TABLE AS fresh FOR EACH STATEMENT EXECUTE FUNCTION check_parties();
@@ -1411,7 +1420,6 @@ CREATE TABLE payment_flow (
     amount_minor numeric NOT NULL,
     CONSTRAINT payment_flow_pkey PRIMARY KEY (second, instance_id, step, from_status, to_status, currency),
     CONSTRAINT payment_flow_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT payment_flow_to_status_fkey FOREIGN KEY (to_status) REFERENCES payment_status(status),
     CONSTRAINT payment_flow_amount_minor_check CHECK (amount_minor > 0::numeric),
     CONSTRAINT payment_flow_check CHECK (from_status <> to_status),
     CONSTRAINT payment_flow_payments_check CHECK (payments > 0)
@@ -1429,7 +1437,7 @@ CREATE TABLE payment_state_change (
     provider_reference text,
     CONSTRAINT payment_state_change_pkey PRIMARY KEY (operation_id, version),
     CONSTRAINT payment_state_change_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
-    CONSTRAINT payment_state_change_way CHECK (((from_status || ' '::text) || to_status) = ANY ('{"Processing Completed","Processing Failed","Processing Unknown","Unknown Completed","Unknown Failed"}'::text[]))
+    CONSTRAINT payment_state_change_way CHECK (((from_status || ' '::text) || to_status) = ANY ('{"Processing Completed","Processing Failed","Processing Unknown","Unknown Completed","Unknown Failed","Processing AwaitingCustomer","Processing Authorized","Processing Canceled","Unknown AwaitingCustomer","Unknown Authorized","Unknown Canceled","AwaitingCustomer Processing","AwaitingCustomer Unknown","AwaitingCustomer Authorized","AwaitingCustomer Completed","AwaitingCustomer Failed","AwaitingCustomer Canceled","Authorized Processing","Authorized Unknown","Authorized Completed","Authorized Canceled"}'::text[])) NOT VALID
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX payment_state_change_reference ON payment_state_change USING brin (provider_reference text_bloom_ops (n_distinct_per_range='5000', false_positive_rate='0.005')) WITH (pages_per_range='64', autosummarize='on');
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON payment_state_change FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
@@ -1440,6 +1448,37 @@ CREATE TABLE payment_status (
     CONSTRAINT payment_status_pkey PRIMARY KEY (status)
 );
 
+CREATE TABLE payment_step (
+    operation_id uuid NOT NULL,
+    payment_id uuid NOT NULL,
+    kind text NOT NULL,
+    merchant_id bigint NOT NULL,
+    merchant_key text,
+    requested_by text NOT NULL,
+    provider_id bigint NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    status text NOT NULL,
+    decline_code text,
+    failure_code text,
+    unknown_reason text,
+    provider_reference text,
+    payment_reference text,
+    created_at timestamp with time zone NOT NULL,
+    completed_at timestamp with time zone,
+    CONSTRAINT payment_step_pkey PRIMARY KEY (operation_id),
+    CONSTRAINT payment_step_payment_id_fkey FOREIGN KEY (payment_id) REFERENCES staged_payment(payment_id),
+    CONSTRAINT payment_step_status_fkey FOREIGN KEY (status) REFERENCES payment_status(status),
+    CONSTRAINT payment_step_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT payment_step_check CHECK ((kind = ANY (ARRAY['authorization'::text, 'checkout'::text])) = (operation_id = payment_id)),
+    CONSTRAINT payment_step_check1 CHECK ((status = ANY (ARRAY['Completed'::text, 'Failed'::text])) = (completed_at IS NOT NULL)),
+    CONSTRAINT payment_step_check2 CHECK ((status = 'Failed'::text) = (decline_code IS NOT NULL OR failure_code IS NOT NULL)),
+    CONSTRAINT payment_step_kind_check CHECK (kind = ANY (ARRAY['authorization'::text, 'checkout'::text, 'capture'::text, 'cancellation'::text]))
+);
+CREATE INDEX payment_step_capture ON payment_step USING btree (created_at) WHERE kind = 'capture'::text;
+CREATE INDEX payment_step_payment ON payment_step USING btree (payment_id, created_at);
+CREATE UNIQUE INDEX payment_step_open ON payment_step USING btree (payment_id) WHERE completed_at IS NULL;
+
 CREATE TABLE payment_total (
     from_status text NOT NULL,
     to_status text NOT NULL,
@@ -1448,7 +1487,6 @@ CREATE TABLE payment_total (
     amount_minor numeric NOT NULL,
     CONSTRAINT payment_total_pkey PRIMARY KEY (from_status, to_status, currency),
     CONSTRAINT payment_total_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT payment_total_to_status_fkey FOREIGN KEY (to_status) REFERENCES payment_status(status),
     CONSTRAINT payment_total_amount_minor_check CHECK (amount_minor > 0::numeric),
     CONSTRAINT payment_total_payments_check CHECK (payments > 0)
 ) WITH (fillfactor=50);
@@ -1612,6 +1650,10 @@ CREATE TABLE provider (
     version integer NOT NULL DEFAULT 1,
     -- The first version of the current provider account. An attempt of an earlier one is never re-sent, and "not found" proves nothing.
     account_version integer NOT NULL DEFAULT 1,
+    -- The optional calls of a generic provider. Other kinds imply theirs.
+    features text[] NOT NULL DEFAULT '{}'::text[],
+    -- Where customers reach this engine, if the provider returns them by POST.
+    public_url text,
     CONSTRAINT provider_pkey PRIMARY KEY (provider_id),
     CONSTRAINT provider_name_key UNIQUE (name),
     CONSTRAINT provider_kind_fkey FOREIGN KEY (kind) REFERENCES provider_kind(kind),
@@ -1620,12 +1662,15 @@ CREATE TABLE provider (
     CONSTRAINT provider_breaker_open_check CHECK (breaker_open > '00:00:00'::interval),
     CONSTRAINT provider_breaker_percent_check CHECK (breaker_percent >= 1 AND breaker_percent <= 100),
     CONSTRAINT provider_breaker_window_check CHECK (breaker_window > '00:00:00'::interval),
+    CONSTRAINT provider_checkout CHECK (can_inquiry OR NOT ('checkout'::text = ANY (features))),
+    CONSTRAINT provider_features CHECK (features <@ '{authorize,checkout,withdraw}'::text[]),
     CONSTRAINT provider_inquiry_grace_check CHECK (inquiry_grace >= '00:00:00'::interval),
     CONSTRAINT provider_internal CHECK (kind <> 'internal'::text OR settlement_profile IS NULL),
     CONSTRAINT provider_key_window_check CHECK (key_window > '00:00:00'::interval),
     CONSTRAINT provider_max_concurrency_check CHECK (max_concurrency >= 1 AND max_concurrency <= 1024),
     CONSTRAINT provider_name_check CHECK (name ~ '^[a-z0-9][a-z0-9_-]{0,62}$'::text),
     CONSTRAINT provider_not_found CHECK (kind = 'generic'::text OR NOT not_found_final),
+    CONSTRAINT provider_public_url CHECK (public_url ~ '^https?://[^/?#@[:space:]]+(/[^?#[:space:]]*)?$'::text),
     CONSTRAINT provider_rate_per_minute_check CHECK (rate_per_minute > 0),
     CONSTRAINT provider_rate_per_second_check CHECK (rate_per_second > 0),
     CONSTRAINT provider_send_deadline_check CHECK (send_deadline > '00:00:00'::interval),
@@ -1707,6 +1752,7 @@ CREATE TABLE provider_event (
     tries integer NOT NULL DEFAULT 0,
     next_at timestamp with time zone NOT NULL,
     ended_at timestamp with time zone,
+    payment_method text,
     CONSTRAINT provider_event_pkey PRIMARY KEY (event_id),
     CONSTRAINT provider_event_provider_id_content_hash_key UNIQUE (provider_id, content_hash),
     CONSTRAINT provider_event_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
@@ -1729,9 +1775,13 @@ CREATE TABLE provider_kind (
     default_url text,
     timeout_ms integer NOT NULL,
     needs_secret boolean NOT NULL,
+    cancels_pages boolean NOT NULL DEFAULT true,
+    repeats_pages boolean NOT NULL DEFAULT false,
+    inquiries_per_minute integer NOT NULL DEFAULT 1200,
     CONSTRAINT provider_kind_pkey PRIMARY KEY (kind),
     CONSTRAINT provider_kind_capability_check CHECK (capability = ANY (ARRAY['idempotent,inquiry'::text, 'idempotent'::text, 'inquiry'::text, 'none'::text])),
     CONSTRAINT provider_kind_funds_check CHECK (funds = ANY (ARRAY['any'::text, 'token'::text, 'account'::text])),
+    CONSTRAINT provider_kind_inquiries_per_minute_check CHECK (inquiries_per_minute > 0),
     CONSTRAINT provider_kind_kind_check CHECK (kind ~ '^[a-z][a-z0-9_]{0,31}$'::text)
 );
 
@@ -2415,6 +2465,34 @@ CREATE INDEX settlement_upload_content ON settlement_upload USING btree (sha256)
 CREATE INDEX settlement_upload_operator ON settlement_upload USING btree (operator_id) WHERE state <> 'gone'::text;
 CREATE INDEX settlement_upload_touched ON settlement_upload USING btree (touched_at) WHERE state <> 'gone'::text;
 
+CREATE TABLE staged_payment (
+    payment_id uuid NOT NULL,
+    provider_id bigint NOT NULL,
+    is_manual boolean NOT NULL,
+    saves_method boolean NOT NULL,
+    return_url text,
+    reached text NOT NULL,
+    doubt text,
+    redirect_url text,
+    page_expires_at timestamp with time zone,
+    warn_at timestamp with time zone,
+    authorized_until timestamp with time zone,
+    saved_method text,
+    inquiry_at timestamp with time zone,
+    is_prompted boolean NOT NULL DEFAULT false,
+    inquiries integer NOT NULL DEFAULT 0,
+    overdue_at timestamp with time zone,
+    created_at timestamp with time zone NOT NULL,
+    CONSTRAINT staged_payment_pkey PRIMARY KEY (payment_id),
+    CONSTRAINT staged_payment_payment_id_fkey FOREIGN KEY (payment_id) REFERENCES payment(operation_id),
+    CONSTRAINT staged_payment_doubt_check CHECK (doubt = ANY (ARRAY['page_overdue'::text, 'hold_overdue'::text, 'amount_mismatch'::text])),
+    CONSTRAINT staged_payment_reached_check CHECK (reached = ANY (ARRAY['Processing'::text, 'AwaitingCustomer'::text, 'Authorized'::text, 'Completed'::text, 'Failed'::text, 'Canceled'::text]))
+);
+CREATE INDEX staged_payment_inquiry ON staged_payment USING btree (provider_id, is_prompted, inquiry_at) WHERE inquiry_at IS NOT NULL;
+CREATE INDEX staged_payment_method ON staged_payment USING btree (payment_id) WHERE saved_method IS NOT NULL;
+CREATE INDEX staged_payment_overdue ON staged_payment USING btree (overdue_at) WHERE overdue_at IS NOT NULL;
+CREATE INDEX staged_payment_warning ON staged_payment USING btree (warn_at) WHERE warn_at IS NOT NULL;
+
 CREATE TABLE statement_span (
     file_id bigint NOT NULL,
     account text NOT NULL,
@@ -2433,15 +2511,6 @@ CREATE TABLE statement_span (
     CONSTRAINT statement_span_check CHECK (first_on <= last_on)
 );
 CREATE INDEX statement_span_last ON statement_span USING btree (last_on);
-
--- The status that a payment shows while its latest operation is of this kind and state. Operations without a row leave it as it was.
-CREATE TABLE status_rule (
-    kind text NOT NULL,
-    state text NOT NULL,
-    payment_status text NOT NULL,
-    CONSTRAINT status_rule_pkey PRIMARY KEY (kind, state),
-    CONSTRAINT status_rule_state_fkey FOREIGN KEY (state) REFERENCES payment_status(status)
-);
 
 CREATE TABLE storage (
     is_only boolean NOT NULL DEFAULT true,
@@ -2653,7 +2722,8 @@ CREATE TYPE claim_row AS (
     description text,
     payment_method text,
     buyer text,
-    credit_account_id bigint
+    credit_account_id bigint,
+    checkout text
 );
 
 CREATE TYPE dispute_fact AS (

@@ -96,11 +96,17 @@ Result<AdminOptions> withKindDefaults(AdminOptions options)
     return options;
 }
 
-Result<void> setAccess(db::Connection& owner, const TargetOptions& target, const AdminOptions& options)
+Result<void> setFurtherSettings(db::Connection& owner, const TargetOptions& target, const AdminOptions& options)
 {
-    if (options.access.isEmpty())
+    if (options.access.isEmpty() && options.features.empty() && options.publicUrl.empty())
         return {};
-    setup::Change change{"change_provider", options.name, R"({"change":"set","sameAccount":true})"};
+    JsonWriter fields;
+    fields.member("change", "set").boolean("sameAccount", true);
+    if (!options.features.empty())
+        fields.member("features", options.features);
+    if (!options.publicUrl.empty())
+        fields.member("publicUrl", options.publicUrl);
+    setup::Change change{"change_provider", options.name, fields.take()};
     if (auto added = options.access.addTo(change, owner, target); !added)
         return added;
     const auto applied = applyChange(owner, change);
@@ -249,7 +255,7 @@ int addProvider(const TargetOptions& target, const AdminOptions& given, bool jso
             const auto id = registered ? providers::addProvider(connection, provider) : registered.error();
             if (!id)
                 return id.error();
-            if (const auto set = setAccess(connection, target, options); !set)
+            if (const auto set = setFurtherSettings(connection, target, options); !set)
                 return set.error();
             JsonWriter facts;
             facts.number("providerId", *id).member("url", options.url);

@@ -256,6 +256,10 @@ void addProviderCommands(const Noun& provider)
                "How long a charge may take to appear in inquiries");
     set->field("--not-found-final,!--no-not-found-final", "notFoundFinal", Type::Flag,
                "Whether \"not found\" after that time proves that nothing was charged");
+    set->field("--features", "features", Type::TextOrNone,
+               "A generic provider's optional calls: authorize,checkout,withdraw; or none");
+    set->field("--public-url", "publicUrl", Type::TextOrNone,
+               "Where customers reach this engine after an iyzico checkout; or none");
     set->field("--max-concurrency", "maxConcurrency", Type::Number, "Simultaneous calls per engine");
     set->field("--definite-refusals", "definiteRefusals", Type::Statuses,
                "HTTP statuses that prove that a first attempt charged nothing, such as 400,422; or none");

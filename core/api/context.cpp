@@ -26,6 +26,16 @@ Result<void> Context::onDatabase(std::function<Result<void>(db::Connection&, con
     return queued ? Result<void>() : Error{ErrorCode::Overloaded, "too many requests are queued; retry later"};
 }
 
+Result<void> Context::onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
+{
+    return onDatabase([work = std::move(work)](db::Connection& connection, const Exchange& pending) -> Result<void> {
+        if (!pending.pipeline.halted())
+            return work(connection, pending);
+        pending.refuse({ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
+        return {};
+    });
+}
+
 Result<void> Context::sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const
 {
     return onDatabase([=](db::Connection& connection, const Exchange& pending) -> Result<void> {

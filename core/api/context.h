@@ -36,6 +36,8 @@ struct Context {
 
     // Queues work on the lookup connection. The work responds, or returns the error to send.
     Result<void> onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
+    // The same for work that must not answer 404 for a payment whose commit was lost: it is 503 meanwhile.
+    Result<void> onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
     // Responds with the JSON that the statement selects; with `missing` if it selects no row or null.
     Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
     // Responds with the list of that name. listOf() describes the statement's rows.

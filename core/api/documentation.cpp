@@ -61,6 +61,11 @@ std::string_view explanationOf(http::ProblemType type)
                "refund or wallet; read that with GET.";
     case NotRefundable:
         return "Only a Completed payment can be refunded. If it is Processing or Unknown, wait until it ends.";
+    case WrongStatus:
+        return "Only an Authorized payment can be captured. An Authorized or AwaitingCustomer one can be canceled. "
+               "While a "
+               "capture or cancellation is open, the payment is Processing or Unknown; wait until it ends.";
+    case CaptureExceeds: return "The amount is more than the payment's. Capture at most that, or leave the amount out.";
     case RefundExceeds:
         return "The amount is more than what is left of the payment. Refunds that are still in progress count too.";
     case RateLimited: return "The merchant has exceeded its requests per second. Nothing was stored.";

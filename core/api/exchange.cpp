@@ -2,6 +2,7 @@
 
 #include "core/base/json.h"
 #include "core/http/problem.h"
+#include "core/operations/saved_method.h"
 
 #include <spdlog/spdlog.h>
 
@@ -23,17 +24,19 @@ http::ProblemExtra retryAfter(int seconds)
     return {.members = {}, .headers = {{"Retry-After", std::to_string(seconds)}}};
 }
 
-http::Response responseOf(const Response& result, const std::string& location)
+http::Response responseOf(const Response& result, const std::string& location, const std::optional<SecretsKey>& key)
 {
     switch (result.kind) {
     case Response::Kind::Final: {
-        auto response = withLocation(http::jsonResponse(result.status, result.body), location);
+        auto response = withLocation(http::jsonResponse(result.status, operations::withSavedMethod(result.body, key)),
+                                     location);
         if (result.replayed)
             response.headers.set("Idempotent-Replayed", "true");
         return response;
     }
     case Response::Kind::Pending: {
-        auto response = withLocation(http::jsonResponse(result.status, result.body), location);
+        auto response = withLocation(http::jsonResponse(result.status, operations::withSavedMethod(result.body, key)),
+                                     location);
         response.headers.set("Retry-After", std::to_string(result.retryAfterSeconds));
         return response;
     }
@@ -60,6 +63,8 @@ http::Response responseOf(const Response& result, const std::string& location)
                                           extra),
                             location);
     }
+    case Response::Kind::WrongStatus: return http::problem(ProblemType::WrongStatus, result.error.detail);
+    case Response::Kind::ExceedsAuthorized: return http::problem(ProblemType::CaptureExceeds, result.error.detail);
     case Response::Kind::Refused: {
         auto response = http::problemOf(result.error);
         if (result.retryAfterSeconds > 0)
@@ -103,7 +108,11 @@ void Exchange::respond(const Response& result, const std::string& location) cons
         countRefusal(*this, http::problemTypeOf(result.error.code), result);
     else if (result.kind == Response::Kind::Expired)
         countRefusal(*this, ProblemType::KeyExpired, result);
-    reply(responseOf(result, location));
+    else if (result.kind == Response::Kind::WrongStatus)
+        countRefusal(*this, ProblemType::WrongStatus, result);
+    else if (result.kind == Response::Kind::ExceedsAuthorized)
+        countRefusal(*this, ProblemType::CaptureExceeds, result);
+    reply(responseOf(result, location, pipeline.context().options.secretsKey));
 }
 
 void Exchange::refuse(const Error& error) const

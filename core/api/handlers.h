@@ -7,6 +7,8 @@ namespace tekil::api {
 
 // payments.cpp
 Result<void> createPayment(const Context& context);
+Result<void> capturePayment(const Context& context);
+Result<void> cancelPayment(const Context& context);
 Result<void> getPayment(const Context& context);
 Result<void> findPayment(const Context& context);
 

@@ -2,7 +2,8 @@
 #include "core/api/handlers.h"
 #include "core/api/idempotency_key.h"
 #include "core/base/json.h"
-#include "core/payments/request.h"
+#include "core/operations/saved_method.h"
+#include "core/payments/step_submission.h"
 
 namespace tekil::api {
 
@@ -10,9 +11,9 @@ using operations::Status;
 
 namespace {
 
-std::string withRefunds(const Status& view)
+std::string bodyOf(const Status& view, const std::optional<SecretsKey>& key)
 {
-    std::string body = view.body;
+    std::string body = operations::withSavedMethod(view.body, key);
     if (view.refundedAmount)
         body.insert(body.size() - 1, ",\"refundedAmount\":" + quoteJson(*view.refundedAmount));
     return body;
@@ -25,12 +26,38 @@ Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::op
         if (!view)
             exchange.refuse(view.error());
         else if (const auto& payment = *view)
-            exchange.reply(http::jsonResponse(200, withRefunds(*payment)));
+            exchange.reply(http::jsonResponse(200, bodyOf(*payment, exchange.pipeline.context().options.secretsKey)));
         else
             exchange.refuse(noSuch("payment"));
     };
     context.services.pipeline.lookUp({context.merchantId(), OperationKind::Charge, id, std::move(key), onView});
     return {};
+}
+
+// The response is the payment, and so is its Location.
+Result<void> submitStep(const Context& context, OperationKind kind)
+{
+    auto step = payments::readStepRequest(context.request.body, kind);
+    if (!step)
+        return step.error();
+    const auto payment = Uuid::fromText(context.path("{operationId}"));
+    if (!payment)
+        return noSuch("payment");
+    const auto respond = [id = *payment, send = context.onResponse("/payments")](operations::Response response) {
+        response.operationId = id;
+        send(std::move(response));
+    };
+    return context.onStoredPayment([key = context.key(), id = *payment, request = *std::move(step),
+                                    wait = context.wait(),
+                                    respond](db::Connection& connection, const Exchange& exchange) -> Result<void> {
+        auto submission = payments::submissionOf(connection, exchange.merchant.id, key, id, request);
+        if (!submission)
+            return submission.error();
+        submission->wait = wait;
+        submission->onResponse = respond;
+        exchange.pipeline.submit(*std::move(submission));
+        return {};
+    });
 }
 
 } // namespace
@@ -53,6 +80,16 @@ Result<void> createPayment(const Context& context)
     else
         services.pipeline.submit(std::move(submission));
     return {};
+}
+
+Result<void> capturePayment(const Context& context)
+{
+    return submitStep(context, OperationKind::Capture);
+}
+
+Result<void> cancelPayment(const Context& context)
+{
+    return submitStep(context, OperationKind::Cancellation);
 }
 
 Result<void> getPayment(const Context& context)

@@ -12,13 +12,10 @@ Result<void> createRefund(const Context& context)
     const auto payment = Uuid::fromText(context.path("{operationId}"));
     if (!payment)
         return noSuch("payment");
-    return context.onDatabase([key = context.key(), id = *payment, request = *std::move(refund), wait = context.wait(),
-                               respond = context.onResponse("/payments/" + payment->text() + "/refunds")](
-                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
-        if (exchange.pipeline.halted()) { // the payment may be among the lost rows, which must not become a 404
-            exchange.refuse({ErrorCode::DatabaseUnavailable, "the database has lost committed data"});
-            return {};
-        }
+    return context.onStoredPayment([key = context.key(), id = *payment, request = *std::move(refund),
+                                    wait = context.wait(),
+                                    respond = context.onResponse("/payments/" + payment->text() + "/refunds")](
+                                       db::Connection& connection, const Exchange& exchange) -> Result<void> {
         auto found = refunds::submissionOf(connection, exchange.merchant.id, key, id, request);
         if (!found)
             return found.error();

@@ -14,6 +14,8 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/payments", findPayment},
     {"POST", "/payments", createPayment},
     {"GET", "/payments/{operationId}", getPayment},
+    {"POST", "/payments/{operationId}/capture", capturePayment},
+    {"POST", "/payments/{operationId}/cancel", cancelPayment},
     {"GET", "/payments/{operationId}/refunds", listRefunds},
     {"POST", "/payments/{operationId}/refunds", createRefund},
     {"GET", "/payments/{operationId}/refunds/{refundId}", getRefund},

@@ -9,9 +9,17 @@
 
 namespace tekil {
 
-enum class OperationKind : std::uint8_t { Charge, Refund };
+enum class OperationKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation };
 
-inline constexpr std::array kOperationKinds{OperationKind::Charge, OperationKind::Refund};
+inline constexpr std::array kOperationKinds{OperationKind::Charge,        OperationKind::Refund,
+                                            OperationKind::Authorization, OperationKind::Checkout,
+                                            OperationKind::Capture,       OperationKind::Cancellation};
+
+// Whether it is the first of a payment's several steps. The provider may report on its hold or page long afterwards.
+constexpr bool startsStages(OperationKind kind)
+{
+    return kind == OperationKind::Authorization || kind == OperationKind::Checkout;
+}
 
 // As in tekil.idempotency_record.kind.
 constexpr std::string_view nameOf(OperationKind kind)
@@ -19,6 +27,10 @@ constexpr std::string_view nameOf(OperationKind kind)
     switch (kind) {
     case OperationKind::Charge: return "payment";
     case OperationKind::Refund: return "refund";
+    case OperationKind::Authorization: return "authorization";
+    case OperationKind::Checkout: return "checkout";
+    case OperationKind::Capture: return "capture";
+    case OperationKind::Cancellation: return "cancellation";
     }
     return "";
 }

@@ -159,6 +159,8 @@ std::string stepsScript(const std::string& instance)
                                              "'{}'",
                                              "array['stripe,iyzico']",
                                              "array['payment']",
+                                             "'{}'",
+                                             "'{}'",
                                              "'{}'"})
               + "\n\\gset\n";
     script += bound(sql::payments::accept, {id, "array[1]", self}) + ";\n";
@@ -169,7 +171,7 @@ std::string stepsScript(const std::string& instance)
     script += bound(sql::operations::finish,
                     {id, "array[1]", "array[1]", "array['captured']", "array['" + std::string(kReference) + "']",
                      "array[null]", "array[201]", "array[" + charge + " || ',\"status\":\"captured\"}']", self,
-                     "array[false]", "array[null]", "array[false]"})
+                     "array[false]", "array[null]", "array[false]", "array[null]"})
               + ";\n";
     return script;
 }

@@ -37,6 +37,8 @@ constexpr std::array kTable{
     ProblemRow{T::KeyExpired, "key-expired", 409, "The key was used and its answer has expired", Never, 0},
     ProblemRow{T::NotRefundable, "not-refundable", 409, "The payment is not Completed", SameKey, 0},
     ProblemRow{T::RefundExceeds, "refund-exceeds", 409, "More than is left of the payment", SameKey, 0},
+    ProblemRow{T::WrongStatus, "wrong-status", 409, "The payment's status does not allow this", SameKey, 0},
+    ProblemRow{T::CaptureExceeds, "capture-exceeds", 409, "More than was authorized", SameKey, 0},
     ProblemRow{T::RateLimited, "rate-limited", 429, "Too many requests", SameKey, 1},
     ProblemRow{T::HeadersTooLarge, "headers-too-large", 431, "The request line and headers are too large", SameKey, 0},
     ProblemRow{T::Internal, "internal", 500, "An error inside the server", SameKey, 1},

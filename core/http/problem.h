@@ -42,6 +42,8 @@ enum class ProblemType : std::uint8_t {
     KeyExpired,
     NotRefundable,
     RefundExceeds,
+    WrongStatus,
+    CaptureExceeds,
     RateLimited,
     HeadersTooLarge,
     Internal,

@@ -3,6 +3,7 @@
 #include "core/base/fault.h"
 #include "core/messages/webhook_signature.h"
 #include "core/operations/batch.h"
+#include "core/operations/saved_method.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -50,14 +51,14 @@ std::vector<std::string> readSecrets(std::string_view text, const std::optional<
 WebhookRequest requestOf(const db::Rows& rows, int row, const std::optional<SecretsKey>& key)
 {
     const std::string id(rows.text(row, Id));
-    const std::string_view body = rows.text(row, Body);
+    const std::string body = operations::withSavedMethod(std::string(rows.text(row, Body)), key);
     const std::int64_t now = std::chrono::system_clock::now().time_since_epoch() / 1s;
     return {.url = std::string(rows.text(row, Url)),
             .allowPrivate = rows.boolean(row, AllowPrivate),
             .headers = {"Content-Type: application/json", "User-Agent: Tekil", "webhook-id: " + id,
                         "webhook-timestamp: " + std::to_string(now),
                         "webhook-signature: " + signWebhook(id, now, body, readSecrets(rows.text(row, Secrets), key))},
-            .body = std::string(body)};
+            .body = body};
 }
 
 } // namespace

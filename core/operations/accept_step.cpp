@@ -5,12 +5,26 @@
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
+
 namespace tekil::operations {
 
 namespace {
 
 // Of tekil.accept_operations.
 enum Column : std::uint8_t { Id, Verdict, FirstOperation, Status, Body, SendBefore, RemainingUs, PaymentReference };
+
+Response wrongStatus(std::string detail)
+{
+    return {.kind = Response::Kind::WrongStatus, .error = {ErrorCode::RequestInvalid, std::move(detail)}};
+}
+
+// A batch mixes only new payments. It goes by a staged one's kind if it has any.
+std::string_view kindOf(const Batch& batch)
+{
+    const auto other = std::ranges::find_if_not(batch, &Operation::isCharge);
+    return nameOf(other == batch.end() ? OperationKind::Charge : (*other)->request().kind);
+}
 
 // The refusals of the kinds' accept routines.
 Response refusalOf(std::string_view verdict)
@@ -19,6 +33,17 @@ Response refusalOf(std::string_view verdict)
         return refused(ErrorCode::NotRefundable, "only a Completed payment can be refunded");
     if (verdict == "exceeds")
         return refused(ErrorCode::RefundExceeds, "amount: exceeds the refundable amount, counting open refunds");
+    if (verdict == "not_authorized")
+        return wrongStatus("only an Authorized payment can be captured");
+    if (verdict == "not_cancelable")
+        return wrongStatus("only an Authorized or AwaitingCustomer payment can be canceled");
+    if (verdict == "page_not_cancelable")
+        return wrongStatus("this provider cannot close a payment page; the payment fails when the page expires");
+    if (verdict == "step_open")
+        return wrongStatus("the payment is Processing or Unknown; retry when its open operation has ended");
+    if (verdict == "exceeds_authorized")
+        return {.kind = Response::Kind::ExceedsAuthorized,
+                .error = {ErrorCode::AmountInvalid, "amount: exceeds the authorized amount"}};
     if (verdict == "no_payment")
         return refused(ErrorCode::NotFound, "this merchant has no such payment");
     return refused(ErrorCode::Overloaded, "another engine is processing this request; retry");
@@ -96,7 +121,7 @@ void AcceptStep::takeReadySlot(Operation& operation) const
 Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& batch) const
 {
     const Options& options = m_context.options;
-    const std::string_view kind = nameOf(batch.front()->request().kind);
+    const std::string_view kind = kindOf(batch);
     db::Params params = idsAndEpochs(batch);
     params.add(options.instance);
     if (options.queuesPayments) {

@@ -41,7 +41,20 @@ std::string currencyOf(const Request& request)
 
 Number accountOf(const Request& request)
 {
-    return request.method.empty() ? request.accountId : request.creditAccountId.value_or(0);
+    return request.paysByCard() ? request.creditAccountId.value_or(0) : request.accountId;
+}
+
+Text checkoutOf(const Request& request)
+{
+    return request.checkout ? Text(request.checkout->json()) : std::nullopt;
+}
+
+// What a generic provider must have declared, separated by commas.
+Text featuresOf(const Request& request)
+{
+    if (request.checkout)
+        return request.checkout->isManual ? "checkout,authorize" : "checkout";
+    return request.kind == OperationKind::Authorization ? Text("authorize") : std::nullopt;
 }
 
 Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
@@ -53,7 +66,7 @@ Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
     params.add(ofRequests<std::string>(batch, &Request::invoiceId));
     params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
     params.add(ofSubmissions(batch, &Submission::hash)).add(kHashVersion);
-    params.add(ofRequests<bool>(batch, [](const Request& request) { return !request.method.empty(); }));
+    params.add(ofRequests<bool>(batch, &Request::paysByCard)).add(ofRequests<Text>(batch, featuresOf));
     auto rows = connection.run(sql::operations::readBack, params, db::Mode::Reads);
     TEKIL_CHECK(!rows || std::cmp_equal(rows->count(), batch.size()));
     return rows;
@@ -87,6 +100,7 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
     params.add(ofRequests<Number>(batch, &Request::creditAccountId)).add(column<std::string>(batch, refusingKinds));
     params.add(ofRequests<std::string_view>(batch, [](const Request& request) { return nameOf(request.kind); }));
     params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
+    params.add(ofRequests<Text>(batch, checkoutOf)).add(ofRequests<Text>(batch, featuresOf));
     return connection.run(sql::operations::claim, params);
 }
 
@@ -205,7 +219,7 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
         return refused(ErrorCode::KeyInvalid, detail);
     if (verdict == "no_account")
         return refused(ErrorCode::NotFound,
-                       std::string(operation.request().method.empty() ? "accountId" : "creditAccountId")
+                       std::string(operation.request().paysByCard() ? "creditAccountId" : "accountId")
                            + ": this merchant has no such account");
     if (verdict == "other_currency")
         return refused(ErrorCode::CurrencyInvalid, "currency: the account is in " + detail);
@@ -213,6 +227,8 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
         return refused(ErrorCode::RequestInvalid, "provider: there is no provider of this name");
     if (verdict == "foreign_provider")
         return refused(ErrorCode::NotFound, "provider: this merchant has no such provider");
+    if (verdict == "no_feature")
+        return refused(ErrorCode::RequestInvalid, "provider: was added without the feature \"" + detail + "\"");
     if (verdict == "wallet")
         return refused(ErrorCode::RequestInvalid, "provider: a wallet pays only through an internal provider");
     if (const auto taken = providers::checkSubject(rows.text(row, ProviderKind), operation.subject()); !taken)

@@ -33,15 +33,31 @@ std::optional<std::string> withoutToken(std::optional<std::string> json, const p
     return json;
 }
 
+// See tekil.follow_provider.
+std::string detailsJson(const providers::StageDetails& stage, const std::optional<SecretsKey>& key)
+{
+    JsonWriter json;
+    if (!stage.until.empty())
+        json.member("until", stage.until);
+    if (!stage.redirectUrl.empty())
+        json.member("redirectUrl", stage.redirectUrl);
+    if (const auto method = stage.method.json())
+        json.member("method", key ? key->encryptToken(*method) : *method);
+    if (stage.chargedMinor)
+        json.number("chargedMinor", *stage.chargedMinor);
+    return json.take();
+}
+
 } // namespace
 
-Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance)
+Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance,
+                                const std::optional<SecretsKey>& key)
 {
     std::vector<Uuid> ids;
     std::vector<std::int64_t> epochs;
     std::vector<std::string_view> outcomes;
     std::vector<std::optional<std::int64_t>> attempts, statuses, sentAfterUs;
-    std::vector<std::optional<std::string>> references, codes, bodies;
+    std::vector<std::optional<std::string>> references, codes, bodies, stages;
     std::vector<bool> asked, sentLate;
     for (const auto& [id, epoch, outcome, attempt, method] : reports) {
         ids.push_back(id);
@@ -52,6 +68,8 @@ Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Re
         codes.push_back(outcome.details.code);
         statuses.push_back(outcome.details.httpStatus);
         bodies.push_back(withoutToken(outcome.details.answer, method));
+        stages.push_back(outcome.details.stage ? std::optional(detailsJson(*outcome.details.stage, key))
+                                               : std::nullopt);
         asked.push_back(outcome.isFromInquiry);
         const auto sentAt = outcome.details.sentAt;
         const bool wasSent = sentAt.count() > 0 && attempt.number > 0;
@@ -61,7 +79,8 @@ Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Re
     }
     db::Params params;
     params.add(ids).add(epochs).add(attempts).add(outcomes).add(references).add(codes).add(statuses).add(bodies);
-    return connection.run(sql::operations::finish, params.add(instance).add(asked).add(sentAfterUs).add(sentLate));
+    params.add(instance).add(asked).add(sentAfterUs).add(sentLate).add(stages);
+    return connection.run(sql::operations::finish, params);
 }
 
 Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
@@ -71,14 +90,15 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
     for (const OperationPtr& operation : batch) {
         const Outcome& outcome = operation->outcome;
         reports.push_back({operation->id, operation->epoch, outcome, operation->attempt, operation->request().method});
-        if (outcome.details.reference && !operation->request().paymentId)
-            aliases.add(operation->id, *outcome.details.reference, outcome.details.aliases, outcome.isFromInquiry);
+        if (outcome.details.reference && operation->request().kind != OperationKind::Refund)
+            aliases.add(operation->request().paymentId.value_or(operation->id), *outcome.details.reference,
+                        outcome.details.aliases, outcome.isFromInquiry);
     }
     if (fault::at(fault::FinishBefore))
         return fault::away();
     if (auto stored = aliases.store(connection); !stored)
         return stored;
-    const auto rows = recordOutcomes(connection, reports, m_context.options.instance);
+    const auto rows = recordOutcomes(connection, reports, m_context.options.instance, m_context.options.secretsKey);
     if (!rows)
         return rows.error();
     if (fault::at(fault::FinishAfter))

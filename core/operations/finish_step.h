@@ -14,7 +14,8 @@ struct Report {
     const providers::TextFields& method; // its token is masked in the stored response
 };
 // Columns: operation, done or lost, state, response status and body.
-Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance);
+Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance,
+                                const std::optional<SecretsKey>& key);
 
 class FinishStep : public Step {
 public:

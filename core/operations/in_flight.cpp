@@ -7,7 +7,7 @@ bool InFlight::add(const OperationPtr& operation)
     const std::lock_guard lock(m_mutex);
     const bool isNew = m_entries.try_emplace(operation->id, Entry{operation, operation->started}).second;
     m_size = m_entries.size();
-    m_nonCharges += isNew && !operation->isCharge() ? 1 : 0;
+    m_followUps += isNew && !operation->isNewPayment() ? 1 : 0;
     return isNew;
 }
 
@@ -28,7 +28,7 @@ void InFlight::remove(const Operation& operation)
     const std::lock_guard lock(m_mutex);
     const auto entry = m_entries.extract(operation.id);
     m_size = m_entries.size();
-    m_nonCharges -= entry && !operation.isCharge() ? 1 : 0;
+    m_followUps -= entry && !operation.isNewPayment() ? 1 : 0;
     ProviderCounts* counts = entry ? entry.mapped().counts : nullptr;
     if (!counts)
         return;

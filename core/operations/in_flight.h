@@ -23,7 +23,7 @@ public:
     void remove(const Operation& operation);
 
     std::size_t size() const { return m_size; }
-    std::size_t nonCharges() const { return m_nonCharges; }
+    std::size_t followUps() const { return m_followUps; }
     bool contains(Uuid id) const;
     Batch all() const;
     std::map<std::int64_t, ProviderCounts> byProvider() const;
@@ -44,7 +44,7 @@ private:
     mutable std::mutex m_mutex;
     std::unordered_map<Uuid, Entry> m_entries;
     std::map<std::int64_t, ProviderCounts> m_providers;
-    std::atomic<std::size_t> m_size = 0, m_nonCharges = 0;
+    std::atomic<std::size_t> m_size = 0, m_followUps = 0;
 };
 
 } // namespace tekil::operations

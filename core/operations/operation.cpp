@@ -12,9 +12,18 @@ Outcome Outcome::of(providers::ChargeOutcome details, bool isFromInquiry)
     case providers::Proof::Declined: return as(Kind::Declined);
     case providers::Proof::Refused: return as(Kind::Refused);
     case providers::Proof::NotSent: return as(Kind::NotSent);
+    case providers::Proof::Authorized: return as(Kind::Authorized);
+    case providers::Proof::AwaitingCustomer: return as(Kind::AwaitingCustomer);
+    case providers::Proof::Lapsed: return as(Kind::Lapsed);
     case providers::Proof::Unknown: break;
     }
     return as(Kind::Unknown);
+}
+
+bool Outcome::isFinal() const
+{
+    return kind == Kind::Captured || kind == Kind::Declined || kind == Kind::Refused || kind == Kind::Authorized
+           || kind == Kind::AwaitingCustomer || kind == Kind::Lapsed;
 }
 
 std::string_view nameOf(Outcome::Kind kind)
@@ -27,6 +36,9 @@ std::string_view nameOf(Outcome::Kind kind)
     case Outcome::Kind::Expired: return "expired";
     case Outcome::Kind::NotFound: return "not_found";
     case Outcome::Kind::Left: return "left";
+    case Outcome::Kind::Authorized: return "authorized";
+    case Outcome::Kind::AwaitingCustomer: return "awaiting";
+    case Outcome::Kind::Lapsed: return "lapsed";
     case Outcome::Kind::Unknown: break;
     }
     return "unknown";
@@ -49,12 +61,14 @@ providers::Subject Operation::subject() const
             .buyer = request().buyer,
             .paymentId = request().paymentId.value_or(Uuid()),
             .paymentReference = call.paymentReference,
-            .spentKeys = call.spentKeys};
+            .spentKeys = call.spentKeys,
+            .checkout = request().checkout.value_or(providers::Checkout()),
+            .isOverdue = call.isOverdue};
 }
 
 std::size_t Operation::route() const
 {
-    if (!request().method.empty() || isRecovered())
+    if (request().paysByCard() || isRecovered())
         return std::hash<std::string>()(m_submission.key);
     return static_cast<std::size_t>(request().accountId.value_or(m_submission.merchantId));
 }

@@ -15,7 +15,7 @@ enum class Origin : std::uint8_t {
     Request,
     Queue, // accepted elsewhere and never sent
     Takeover,
-    LateInquiry, // it is final; the inquiry only looks for a contradiction
+    LateInquiry, // it is final; the inquiry follows its page or hold, or looks for a contradiction
 };
 
 enum class Progress : std::uint8_t { Claimed, Accepted, PossiblySent };
@@ -30,14 +30,26 @@ enum class IfNotFound : std::uint8_t {
 
 // See tekil.finish_operations.
 struct Outcome {
-    enum class Kind : std::uint8_t { Captured, Declined, Refused, Unknown, NotSent, Expired, NotFound, Left };
+    enum class Kind : std::uint8_t {
+        Captured,
+        Declined,
+        Refused,
+        Unknown,
+        NotSent,
+        Expired,
+        NotFound,
+        Left,
+        Authorized,
+        AwaitingCustomer,
+        Lapsed
+    };
     Kind kind = Kind::Unknown;
     providers::ChargeOutcome details = {};
     bool isFromInquiry = false;
 
     static Outcome of(providers::ChargeOutcome details, bool isFromInquiry = false);
     static Outcome nothingSent(Kind kind) { return {kind, {.proof = providers::Proof::NotSent, .code = "not_sent"}}; }
-    bool isFinal() const { return kind == Kind::Captured || kind == Kind::Declined || kind == Kind::Refused; }
+    bool isFinal() const;
 };
 std::string_view nameOf(Outcome::Kind kind);
 
@@ -59,6 +71,7 @@ public:
     // Picks the worker of each step. Requests that name the same payer share one, and are accepted in arrival order.
     std::size_t route() const;
     bool isCharge() const { return request().kind == OperationKind::Charge; }
+    bool isNewPayment() const { return !request().paymentId; }
     bool isRecovered() const { return origin == Origin::Takeover || origin == Origin::LateInquiry; }
     bool isAccepted() const { return progress != Progress::Claimed; }
 
@@ -85,6 +98,7 @@ public:
         std::string paymentReference;
         std::int64_t earlierSends = 0; // that may have reached the provider before the takeover
         int spentKeys = 0; // see providers::Subject
+        bool isOverdue = false; // likewise
         std::optional<std::chrono::nanoseconds>
             deferredUntil; // the provider did not execute a request: its Retry-After
         bool lacksToken = false; // this engine cannot decrypt the card token

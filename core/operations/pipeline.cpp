@@ -19,7 +19,7 @@ constexpr auto kMaintenanceTick = 1s;
 constexpr auto kWaitTick = 20ms; // one sweep for all waits: a timer each would outlive its request
 constexpr std::size_t kReplays = 128; // what cannot be looked up at once is refused at once
 constexpr std::size_t kWorthwhile = 48; // operations in a batch: with so many, most of its cost is in its rows
-constexpr std::size_t kMostNonCharges = 2'000; // in flight; the rest of the room is for charges
+constexpr std::size_t kMostFollowUps = 2'000; // in flight; the rest of the room is for new payments
 constexpr int kProviderTicks = 5; // between reloads of the providers' settings
 
 jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity, bool runsRestOnStop)
@@ -80,7 +80,7 @@ void Pipeline::submit(Submission submission)
         operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database has lost committed data"));
     } else if (m_isServerUnfit) {
         operation->respond(refused(ErrorCode::DatabaseUnavailable, "the database failed the last check"));
-    } else if ((operation->isCharge() || m_context.inFlight.nonCharges() < kMostNonCharges)
+    } else if ((operation->isNewPayment() || m_context.inFlight.followUps() < kMostFollowUps)
                && !m_admission.refuses(m_context.inFlight.size(), delay(), operation->started)) {
         m_context.inFlight.add(operation);
         advance(operation, Stage::Claim);
@@ -98,12 +98,12 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
         operation->respond(overloadRefusal());
         break;
     case Stage::Accept:
-        if (enqueue(m_accepts, m_accept, operation))
+        if (enqueue(operation->isNewPayment() ? &m_accepts : nullptr, m_accept, operation))
             return;
         operation->respond(refused(ErrorCode::Draining, "this engine is shutting down; retry"));
         break;
     case Stage::Send:
-        if (operation->isCharge() || m_turns.take(operation))
+        if (operation->isNewPayment() || m_turns.take(operation))
             m_send.send(operation);
         return;
     case Stage::OpenAttempt:
@@ -114,7 +114,7 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
     case Stage::Retry: return m_send.retry(operation);
     case Stage::Inquire: return m_send.inquire(operation);
     case Stage::Finish:
-        if (!enqueue(m_finishes, m_finish, operation))
+        if (!enqueue(operation->isCharge() ? &m_finishes : nullptr, m_finish, operation))
             advance(operation, Stage::Pending);
         return;
     case Stage::Queued: m_context.inFlight.remove(*operation); return m_queued.follow(operation);
@@ -127,17 +127,17 @@ void Pipeline::advance(const OperationPtr& operation, Stage stage)
     case Stage::Done: break;
     }
     operation->call.slot.reset();
-    if (const OperationPtr next = operation->isCharge() ? nullptr : m_turns.release(*operation))
+    if (const OperationPtr next = operation->isNewPayment() ? nullptr : m_turns.release(*operation))
         m_context.loop.post([this, next] { m_send.send(next); });
     m_context.inFlight.remove(*operation);
 }
 
-// Only the charge's accept and finish routines are set-based. Other kinds lock a payment and its accounts one operation
-// at a time, so they get a transaction each, on a worker where they hold up no batch.
-bool Pipeline::enqueue(const Workers& workers, Step& step, const OperationPtr& operation)
+// Only the accept of new payments and the finish of charges are set-based. Other routines lock a payment and its
+// accounts one operation at a time, so they get a transaction each, on a worker where they hold up no batch.
+bool Pipeline::enqueue(const Workers* batched, Step& step, const OperationPtr& operation)
 {
-    if (operation->isCharge())
-        return workers.at(operation->route()).push(operation);
+    if (batched != nullptr)
+        return batched->at(operation->route()).push(operation);
     const auto run = [&step, operation](db::Connection& connection) {
         Batch batch{operation};
         return step.run(connection, batch);

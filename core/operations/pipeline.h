@@ -55,7 +55,7 @@ private:
     jobs::LaneOptions lane(std::string name, std::chrono::milliseconds patience, std::size_t maxBatch = 512);
     Workers workersFor(Step& step, std::string name, std::chrono::milliseconds patience);
     std::vector<jobs::Lane<OperationPtr>*> stepLanes() const;
-    bool enqueue(const Workers& workers, Step& step, const OperationPtr& operation);
+    bool enqueue(const Workers* batched, Step& step, const OperationPtr& operation);
     Response overloadRefusal() const;
     void endWaits();
     void maintain(int tick);

@@ -13,10 +13,10 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
     // ends.
     if (isQueued && (isCrowded(context, resumed.providerId) || !method || !buyer))
         return;
-    if (!resumed.method.empty()) {
+    if (!resumed.method.empty())
         resumed.request.method = providers::TextFields::fromJson(method.value_or(""));
+    if (!resumed.buyer.empty())
         resumed.request.buyer = providers::TextFields::fromJson(buyer.value_or(""));
-    }
     Submission submission{.merchantId = resumed.merchantId,
                           .key = std::move(resumed.key),
                           .request = std::move(resumed.request),
@@ -35,6 +35,7 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
     call.paymentReference = std::move(resumed.paymentReference);
     call.earlierSends = resumed.sent;
     call.lacksToken = !method || !buyer;
+    call.isOverdue = resumed.isOverdue;
     call.ifNotFound = resumed.ifNotFound;
     if (!context.inFlight.add(operation))
         return; // still held under its old lease, which the holder will find lost

@@ -20,6 +20,7 @@ struct Resumed {
     std::int32_t providerVersion = 0; // the current one when it was leased
     IfNotFound ifNotFound = IfNotFound::StayUnknown;
     Outcome outcome = {}; // for Stage::Finish
+    bool isOverdue = false; // see providers::Subject
     Origin origin = Origin::Takeover;
 };
 

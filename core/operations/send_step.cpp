@@ -32,6 +32,13 @@ std::optional<Outcome> refusalBeforeSending(const Operation& operation, const Se
                         .code = subject.paymentReference.empty() ? "no_provider_reference" : "amount_not_supported"});
 }
 
+// Whether an inquiry about a page or a hold has anything to record.
+bool isNews(const providers::ChargeOutcome& outcome)
+{
+    return outcome.proof == Proof::Unknown ? outcome.code == "amount_mismatch"
+                                           : outcome.proof != Proof::AwaitingCustomer;
+}
+
 } // namespace
 
 void SendStep::send(const OperationPtr& operation)
@@ -66,7 +73,8 @@ void SendStep::sendWith(const OperationPtr& operation, const Sender& sender)
     if (m_context.halted())
         return retry(operation);
     if (sender.isInternal()) // its reservation is all that it needs
-        return finish(operation, Outcome::of({.proof = Proof::Captured}));
+        return finish(operation, Outcome::of({.proof = startsStages(operation->request().kind) ? Proof::Authorized
+                                                                                               : Proof::Captured}));
     if (auto refusal = refusalBeforeSending(*operation, sender))
         return finish(operation, *std::move(refusal));
     if (call.ifNotFound == IfNotFound::Send && sender.row().canInquiry)
@@ -199,6 +207,8 @@ void SendStep::inquired(const OperationPtr& operation, providers::InquiryOutcome
 {
     Operation::Call& call = operation->call;
     const bool isFirstSend = call.ifNotFound == IfNotFound::Send, mayResend = call.ifNotFound == IfNotFound::Resend;
+    if (operation->origin == Origin::LateInquiry && startsStages(operation->request().kind) && !isNews(result.charge))
+        return m_flow.advance(operation, Stage::Done); // its next inquiry is scheduled already
     if (isFirstSend && result.failed())
         return notReached(operation, "the status inquiry failed");
     if (result.isUnconfirmed && !isFirstSend && !(mayResend && call.earlierSends < kMostConfirmations)) {

@@ -8,7 +8,7 @@ namespace tekil::operations {
 namespace {
 
 // Of operations.look_up.
-enum Column : std::uint8_t { Position, Id, Body, RefundedAmount, State };
+enum Column : std::uint8_t { Position, Id, Body, RefundedAmount, HttpStatus, State };
 
 Response responseOf(const Result<std::optional<Status>>& found)
 {
@@ -17,7 +17,9 @@ Response responseOf(const Result<std::optional<Status>>& found)
     if (!*found)
         return refused(ErrorCode::Overloaded, "the request is being processed; retry");
     const Status& status = **found;
-    const int code = status.state == "Completed" ? 201 : status.state == "Failed" ? 402 : 202;
+    const auto code = static_cast<int>(status.httpStatus.value_or(status.state == "Completed" ? 201
+                                                                  : status.state == "Failed"  ? 402
+                                                                                              : 202));
     return {.kind = code == 202 ? Response::Kind::Pending : Response::Kind::Final,
             .status = code,
             .body = status.body,
@@ -46,9 +48,12 @@ Result<void> readStatuses(const Context& context, db::Connection& connection, co
     std::vector<std::optional<Status>> found(queries.size());
     for (int row = 0; row < rows->count(); ++row)
         found[static_cast<std::size_t>(rows->int64(row, Position) - 1)] = Status{
-            rows->uuid(row, Id), std::string(rows->text(row, Body)), std::string(rows->text(row, State)),
+            rows->uuid(row, Id),
+            std::string(rows->text(row, Body)),
+            std::string(rows->text(row, State)),
             retryAfterAt(context, *rows, row, State),
-            std::optional<std::string>(rows->optionalText(row, RefundedAmount))};
+            std::optional<std::string>(rows->optionalText(row, RefundedAmount)),
+            rows->optionalInt64(row, HttpStatus)};
     for (std::size_t i = 0; i < queries.size(); ++i)
         queries[i].onStatus(std::move(found[i]));
     return {};

@@ -11,6 +11,7 @@ struct Status {
     std::string state;
     int retryAfterSeconds = 1;
     std::optional<std::string> refundedAmount = {}; // not part of the body
+    std::optional<std::int64_t> httpStatus = {}; // of the stored response, unless a payment was asked for
 };
 
 struct StatusQuery {

@@ -5,6 +5,7 @@
 #include "core/base/money.h"
 #include "core/base/operation_kind.h"
 #include "core/base/uuid.h"
+#include "core/providers/checkout.h"
 #include "core/providers/text_fields.h"
 
 #include <chrono>
@@ -33,6 +34,10 @@ struct Request {
     std::optional<std::int64_t> creditAccountId = {}; // the wallet that a token payment tops up
     OperationKind kind = OperationKind::Charge;
     std::optional<Uuid> paymentId = {}; // the existing payment that it acts on
+    std::optional<providers::Checkout> checkout = {};
+
+    // Whether the money comes through the provider, and not from an account.
+    bool paysByCard() const { return !method.empty() || checkout; }
 };
 
 struct Response {
@@ -43,6 +48,8 @@ struct Response {
         Mismatch, // the key belongs to another request
         Expired, // the key is past its retention
         Duplicate, // another key has paid this invoice; operationId is that payment's
+        WrongStatus, // this and the next one: the payment does not allow it; see the error's detail
+        ExceedsAuthorized,
         Refused, // see the error
     };
     Kind kind = Kind::Refused;

@@ -4,27 +4,27 @@ namespace tekil::operations {
 
 void Traffic::claimed(const Operation& operation, bool keyExisted)
 {
-    if (operation.isCharge())
+    if (operation.isNewPayment())
         m_recorder.claimed(operation.submission().merchantId, keyExisted);
 }
 
 void Traffic::conflicted(const Operation& operation)
 {
-    if (operation.isCharge())
+    if (operation.isNewPayment())
         m_recorder.conflicted(operation.submission().merchantId);
 }
 
 void Traffic::accepted(const Operation& operation)
 {
     m_changed = true;
-    if (operation.isCharge())
+    if (operation.isNewPayment())
         m_recorder.accepted(operation.submission().merchantId, operation.call.providerId);
 }
 
 void Traffic::finished(const Operation& operation, bool isFinal)
 {
     m_changed = true;
-    if (isFinal && operation.isCharge())
+    if (isFinal && operation.isNewPayment())
         ++m_ended;
 }
 
@@ -37,7 +37,7 @@ void Traffic::providerResponded(const Operation& operation, const providers::Cha
     const std::int64_t provider = operation.call.providerId;
     if (outcome.isForbidden())
         m_recorder.providerVerdict(provider, Forbidden);
-    if (!operation.isCharge())
+    if (!operation.isNewPayment())
         return;
     if (outcome.proof != Proof::Unknown && outcome.proof != Proof::NotSent)
         m_recorder.providerVerdict(provider, outcome.proof == Proof::Refused ? Rejected : Processed);

@@ -1,6 +1,7 @@
 #include "core/payments/request.h"
 
 #include "core/payments/request_members.h"
+#include "core/payments/stage_members.h"
 
 #include <array>
 #include <charconv>
@@ -133,18 +134,23 @@ Result<void> readOptionalMembers(const JsonValue& object, PaymentRequest& reques
 Result<void> readTokenMembers(const JsonValue& object, PaymentRequest& request)
 {
     const JsonValue* given = object.find("paymentMethod");
-    if (!given) {
+    if (!given && !request.checkout) {
         for (const std::string_view name : {"creditAccountId", "buyer"})
             if (object.find(name))
-                return wrong(name, "needs a paymentMethod");
+                return wrong(name, "needs a paymentMethod or a checkout");
         return {};
     }
+    if (given && request.checkout)
+        return wrong("paymentMethod", "cannot be used with a checkout, where the customer enters the card");
     if (request.accountId)
-        return wrong("accountId", "cannot be used with a paymentMethod; to top up a wallet, use creditAccountId");
-    auto method = readPaymentMethod(*given);
-    if (!method)
-        return method.error();
-    request.method = *std::move(method);
+        return wrong("accountId", std::string("cannot be used with a ") + (given ? "paymentMethod" : "checkout")
+                                      + "; to top up a wallet, use creditAccountId");
+    if (given) {
+        auto method = readPaymentMethod(*given);
+        if (!method)
+            return method.error();
+        request.method = *std::move(method);
+    }
     if (const JsonValue* value = object.find("buyer")) {
         auto buyer = readBuyer(*value);
         if (!buyer)
@@ -186,8 +192,9 @@ private:
 Result<PaymentRequest> readPaymentRequest(std::string_view body)
 {
     constexpr std::array<std::string_view, 3> kRequired{"invoiceId", "amount", "currency"};
-    constexpr std::array<std::string_view, 8> kOptional{"accountId", "customerId",    "paymentType", "description",
-                                                        "provider",  "paymentMethod", "buyer",       "creditAccountId"};
+    constexpr std::array<std::string_view, 10> kOptional{"accountId", "customerId",    "paymentType", "description",
+                                                         "provider",  "paymentMethod", "buyer",       "creditAccountId",
+                                                         "capture",   "checkout"};
     const auto json = readObject(body, "a payment", kRequired, kOptional);
     if (!json)
         return json.error();
@@ -205,6 +212,8 @@ Result<PaymentRequest> readPaymentRequest(std::string_view body)
         return invoice.error();
     if (const auto rest = readOptionalMembers(*json, request); !rest)
         return rest.error();
+    if (const auto stages = readStageMembers(*json, request); !stages)
+        return stages.error();
     if (const auto token = readTokenMembers(*json, request); !token)
         return token.error();
     return request;
@@ -229,6 +238,10 @@ Sha256 canonicalHash(const PaymentRequest& request)
     encoder.optionalField('B', request.buyer.json());
     if (request.creditAccountId)
         encoder.field('C', std::to_string(*request.creditAccountId));
+    if (request.kind == OperationKind::Authorization || (request.checkout && request.checkout->isManual))
+        encoder.field('H', "manual");
+    if (request.checkout)
+        encoder.field(request.checkout->saveMethod ? 'S' : 'R', request.checkout->returnUrl);
     return sha256(encoder.bytes());
 }
 
@@ -275,6 +288,45 @@ Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, M
     encoder.field('m', std::to_string(amount.minor()));
     encoder.optionalField('c', request.currency);
     encoder.optionalField('r', request.reason);
+    return sha256(encoder.bytes());
+}
+
+Result<StepRequest> readStepRequest(std::string_view body, OperationKind kind)
+{
+    constexpr std::array<std::string_view, 2> kOfCapture{"amount", "currency"};
+    const bool isCapture = kind == OperationKind::Capture;
+    const auto json = readObject(body, isCapture ? "a capture" : "a cancellation", {},
+                                 std::span(kOfCapture).first(isCapture ? kOfCapture.size() : 0));
+    if (!json)
+        return json.error();
+    StepRequest request{.kind = kind};
+    if (const JsonValue* amount = json->find("amount")) {
+        if (!amount->isNumber() && !amount->isString())
+            return wrong("amount", "must be a number or a decimal string, in major units");
+        request.amountText = amount->text;
+    }
+    if (const JsonValue* currency = json->find("currency")) {
+        const auto known = readCurrency(*currency);
+        if (!known)
+            return known.error();
+        request.currency = known->code();
+    }
+    return request;
+}
+
+Result<Money> amountOf(const StepRequest& request, Money ofPayment)
+{
+    const RefundRequest part{request.amountText.value_or(ofPayment.decimal()), request.currency, {}};
+    return amountOf(part, ofPayment.currency());
+}
+
+Sha256 canonicalHash(const StepRequest& request, std::string_view paymentId, Money amount)
+{
+    Encoder encoder;
+    encoder.field('v', "1");
+    encoder.field('k', nameOf(request.kind));
+    encoder.field('o', paymentId);
+    encoder.field('m', std::to_string(amount.minor()));
     return sha256(encoder.bytes());
 }
 

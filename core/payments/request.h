@@ -34,6 +34,17 @@ Result<Money> amountOf(const RefundRequest& request, Currency currencyOfPayment)
 // The kind of operation and its target are in it, so that a key used for something else does not fit.
 Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, Money amount);
 
+// A capture or a cancellation. Without an amount, it is about the whole payment.
+struct StepRequest {
+    OperationKind kind = OperationKind::Capture;
+    std::optional<std::string> amountText = {};
+    std::optional<std::string> currency = {}; // must be the payment's
+};
+
+Result<StepRequest> readStepRequest(std::string_view body, OperationKind kind);
+Result<Money> amountOf(const StepRequest& request, Money ofPayment);
+Sha256 canonicalHash(const StepRequest& request, std::string_view paymentId, Money amount);
+
 // A merchant's request to open a wallet.
 struct AccountRequest {
     Currency currency;

@@ -7,6 +7,7 @@
 #include "core/base/operation_kind.h"
 #include "core/base/uuid.h"
 #include "core/http/client.h"
+#include "core/providers/checkout.h"
 #include "core/providers/event_signature.h"
 #include "core/providers/text_fields.h"
 
@@ -24,13 +25,20 @@ struct Kind {
     std::string_view defaultUrl = {};
     std::chrono::milliseconds timeout{5'000};
     bool needsSecret = false;
+    bool cancelsPages = true; // an open payment page can be closed
+    bool repeatsPages = false; // without idempotency, a page whose response was lost is simply created again
+    int inquiriesPerMinute = 1'200; // at most, about open pages and holds
 };
 
-// The status of a successful operation in Tekil's provider protocol.
+// Report::Status::Done in Tekil's provider protocol.
 constexpr std::string_view successStatusOf(OperationKind kind)
 {
     switch (kind) {
-    case OperationKind::Charge: return "captured";
+    case OperationKind::Charge:
+    case OperationKind::Authorization:
+    case OperationKind::Checkout:
+    case OperationKind::Capture: return "captured";
+    case OperationKind::Cancellation: return "canceled";
     case OperationKind::Refund: return "refunded";
     }
     return "";
@@ -42,20 +50,25 @@ struct Subject {
     Uuid operationId;
     Money amount;
     std::string reference = {}; // the provider's id for it, once known
-    std::string invoiceId = {}; // this and the next two are a charge's
+    std::string invoiceId = {}; // this and the next two are a new payment's
     TextFields method = {};
     TextFields buyer = {};
-    Uuid paymentId = {}; // this and the next one name a refund's charge
+    Uuid paymentId = {}; // this and the next one name the charge, hold or page that it acts on
     std::string paymentReference = {};
     int spentKeys = 0; // idempotency keys of its preparation under which the provider replays an error
+    Checkout checkout = {}; // in an inquiry about a page that exists, only isManual is set
+    bool isOverdue = false; // the page expired so long ago that a payment begun on it has ended too
 };
 
 // A response or event in Tekil's terms.
 struct Report {
     enum class Status : std::uint8_t {
         Unrecognized, // any status or code that the adapter does not list
-        Done, // captured or refunded
-        Declined,
+        Done, // captured, refunded or, of a cancellation, canceled
+        Authorized, // this and the next two: only of an authorization or a checkout
+        AwaitingCustomer, // the page can be paid
+        Lapsed, // the page can no longer be paid, or the hold was released
+        Declined, // of a checkout, only if the customer cannot try again
         Pending,
         Prepared, // it exists and moves no money until it is confirmed
         Rejected, // this request was not executed, and would not be if it were repeated
@@ -77,6 +90,9 @@ struct Report {
     std::string providerStatus = {};
     std::string paymentReference = {}; // of a refund's charge
     std::vector<std::string> aliases = {}; // the provider's other ids for the same charge
+    std::string until = {}; // RFC 3339: the end of the hold or of the page
+    std::string redirectUrl = {};
+    TextFields method = {}; // token and customer of the card that a checkout saved
 };
 
 // One kind of operation at one provider.
@@ -132,7 +148,7 @@ public:
     virtual SignatureCheck checkEvent(const http::Request& event, std::string_view secret,
                                       std::chrono::seconds now) const
         = 0;
-    // Unrecognized for an event that is not about a charge or a refund.
+    // Unrecognized for an event that is not about an operation.
     virtual Report readEvent(const JsonValue& event) const = 0;
     // An event about a dispute, as a dispute object of the Tekil protocol.
     virtual std::optional<std::string> readDispute(const JsonValue& /*event*/) const { return std::nullopt; }

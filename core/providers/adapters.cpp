@@ -15,7 +15,11 @@ bool internalSupports(OperationKind operation)
 {
     switch (operation) {
     case OperationKind::Charge:
-    case OperationKind::Refund: return true;
+    case OperationKind::Refund:
+    case OperationKind::Authorization:
+    case OperationKind::Capture:
+    case OperationKind::Cancellation: return true;
+    case OperationKind::Checkout: return false;
     }
     return false;
 }
@@ -24,8 +28,12 @@ bool takesFunds(const Kind& kind, const Subject& subject)
 {
     switch (subject.kind) {
     case OperationKind::Charge:
+    case OperationKind::Authorization:
         return kind.funds != (subject.method.empty() ? Kind::Funds::Token : Kind::Funds::Account);
-    case OperationKind::Refund: return true;
+    case OperationKind::Checkout:
+    case OperationKind::Refund:
+    case OperationKind::Capture:
+    case OperationKind::Cancellation: return true;
     }
     return false;
 }
@@ -35,7 +43,7 @@ Result<void> checkWith(const Adapter* adapter, const Subject& subject)
 {
     const Flow* flow = adapter ? adapter->findFlow(subject.kind) : nullptr;
     if (adapter ? flow == nullptr : !internalSupports(subject.kind))
-        return Error{ErrorCode::RequestInvalid, "provider: does not support this kind of operation"};
+        return Error{ErrorCode::RequestInvalid, "provider: does not support " + std::string(nameOf(subject.kind))};
     if (!takesFunds(adapter ? adapter->kind() : kInternal, subject))
         return Error{ErrorCode::RequestInvalid,
                      subject.method.empty() ? "paymentMethod: is missing; this provider takes only token payments"

@@ -51,7 +51,48 @@ std::vector<std::string> usableAliases(const Report& report)
     return aliases;
 }
 
-// A charge or refund ends only by a report with our operation id and a final status.
+bool isPageUrl(std::string_view url)
+{
+    constexpr std::size_t kMaxUrlLength = 4'096;
+    return (url.starts_with("https://") || url.starts_with("http://")) && url.size() <= kMaxUrlLength
+           && std::ranges::none_of(url, [](unsigned char c) { return c <= ' '; });
+}
+
+// The statuses that only an authorization or a checkout can have.
+void applyStage(const Report& report, const Subject& subject, ChargeOutcome& outcome)
+{
+    outcome.code.reset();
+    if (report.status == Status::Lapsed) {
+        outcome.proof = Proof::Lapsed;
+    } else if (!isSameMoney(report, subject.amount)) {
+        outcome.code = report.status == Status::Authorized ? "amount_mismatch" : "page_mismatch";
+    } else if (report.status == Status::Authorized) {
+        outcome.proof = Proof::Authorized;
+    } else if (subject.kind == OperationKind::Checkout && isPageUrl(report.redirectUrl)) {
+        outcome.proof = Proof::AwaitingCustomer;
+    } else {
+        outcome.code = "no_page";
+    }
+}
+
+StageDetails stageDetailsOf(const Report& report, const Subject& subject)
+{
+    StageDetails details{.until = upTo(kMaxCodeLength, report.until).value_or(""),
+                         .redirectUrl = isPageUrl(report.redirectUrl) ? report.redirectUrl : "",
+                         .method = report.method};
+    const Currency currency = subject.amount.currency();
+    if (const auto minor = minorFromDecimal(report.amount, currency.exponent());
+        minor && report.status == Status::Done && report.currency == currency.code())
+        details.chargedMinor = *minor;
+    return details;
+}
+
+bool isStageStatus(Status status)
+{
+    return status == Status::Authorized || status == Status::AwaitingCustomer || status == Status::Lapsed;
+}
+
+// An operation ends only by a report with our operation id and a final status.
 void applyReport(const Report& report, const Subject& subject, ChargeOutcome& outcome)
 {
     if (!isAbout(report, subject)) {
@@ -59,7 +100,11 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
         return;
     }
     outcome.reference = upTo(kMaxReferenceLength, report.reference);
-    if (report.status == Status::Done && isSameMoney(report, subject.amount)) {
+    if (startsStages(subject.kind))
+        outcome.stage = stageDetailsOf(report, subject);
+    if (startsStages(subject.kind) && isStageStatus(report.status)) {
+        applyStage(report, subject, outcome);
+    } else if (report.status == Status::Done && isSameMoney(report, subject.amount)) {
         outcome.proof = Proof::Captured;
         outcome.code.reset(); // what was assumed of the answer until it was read
     } else if (report.status == Status::Done || report.status == Status::Pending) {
@@ -80,7 +125,7 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
 bool describesOperation(const Report& report)
 {
     return report.status == Status::Done || report.status == Status::Declined || report.status == Status::Pending
-           || report.status == Status::Prepared;
+           || report.status == Status::Prepared || isStageStatus(report.status);
 }
 
 std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
@@ -196,6 +241,9 @@ std::string_view statusName(const Report& report)
     switch (report.status) {
     case Status::Unrecognized: return "unrecognized";
     case Status::Done: return successStatusOf(report.kind);
+    case Status::Authorized: return "authorized";
+    case Status::AwaitingCustomer: return "awaiting_customer";
+    case Status::Lapsed: return "expired";
     case Status::Declined: return "declined";
     case Status::Pending: return "pending";
     case Status::Prepared: return "unconfirmed";
@@ -289,13 +337,15 @@ std::string reportJson(const Report& report)
 {
     JsonWriter json;
     json.member("status", statusName(report));
-    for (const auto& [name, text] : {std::pair("operationId", &report.operationId),
-                                     {"providerReference", &report.reference},
-                                     {"amount", &report.amount},
-                                     {"currency", &report.currency},
-                                     {report.status == Status::Declined ? "declineCode" : "errorCode", &report.code},
-                                     {"providerStatus", &report.providerStatus},
-                                     {"originalReference", &report.paymentReference}})
+    for (const auto& [name, text] :
+         {std::pair("operationId", &report.operationId),
+          {"providerReference", &report.reference},
+          {"amount", &report.amount},
+          {"currency", &report.currency},
+          {report.status == Status::Declined ? "declineCode" : "errorCode", &report.code},
+          {"providerStatus", &report.providerStatus},
+          {"originalReference", &report.paymentReference},
+          {report.status == Status::Authorized ? "authorizedUntil" : "expiresAt", &report.until}})
         if (upTo(kMaxReferenceLength, *text))
             json.member(name, *text);
     std::string aliases;
@@ -312,6 +362,16 @@ std::vector<std::string> aliasesOf(const JsonValue& object)
     for (const JsonValue& alias : object.at("otherReferences").items)
         aliases.push_back(alias.text);
     return aliases;
+}
+
+TextFields savedMethodOf(const JsonValue& object)
+{
+    constexpr std::size_t kMaxTokenLength = 255;
+    TextFields method;
+    for (const char* name : {"token", "customer"})
+        if (const auto text = textMember(object.at("paymentMethod"), name, kMaxTokenLength))
+            method.add(name, *text);
+    return method["token"].empty() ? TextFields() : method;
 }
 
 std::optional<Uuid> operationOf(std::string_view object)

@@ -35,6 +35,8 @@ bool reportsMovement(std::string_view object);
 bool reportsDispute(std::string_view object);
 // The provider's other ids in a translated event.
 std::vector<std::string> aliasesOf(const JsonValue& object);
+// The card that an object of Tekil's protocol says was saved. Empty if there is none.
+TextFields savedMethodOf(const JsonValue& object);
 // What such an object proves of it, as an inquiry's answer would.
 ChargeOutcome classifyObject(std::string_view object, Uuid operationId, Money amount, OperationKind kind);
 

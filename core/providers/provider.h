@@ -55,6 +55,9 @@ enum class Proof : std::uint8_t {
     Refused,  // the provider rejected the request, and no earlier attempt may have executed
     Unknown,  // nothing: silence, or an answer that is no proof
     NotSent,  // not a byte went out, or the response says that the request was not executed
+    Authorized, // this and the next two: see Report::Status
+    AwaitingCustomer,
+    Lapsed,
 };
 
 constexpr std::string_view nameOf(Proof proof)
@@ -65,9 +68,19 @@ constexpr std::string_view nameOf(Proof proof)
     case Proof::Refused: return "refused";
     case Proof::Unknown: return "unknown";
     case Proof::NotSent: return "not_sent";
+    case Proof::Authorized: return "authorized";
+    case Proof::AwaitingCustomer: return "awaiting";
+    case Proof::Lapsed: return "lapsed";
     }
     return "";
 }
+
+// What a report about a hold or a page says besides its status. See tekil.follow_provider.
+struct StageDetails {
+    std::string until = {}, redirectUrl = {};
+    TextFields method = {};
+    std::optional<std::int64_t> chargedMinor = {}; // with amount_mismatch, if the currency is right
+};
 
 struct ChargeOutcome {
     Proof proof = Proof::Unknown;
@@ -81,6 +94,7 @@ struct ChargeOutcome {
     std::optional<BreakerCause> backoff = {}; // the response rejects the caller, not just this operation
     std::vector<std::string> aliases = {}; // the provider's ids of the charge besides `reference`
     bool isReplayedError = false; // a 5xx that the provider has stored under the idempotency key
+    std::optional<StageDetails> stage = {};
 
     bool reachedProvider() const { return proof != Proof::NotSent || httpStatus.has_value(); }
     bool isForbidden() const { return proof == Proof::NotSent && httpStatus == 403; } // the key lacks a permission

@@ -84,6 +84,7 @@ Result<void> registerKinds(db::Connection& connection)
         params.add(kind.name).add(kind.title);
         params.add(kind.funds == Kind::Funds::Any ? "any" : kind.funds == Kind::Funds::Token ? "token" : "account");
         params.add(kind.capability).add(kind.defaultUrl).add(kind.timeout.count()).add(kind.needsSecret);
+        params.add(kind.cancelsPages).add(kind.repeatsPages).add(kind.inquiriesPerMinute);
         if (const auto added = connection.run(sql::providers::addKind, params); !added)
             return added.error();
     }

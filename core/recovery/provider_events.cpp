@@ -89,7 +89,11 @@ Result<std::string> translate(db::Connection& connection, std::int64_t provider,
     if (Uuid::fromText(report.operationId))
         return providers::reportJson(report);
     switch (report.kind) {
-    case OperationKind::Charge: {
+    case OperationKind::Charge:
+    case OperationKind::Authorization:
+    case OperationKind::Checkout:
+    case OperationKind::Capture:
+    case OperationKind::Cancellation: {
         auto payment = paymentOfReference(connection, provider, report.reference);
         if (!payment || payment->empty())
             return payment;
@@ -204,9 +208,12 @@ Result<void> ProviderEvents::keep(db::Connection& connection, const Result<std::
         delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", false).take()));
         return {};
     }
-    const auto stored = connection.run(
-        sql::events::store,
-        db::Params().add(delivery.provider).add(std::span<const std::uint8_t>(delivery.hash)).add(*object));
+    const auto json = parseJson(*object);
+    const auto method = json ? providers::savedMethodOf(*json).json() : std::nullopt;
+    db::Params params;
+    params.add(delivery.provider).add(std::span<const std::uint8_t>(delivery.hash)).add(*object);
+    const auto stored = connection.run(sql::events::store,
+                                       params.add(method && m_key ? m_key->encryptToken(*method) : method));
     if (!stored)
         return stored.error();
     delivery.responder.answer(http::jsonResponse(200, JsonWriter().boolean("stored", true).take()));
@@ -220,7 +227,8 @@ Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
     if (!rows)
         return rows.error();
     for (int row = 0; row < rows->count(); ++row) {
-        const auto done = apply(connection, rows->int64(row, 0), rows->int64(row, 1), std::string(rows->text(row, 2)));
+        const auto done = apply(connection, rows->int64(row, 0), rows->int64(row, 1), std::string(rows->text(row, 2)),
+                                rows->optionalText(row, 3).value_or(""));
         if (!done && done.error().code == ErrorCode::ConstraintViolated)
             spdlog::error("event {} cannot be applied: {}", rows->int64(row, 0), done.error().detail);
         else if (!done)
@@ -230,7 +238,7 @@ Result<jobs::NextRun> ProviderEvents::applyWaiting(db::Connection& connection)
 }
 
 Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t event, std::int64_t provider,
-                                   const std::string& body)
+                                   const std::string& body, std::string_view savedMethod)
 {
     if (providers::reportsDispute(body)) {
         const auto applied = connection.run(sql::events::dispute, db::Params().add(event).add(m_instance));
@@ -257,7 +265,9 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
                           .merchantId = rows->int64(0, 4),
                           .key = std::string(rows->text(0, 5)),
                           .paymentId = rows->uuid(0, 6)};
-    const auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.kind);
+    auto outcome = providers::classifyObject(body, *id, Money(rows->int64(0, 1), *currency), subject.kind);
+    if (outcome.stage) // the stored body has only its mask
+        outcome.stage->method = providers::TextFields::fromJson(openToken(savedMethod, m_key).value_or(""));
     const auto object = parseJson(body);
     if (object && rows->boolean(0, 8)) {
         providers::AliasBatch aliases;
@@ -267,16 +277,16 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
             return stored;
     }
     // A translated decline counts only for the charge that Tekil sent: an abandoned one may have the same metadata.
+    // A translated event about a staged payment shows one of several objects, so the provider is asked for the whole.
     if (object && rows->boolean(0, 8)
-        && (object->textOf("status") == "changed"
+        && (object->textOf("status") == "changed" || (rows->boolean(0, 9) && subject.kind != OperationKind::Refund)
             || (outcome.proof == providers::Proof::Declined && subject.kind == OperationKind::Charge
                 && outcome.reference != rows->optionalText(0, 7)))) {
         if (const auto due = connection.run(sql::events::inquire, db::Params().add(subject.paymentId)); !due)
             return due.error();
         return end(connection, event, "applied", "inquiry", &subject);
     }
-    if (subject.kind == OperationKind::Charge && outcome.code == "unreadable_answer"
-        && providers::reportsMovement(body))
+    if (subject.id == subject.paymentId && outcome.code == "unreadable_answer" && providers::reportsMovement(body))
         return applyUnmatched(connection, event); // a refund, reported under its payment's id
     if (outcome.code == "pending")
         if (const auto kept = connection.run(sql::events::keepPending, db::Params().add(*id).add(outcome.reference));
@@ -307,7 +317,7 @@ Result<std::string> ProviderEvents::book(db::Connection& connection, const Subje
     const std::string proof(outcome.proof == providers::Proof::Captured ? providers::successStatusOf(subject.kind)
                                                                         : nameOf(outcome.proof));
     const auto rows = operations::recordOutcomes(
-        connection, {{subject.id, subject.epoch, operations::Outcome::of(outcome, true), {}, {}}}, m_instance);
+        connection, {{subject.id, subject.epoch, operations::Outcome::of(outcome, true), {}, {}}}, m_instance, m_key);
     if (!rows)
         return rows.error();
     return proof + " " + std::string(rows->text(0, 1));

@@ -47,7 +47,8 @@ private:
     Result<void> retrieve(db::Connection& connection, http::OutRequest request, const Delivery& delivery);
     Result<void> keep(db::Connection& connection, const Result<std::string>& object, const Delivery& delivery);
     Result<jobs::NextRun> applyWaiting(db::Connection& connection);
-    Result<void> apply(db::Connection& connection, std::int64_t event, std::int64_t provider, const std::string& body);
+    Result<void> apply(db::Connection& connection, std::int64_t event, std::int64_t provider, const std::string& body,
+                       std::string_view savedMethod);
     Result<void> applyUnmatched(db::Connection& connection, std::int64_t event) const;
     Result<std::string> book(db::Connection& connection, const Subject& subject,
                              const providers::ChargeOutcome& outcome) const;

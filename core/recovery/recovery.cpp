@@ -5,6 +5,7 @@
 #include "core/operations/leases.h"
 #include "core/operations/resume.h"
 #include "core/recovery/recovery_rules.h"
+#include "core/recovery/staged_payments.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -55,6 +56,7 @@ enum Column {
     PaymentType,
     Description,
     ProviderName,
+    Checkout,
     IsNew
 };
 
@@ -82,7 +84,8 @@ operations::Resumed resumedAt(const db::Rows& rows, int row)
                         .description = std::optional<std::string>(rows.optionalText(row, Description)),
                         .provider = text(ProviderName),
                         .kind = *kind,
-                        .paymentId = rows.optionalUuid(row, Payment)},
+                        .paymentId = rows.optionalUuid(row, Payment),
+                        .checkout = providers::Checkout::fromJson(text(Checkout))},
             .method = text(Method),
             .buyer = text(Buyer),
             .body = text(RequestBody),
@@ -153,17 +156,19 @@ Result<jobs::NextRun> Recovery::takeOver(db::Connection& connection)
         const auto room = roomOf.find(provider);
         more = more || count >= std::max(room == roomOf.end() ? TakeoverSize::kSmallest : room->second, kShutRoom + 1);
     }
-    if (const auto asked = askFailed(connection); !asked)
-        spdlog::warn("status inquiries for failed payments did not run: {}", asked.error().detail);
-    return jobs::NextRun(more ? kLookSoon : kLook);
-}
-
-Result<void> Recovery::askFailed(db::Connection& connection)
-{
     std::vector<std::int64_t> shut;
     for (const auto& [provider, sender] : m_context.providers.all())
         if (isOpen(sender))
             shut.push_back(provider);
+    if (const auto asked = askFailed(connection, shut); !asked)
+        spdlog::warn("status inquiries for failed payments did not run: {}", asked.error().detail);
+    if (const auto followed = followStages(m_pipeline, connection, shut); !followed)
+        spdlog::warn("open checkouts and authorizations were not checked: {}", followed.error().detail);
+    return jobs::NextRun(more ? kLookSoon : kLook);
+}
+
+Result<void> Recovery::askFailed(db::Connection& connection, const std::vector<std::int64_t>& shut)
+{
     const auto rows = connection.run(sql::recovery::takeFailed, db::Params().add(kMaxFailed).add(shut));
     if (!rows)
         return rows.error();

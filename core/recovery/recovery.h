@@ -17,7 +17,7 @@ public:
 private:
     Result<jobs::NextRun> takeOver(db::Connection& connection);
     // Failed payments that may have been captured all the same.
-    Result<void> askFailed(db::Connection& connection);
+    Result<void> askFailed(db::Connection& connection, const std::vector<std::int64_t>& shut);
     void goOn(const db::Rows& rows, int row);
 
     operations::Pipeline& m_pipeline;

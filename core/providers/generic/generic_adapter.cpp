@@ -1,5 +1,6 @@
 #include "core/providers/generic/generic_adapter.h"
 
+#include "core/providers/answer_rules.h"
 #include "core/providers/error_rules.h"
 
 #include <array>
@@ -18,19 +19,51 @@ std::string stringOf(const JsonValue& object, std::string_view name)
     return object.at(name).isString() ? object.at(name).text : std::string();
 }
 
+Status statusOf(std::string_view status, OperationKind kind)
+{
+    if (status == successStatusOf(kind))
+        return Status::Done;
+    if (status == "declined" || status == "pending")
+        return status == "declined" ? Status::Declined : Status::Pending;
+    if (!startsStages(kind))
+        return Status::Unrecognized;
+    if (status == "expired" || status == "canceled")
+        return Status::Lapsed;
+    if (status == "authorized")
+        return Status::Authorized;
+    return status == "awaiting_customer" ? Status::AwaitingCustomer : Status::Unrecognized;
+}
+
 Report readObject(const JsonValue& object, OperationKind kind)
 {
-    const std::string status = stringOf(object, "status");
-    return {.status = status == successStatusOf(kind) ? Status::Done
-                      : status == "declined"          ? Status::Declined
-                      : status == "pending"           ? Status::Pending
-                                                      : Status::Unrecognized,
+    const Status status = statusOf(stringOf(object, "status"), kind);
+    return {.status = status,
             .kind = kind,
             .operationId = stringOf(object, "operationId"),
             .reference = stringOf(object, "providerReference"),
             .amount = std::string(object.textOf("amount")),
             .currency = stringOf(object, "currency"),
-            .code = stringOf(object, "declineCode")};
+            .code = stringOf(object, "declineCode"),
+            .until = stringOf(object, status == Status::Authorized ? "authorizedUntil" : "expiresAt"),
+            .redirectUrl = stringOf(object, "redirectUrl"),
+            .method = savedMethodOf(object)};
+}
+
+void addInvoice(JsonWriter& body, const Subject& payment)
+{
+    body.member("merchantReference", payment.invoiceId);
+}
+
+void addOriginal(JsonWriter& body, const Subject& subject)
+{
+    body.member("originalOperationId", subject.paymentId.text());
+}
+
+void addCheckout(JsonWriter& body, const Subject& payment)
+{
+    addInvoice(body, payment);
+    body.member("returnUrl", payment.checkout.returnUrl).boolean("saveMethod", payment.checkout.saveMethod);
+    body.member("capture", payment.checkout.isManual ? "manual" : "automatic");
 }
 
 // The kinds differ only in their path, and in the members between the operation id and the amount.
@@ -115,6 +148,10 @@ public:
         switch (operation) {
         case OperationKind::Charge: return &m_charge;
         case OperationKind::Refund: return &m_refund;
+        case OperationKind::Authorization: return &m_authorization;
+        case OperationKind::Checkout: return &m_checkout;
+        case OperationKind::Capture: return &m_capture;
+        case OperationKind::Cancellation: return &m_cancellation;
         }
         return nullptr;
     }
@@ -143,12 +180,12 @@ public:
     }
 
 private:
-    GenericFlow m_charge{"/charges", [](JsonWriter& body, const Subject& charge) {
-                             body.member("merchantReference", charge.invoiceId);
-                         }};
-    GenericFlow m_refund{"/refunds", [](JsonWriter& body, const Subject& refund) {
-                             body.member("originalOperationId", refund.paymentId.text());
-                         }};
+    GenericFlow m_charge{"/charges", addInvoice};
+    GenericFlow m_refund{"/refunds", addOriginal};
+    GenericFlow m_authorization{"/authorizations", addInvoice};
+    GenericFlow m_checkout{"/checkouts", addCheckout};
+    GenericFlow m_capture{"/captures", addOriginal};
+    GenericFlow m_cancellation{"/cancellations", addOriginal};
 };
 
 } // namespace

@@ -290,7 +290,10 @@ public:
                                     .capability = "inquiry",
                                     .defaultUrl = "https://api.iyzipay.com",
                                     .timeout = std::chrono::seconds(30),
-                                    .needsSecret = true};
+                                    .needsSecret = true,
+                                    .cancelsPages = false,
+                                    .repeatsPages = true,
+                                    .inquiriesPerMinute = 90};
         return kKind;
     }
 
@@ -299,6 +302,10 @@ public:
         switch (operation) {
         case OperationKind::Charge: return &m_charge;
         case OperationKind::Refund: return &m_refund;
+        case OperationKind::Authorization:
+        case OperationKind::Checkout:
+        case OperationKind::Capture:
+        case OperationKind::Cancellation: return nullptr;
         }
         return nullptr;
     }

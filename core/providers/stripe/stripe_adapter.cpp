@@ -295,6 +295,10 @@ public:
         switch (operation) {
         case OperationKind::Charge: return &m_charge;
         case OperationKind::Refund: return &m_refund;
+        case OperationKind::Authorization:
+        case OperationKind::Checkout:
+        case OperationKind::Capture:
+        case OperationKind::Cancellation: return nullptr;
         }
         return nullptr;
     }

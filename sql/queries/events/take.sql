@@ -6,4 +6,4 @@ with due as (
 update tekil.provider_event e
    set tries = e.tries + 1, next_at = clock_timestamp() + least(interval '30 seconds' * 2 ^ least(e.tries, 10), interval '1 hour')
   from due d where e.event_id = d.event_id
-returning e.event_id, e.provider_id, e.body
+returning e.event_id, e.provider_id, e.body, e.payment_method

@@ -15,7 +15,7 @@ waiting as (
     select r.merchant_id, r.idempotency_key,
            r.locked_until < clock_timestamp() or r.created_at < pg_postmaster_start_time() as is_late
       from fresh f join tekil.idempotency_record r on r.operation_id = f.operation_id
-     where r.lease_holder is null and r.lease_epoch = 1 and r.completed_at is null
+     where r.kind = 'payment' and r.lease_holder is null and r.lease_epoch = 1 and r.completed_at is null
        and not exists (select from tekil.provider_attempt a where a.operation_id = r.operation_id)
      order by r.merchant_id, r.idempotency_key for no key update of r),
 taken as (

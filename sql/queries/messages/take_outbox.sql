@@ -1,5 +1,6 @@
 -- Locks up to $1 messages that fell due at $2 or later, each the first unsent one of its payment. Relays skip each other's
 -- rows, and a locked row still holds back its successors. Data of more than $3 bytes is not returned. $4: with the merchant.
+-- A saved card's token does not go to the broker.
 select m.operation_id, m.sequence, tekil.message_id(m.operation_id, m.sequence, m.kind, m.body),
        case when octet_length(d.body) <= $3::int then tekil.message_json(m.kind, m.created_at, m.sequence, d.body) end,
        case when $4::boolean then (select (select h.name from tekil.merchant h where h.merchant_id = p.merchant_id)
@@ -12,6 +13,7 @@ select m.operation_id, m.sequence, tekil.message_id(m.operation_id, m.sequence, 
          order by o.next_at limit $1::int
            for update of o skip locked) m
  cross join lateral (
-       select coalesce(m.body, (select case m.kind when 'PaymentRequested' then t.requested else t.response end
+       select coalesce(m.body, (select case when m.kind = 'PaymentRequested' then t.requested
+                                            when t.is_staged then tekil.staged_json(m.operation_id, false) else t.response end
                                  from tekil.payment_text t where t.operation_id = m.operation_id)) as body offset 0) d
  order by m.next_at

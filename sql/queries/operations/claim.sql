@@ -1,21 +1,24 @@
 -- Resolves the defaults of new requests, and claims the keys of those that may be executed. operations.read_back explains the rest.
 -- Nothing is claimed for the providers in $17: this engine takes on no new work for them at present.
--- A token payment ($18) has no payer. $21 lists, for each request, the provider kinds that cannot take it.
+-- A token payment ($18) or a checkout ($24) has no payer. $25 lists the features that a generic provider must have.
+-- $21 lists, for each request, the provider kinds that cannot take it.
 -- An operation on an existing payment ($23) has that payment's account and provider, which need no check.
 -- offset 0: what a request needs is looked up by key for each, however small the tables looked when this was planned.
 select * from tekil.claim_keys(array(
 select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_id, $14::smallint, i.request_hash,
-            case when i.payment_method is null then w.account_id end, v.provider_id, i.customer_id, i.payment_type, i.invoice_id,
-            i.invoice_is_number, i.amount_minor, i.currency, i.description, i.payment_method, i.buyer, i.credit_account_id)::tekil.claim_row
+            case when not t.by_card then w.account_id end, v.provider_id, i.customer_id, i.payment_type, i.invoice_id,
+            i.invoice_is_number, i.amount_minor, i.currency, i.description, i.payment_method, i.buyer, i.credit_account_id,
+            i.checkout)::tekil.claim_row
   from unnest($1::bigint[], $2::text[], $3::uuid[], $4::bytea[], $5::bigint[], $6::text[], $7::text[], $8::text[], $9::text[],
               $10::boolean[], $11::bigint[], $12::text[], $13::text[], $18::text[], $19::text[], $20::bigint[], $21::text[],
-              $22::text[], $23::uuid[])
+              $22::text[], $23::uuid[], $24::text[], $25::text[])
        as i (merchant_id, idempotency_key, operation_id, request_hash, account_id, provider_name, customer_id, payment_type, invoice_id,
              invoice_is_number, amount_minor, currency, description, payment_method, buyer, credit_account_id, refusing_kinds,
-             kind, payment_id)
+             kind, payment_id, checkout, features)
+  cross join lateral (select coalesce(i.payment_method, i.checkout) is not null as by_card) t
   cross join lateral (select * from tekil.merchant x where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
   cross join lateral (
-       select case when i.payment_method is null then coalesce(i.account_id, m.default_account_id)
+       select case when not t.by_card then coalesce(i.account_id, m.default_account_id)
                    else i.credit_account_id end as account_id) w
   left join lateral (
        select x.account_id, x.is_wallet
@@ -24,16 +27,17 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
           and x.kind <> 'system' and x.status = 'open' and x.currency = i.currency offset 0) a on true
   cross join lateral (select x.exponent from tekil.currency x where x.code = i.currency offset 0) c
   cross join lateral (
-       select x.provider_id, x.kind, x.disabled from tekil.provider x
+       select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
         where x.provider_id = case when i.provider_name is null then m.default_provider_id
             else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
  where v.provider_id <> all ($17::bigint[])
    and (v.kind = any (string_to_array(i.refusing_kinds, ','))) is not true
    and (i.payment_id is not null
         or not v.disabled
+           and (i.features is null or v.kind <> 'generic' or v.features @> string_to_array(i.features, ','))
            and (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
            and case when v.provider_id = m.default_provider_id or v.kind = 'internal' then true
                     else tekil.may_use_provider(i.merchant_id, v.provider_id) end
            and a.account_id is not distinct from w.account_id
-           and (i.payment_method is not null or not a.is_wallet or v.kind = 'internal'))
+           and (t.by_card or not a.is_wallet or v.kind = 'internal'))
 ), $15::uuid, $16::interval)

@@ -1,6 +1,6 @@
 -- The queued operations among $1 that are no longer Processing, with the stored response and the provider's outcome.
 select i.operation_id, r.response_status, r.response_body,
-       case when o.status = 'Completed'
+       case when o.status = 'Completed' and o.kind not in ('authorization', 'checkout')
                  and not exists (select from tekil.payment p where p.operation_id = i.operation_id and p.captured_minor is not null offset 0)
             then 'captured' when o.decline_code is not null then 'declined' when o.failure_code = 'provider_refused' then 'refused' end,
        o.provider_reference, o.decline_code

@@ -14,16 +14,20 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
             when a.currency <> i.currency then 'other_currency'
             when v.provider_id is null then 'no_provider'
             when not tekil.may_use_provider(i.merchant_id, v.provider_id) then 'foreign_provider'
+            when v.kind = 'generic' and not v.features @> string_to_array(i.features, ',') then 'no_feature'
             when a.is_wallet and not i.has_token and v.kind <> 'internal' then 'wallet'
             when i.amount_minor > m.amount_limit * 10::numeric ^ c.exponent then 'above_limit'
             when v.disabled then 'provider_disabled' end,
-       r.operation_id, p.operation_id, coalesce(k.refusal, a.currency), v.kind, r.response_status, r.response_body,
+       r.operation_id, p.operation_id,
+       coalesce(k.refusal, nullif(a.currency, i.currency),
+                (select min(f) from string_to_table(i.features, ',') f where f <> all (v.features))),
+       v.kind, r.response_status, r.response_body,
        r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null
   from unnest($1::bigint[], $2::text[], $3::bigint[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::uuid[], $9::bytea[],
-              $11::boolean[]) with ordinality
+              $11::boolean[], $12::text[]) with ordinality
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
-             has_token, ord)
+             has_token, features, ord)
   left join tekil.key_response r on r.merchant_id = i.merchant_id and r.idempotency_key = i.idempotency_key
   cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
   left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency from tekil.payment x

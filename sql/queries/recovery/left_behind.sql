@@ -1,8 +1,8 @@
 -- What has not ended: claimed only, payments under way, those of them that may have reached their provider, Unknown ones.
-select count(*) filter (where p.operation_id is null), count(*) filter (where p.status = 'Processing'),
-       count(*) filter (where p.status = 'Processing'
+select count(*) filter (where p.operation_id is null), count(*) filter (where r.status = 'Processing' and p.status is not null),
+       count(*) filter (where r.status = 'Processing' and p.status is not null
            and exists (select from tekil.provider_attempt a where a.operation_id = r.operation_id and a.state <> 'not_sent')),
-       count(*) filter (where p.status = 'Unknown')
+       count(*) filter (where r.status = 'Unknown')
   from tekil.idempotency_record r
-  left join tekil.payment p on p.operation_id = r.operation_id
- where r.kind = 'payment' and r.status in ('Processing', 'Unknown')
+  left join tekil.payment p on p.operation_id = coalesce(r.payment_id, r.operation_id)
+ where r.kind not in ('refund', 'account') and r.status in ('Processing', 'Unknown')

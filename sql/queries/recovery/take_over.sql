@@ -36,7 +36,9 @@ told as (
     select t.merchant_id, t.idempotency_key, t.operation_id, 'takeover', $1, jsonb_build_object('from', t.holder_before)
       from taken t where t.holder_before is not null)
 select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key, t.provider_id, t.invoice_id,
-       t.invoice_is_number, t.amount_minor, t.currency, o.kind is not null, v.can_idempotent, v.can_inquiry,
+       t.invoice_is_number, t.amount_minor, t.currency, o.kind is not null,
+       v.can_idempotent or t.kind = 'checkout' and a.is_restored is not true
+           and (select k.repeats_pages from tekil.provider_kind k where k.kind = v.kind), v.can_inquiry,
        a.last_open, a.request_body, coalesce(a.sent, 0),
        coalesce(least(a.first_at + v.key_window, o.created_at + v.send_deadline) < clock_timestamp(), false)
            or a.is_earlier is true
@@ -44,7 +46,7 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
            or v.can_inquiry and exists (select from tekil.provider_report e where e.operation_id = t.operation_id),
        coalesce(a.last_before + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < clock_timestamp(), true),
        v.version, t.payment_method, t.buyer, o.provider_reference, t.kind, t.payment_id, o.payment_reference, t.account_id,
-       t.payment_type, t.description, v.name,
+       t.payment_type, t.description, v.name, t.checkout,
        (t.kind <> 'payment' and t.lease_epoch = 2 and t.holder_before is null
         and o.id_made_at > greatest(pg_catalog.pg_postmaster_start_time(),
                                     (select i.started_at from tekil.engine_instance i where i.instance_id = $1))) is true as is_new
@@ -54,6 +56,6 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
   left join lateral (
        select max(x.attempt) filter (where x.state = 'open') as last_open, min(x.request_body) as request_body,
               count(*) filter (where x.state <> 'not_sent') as sent, min(x.started_at) filter (where x.state <> 'not_sent') as first_at,
-              max(x.send_before) as last_before,
+              max(x.send_before) as last_before, bool_or(x.why = 'restored') as is_restored,
               bool_or(x.state <> 'not_sent' and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
          from tekil.attempt_request x where x.operation_id = t.operation_id) a on true

@@ -22,7 +22,7 @@ begin
         return;
     end if;
     perform tekil.claim_keys(array[row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
-                                        wanted_currency, null, null, null, null)::tekil.claim_row], instance, '0');
+                                        wanted_currency, null, null, null, null, null)::tekil.claim_row], instance, '0');
     if not found then
         select * into known from tekil.key_response r where r.merchant_id = merchant and r.idempotency_key = key;
         outcome := case when not found then 'key_refused' when (known.hash_version, known.request_hash) <> (version, hash) then 'mismatch'

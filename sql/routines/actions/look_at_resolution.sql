@@ -1,4 +1,4 @@
--- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect operations/may_be_under_way evidence/with_evidence
+-- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect operations/may_be_under_way evidence/with_evidence stages/open_step
 -- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of not charged the amount
 -- is none, zero or the payment's own.
 create or replace function tekil.look_at_resolution(look tekil.action_look, paid tekil.payment, resolution text,
@@ -9,10 +9,12 @@ as $$
 declare
     charged boolean := resolution = 'charged';
     is_reserved boolean := paid.source = 'account';
+    becomes constant text := tekil.resolved_status(paid, resolution);
+    open_id constant uuid := tekil.open_step(paid.operation_id);
 begin
     look.facts := tekil.outcome_facts(paid.operation_id);
-    look.amount_minor := case when charged then coalesce(amount_minor, paid.amount_minor) else paid.amount_minor end;
-    look.code := case when paid.status <> 'Unknown' then 'object_state'
+    look.amount_minor := case when charged then coalesce(amount_minor, paid.captured_minor, paid.amount_minor) else paid.amount_minor end;
+    look.code := case when coalesce(paid.stage, paid.status) <> 'Unknown' then 'object_state'
                       when look.amount_minor <= 0 or not charged and amount_minor not in (0, paid.amount_minor)
                       then 'amount_invalid' end;
     if look.code is null then
@@ -20,10 +22,12 @@ begin
                            case when charged then look.amount_minor end) e))
             || jsonb_build_object('before', jsonb_build_object('status', 'Unknown', 'reservation', case when is_reserved then 'Active' end,
                     'heldMinor', case when is_reserved then paid.amount_minor else 0 end),
-                'after', jsonb_build_object('status', case when charged then 'Completed' else 'Failed' end,
-                    'reservation', case when not is_reserved then null when charged then 'Finalized' else 'Released' end, 'heldMinor', 0));
-        look.warnings := case when tekil.may_be_under_way(paid.operation_id, not charged) then '["send_under_way"]' else '[]' end::jsonb;
-        look := tekil.with_evidence(look, paid.operation_id, not charged);
+                'after', jsonb_build_object('status', becomes,
+                    'reservation', case when not is_reserved then null when charged then 'Finalized'
+                                        when becomes = 'Authorized' then 'Active' else 'Released' end,
+                    'heldMinor', case when is_reserved and becomes = 'Authorized' then paid.amount_minor else 0 end));
+        look.warnings := case when tekil.may_be_under_way(open_id, not charged) then '["send_under_way"]' else '[]' end::jsonb;
+        look := tekil.with_evidence(look, open_id, not charged);
     end if;
     return look;
 end

@@ -11,7 +11,7 @@ as $$
                                              where q.operation_id = o.operation_id and q.object_id = id::text
                                                and q.kind like 'resolve%' and q.state = 'executed') then 'operators'
                                else 'provider' end))
-      from (select 'payment' as object, p.operation_id, p.status, p.completed_at,
+      from (select 'payment' as object, p.operation_id, coalesce(p.stage, p.status) as status, p.completed_at,
                    (select s.cause from tekil.payment_state_change s where s.operation_id = id order by s.version desc limit 1) as cause
               from tekil.payment p where p.operation_id = id
             union all

@@ -9,7 +9,7 @@ begin
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp(), is_refund_due = false
      where c.case_id = held.object_id::bigint;
     perform tekil.drop_claims(array[c.subject], array['{"code":"cannot_be_booked"}'::jsonb], null, clock_timestamp())
-       from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind in ('claim_in_doubt', 'refund_in_doubt');
+       from tekil.reconciliation_case c where c.case_id = held.object_id::bigint and c.kind like '%\_in\_doubt';
     return row ('executed', null, '{}')::tekil.action_run;
 end
 $$;

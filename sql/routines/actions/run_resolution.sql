@@ -13,7 +13,8 @@ begin
         -- What a file told of it may fit now.
         perform tekil.match_lines(array(select tekil.charge_lines(held.operation_id)), true);
         update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()
-         where c.operation_id = held.operation_id and c.kind in ('amount_mismatch', 'cannot_post') and c.state = 'open';
+         where c.operation_id = held.operation_id and c.kind in ('amount_mismatch', 'capture_mismatch', 'cancellation_mismatch', 'cannot_post')
+           and c.state = 'open';
     end if;
     return case outcome when 'done' then row ('executed', null, '{}')::tekil.action_run
                         when 'send_under_way' then row (null, 'send_under_way', '{}')::tekil.action_run

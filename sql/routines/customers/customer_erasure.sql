@@ -10,8 +10,11 @@ declare
 begin
     select tekil.setup_problem('customerId', o.problem) || jsonb_build_object('id', o.id) into problem
       from (select 1, 'open_payment', r.operation_id from tekil.idempotency_record r
-             where r.status in ('Processing', 'Unknown') and r.kind = 'payment' and r.merchant_id = merchant
+             where r.status in ('Processing', 'Unknown') and r.kind <> 'account' and r.payment_id is null and r.merchant_id = merchant
                and (r.customer_id = customer or r.account_id = any (data.wallets) or r.credit_account_id = any (data.wallets))
+            union all
+            select 1, 'open_payment', p.operation_id from tekil.payment p
+             where p.operation_id = any (data.payments) and p.completed_at is null
             union all
             select 2, 'open_refund', f.refund_id from tekil.refund f
              where f.operation_id = any (data.payments) and f.status in ('Processing', 'Unknown')

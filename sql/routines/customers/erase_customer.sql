@@ -16,7 +16,9 @@ declare
                                        where p.operation_id = any (data.payments) and p.completed_at is not null);
     refunds constant uuid[] := array(select f.refund_id from tekil.refund f
                                       where f.operation_id = any (payments) and f.status in ('Completed', 'Failed'));
-    operations uuid[] := payments || refunds;
+    steps constant uuid[] := array(select s.operation_id from tekil.payment_step s
+                                    where s.payment_id = any (payments) and s.operation_id <> s.payment_id and s.completed_at is not null);
+    operations uuid[] := payments || refunds || steps;
 begin
     if data.wallets <> '{}' then
         operations := operations || array(select r.operation_id from tekil.idempotency_record r
@@ -26,8 +28,8 @@ begin
     update tekil.idempotency_record r
        set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = never, response_status = null, response_body = null,
            description = null, customer_id = null, payment_method = null,
-           hash_version = case r.kind when 'refund' then r.hash_version else 0 end,
-           request_hash = case r.kind when 'refund' then r.request_hash else no_hash end
+           hash_version = case when r.payment_id is not null then r.hash_version else 0 end,
+           request_hash = case when r.payment_id is not null then r.request_hash else no_hash end
      where r.operation_id = any (operations);
     -- A payment's key that retention has freed gets its tombstone back, unless a later payment has used it.
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
@@ -43,12 +45,16 @@ begin
      order by p.idempotency_key
     on conflict do nothing;
     update tekil.payment p set customer_id = null, description = null where p.operation_id = any (payments);
+    update tekil.staged_payment s set saved_method = null, return_url = case when s.return_url is not null then '' end
+     where s.payment_id = any (payments);
+    update tekil.webhook_delivery m set body = regexp_replace(m.body, ',"encryptedPaymentMethod":"(?:[^"\\]|\\.)*"', '')
+     where m.operation_id = any (payments) and m.kind = 'PaymentCompleted';
     -- The reason of an operator's refund is a code.
     update tekil.refund f set reason = null where f.refund_id = any (refunds) and f.merchant_key is not null;
     update tekil.account a set owner_name = null where a.account_id = any (data.wallets);
 
     update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
-     where a.operation_id = any (payments || refunds);
+     where a.operation_id = any (payments || refunds || steps);
     delete from tekil.provider_event e
      where e.ended_at is not null and e.provider_id in (select p.provider_id from tekil.payment p where p.operation_id = any (payments))
        and e.received_at >= (select min(p.created_at) from tekil.payment p where p.operation_id = any (payments))

@@ -17,11 +17,11 @@ begin
       join tekil.payment p on p.operation_id = wanted.operation_id
       cross join lateral tekil.account_row(p.collection_account_id) c
       cross join lateral (values
-          ('entry', 1::smallint, p.account_id, -p.amount_minor, null),
+          ('entry', 1::smallint, p.account_id, -coalesce(p.captured_minor, p.amount_minor), null),
           ('entry', 2::smallint,
            case c.status when 'open' then c.account_id
                else (select s.account_id from tekil.account s where s.kind = 'system' and s.purpose = 'suspense'
-                        and s.currency = p.currency) end, p.amount_minor, null),
+                        and s.currency = p.currency) end, coalesce(p.captured_minor, p.amount_minor), null),
           ('reservation', null, p.account_id, p.amount_minor, 'Finalized'))
           as e (part, line, account_id, amount_minor, reservation_status)
      where e.part = 'entry' or p.source = 'account';

@@ -1,4 +1,4 @@
--- needs: ledger/effect_preview
+-- needs: ledger/effect_preview stages/resolved_status
 -- What people's ending of an Unknown payment posts, decided from rows alone. charged: what was taken is charged up to the
 -- reservation, the rest of it released; what was taken beyond it is the provider's debt to somebody yet unknown (clearing
 -- against suspense; null until these accounts exist). not_charged: the reservation is released and nothing is posted.
@@ -11,7 +11,7 @@ create or replace function tekil.resolution_effect(operation_id uuid, resolution
 as $$
     select p.operation_id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status, e.facts
       from tekil.payment p
-      cross join lateral (select coalesce(resolution_effect.amount_minor, p.amount_minor) as taken) t
+      cross join lateral (select coalesce(resolution_effect.amount_minor, p.captured_minor, p.amount_minor) as taken) t
       cross join lateral (select least(t.taken, p.amount_minor) as charged, greatest(t.taken - p.amount_minor, 0) as excess) c
       cross join lateral (values
           ('entry', 1::smallint, p.account_id, -c.charged, null, null::jsonb),
@@ -34,7 +34,8 @@ as $$
                jsonb_build_object('releasedMinor',
                    case resolution_effect.resolution when 'charged' then p.amount_minor - c.charged else p.amount_minor end)))
           as e (part, line, account_id, amount_minor, reservation_status, facts)
-     where p.operation_id = resolution_effect.operation_id and p.status = 'Unknown' and (e.part = 'entry' or p.source = 'account')
+     where p.operation_id = resolution_effect.operation_id and coalesce(p.stage, p.status) = 'Unknown'
+       and (e.part = 'entry' or p.source = 'account') and tekil.resolved_status(p, resolution_effect.resolution) <> 'Authorized'
        and (resolution_effect.resolution = 'charged' and t.taken > 0 and e.amount_minor <> 0
             or resolution_effect.resolution = 'not_charged' and e.part = 'reservation')
 $$;

@@ -7,8 +7,8 @@ as $$
     select 'state ' || coalesce(p.status, c.status) || ' ' || coalesce(p.currency, c.currency),
            coalesce(p.payments, 0) || ' payments of ' || coalesce(p.amount_minor, 0) || ', counters say '
                || coalesce(c.payments, 0) || ' of ' || coalesce(c.amount_minor, 0)
-      from (select x.status, x.currency, count(*) as payments, sum(x.amount_minor) as amount_minor
-              from tekil.payment x group by x.status, x.currency) p
+      from (select coalesce(x.stage, x.status) as status, x.currency, count(*) as payments, sum(x.amount_minor) as amount_minor
+              from tekil.payment x group by 1, x.currency) p
       full join tekil.counted_payments c on c.status = p.status and c.currency = p.currency
      where coalesce(p.payments, 0) <> coalesce(c.payments, 0) or coalesce(p.amount_minor, 0) <> coalesce(c.amount_minor, 0)
 $$;

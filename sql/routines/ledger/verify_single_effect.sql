@@ -33,6 +33,19 @@ as $$
       from tekil.refund f
      where f.completed_at is null and not exists (select from tekil.idempotency_record r where r.operation_id = f.refund_id)
     union all
+    select s.kind || ' ' || s.operation_id, 'is ' || s.status || ', its record ' || coalesce(r.status, 'missing')
+      from tekil.payment_step s left join tekil.idempotency_record r on r.operation_id = s.operation_id
+     where case when r.status is null then s.completed_at is null else r.status <> s.status and r.shrunk_at is null end
+    union all
+    select 'payment ' || p.operation_id, 'is ' || p.status || ' at stage ' || coalesce(p.stage, 'none') || ' with ' || c.made || ' captures'
+      from tekil.staged_payment s
+      join tekil.payment p on p.operation_id = s.payment_id
+     cross join lateral (select count(*) as made from tekil.payment_step o
+                          where o.payment_id = s.payment_id and o.kind = 'capture' and o.status = 'Completed') c
+     where c.made > (p.status = 'Completed')::int
+        or p.status is distinct from case when p.stage = 'Completed' then p.stage when p.stage in ('Failed', 'Canceled') then 'Failed'
+                                          when p.stage is not null then 'Processing' end
+    union all
     select 'invoice ' || p.invoice_id, count(*) || ' payments that are not Failed'
       from tekil.payment p where p.status <> 'Failed'
      group by p.merchant_id, p.invoice_id, p.payment_type having count(*) > 1

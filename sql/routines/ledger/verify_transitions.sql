@@ -3,11 +3,11 @@ create or replace function tekil.verify_transitions() returns table (subject tex
     language sql stable
     set search_path = pg_catalog
 as $$
-    select 'payment ' || p.operation_id, 'is ' || p.status || ', its history ends ' || coalesce(h.last_status, 'nowhere')
+    select 'payment ' || p.operation_id, 'is ' || coalesce(p.stage, p.status) || ', its history ends ' || coalesce(h.last_status, 'nowhere')
       from tekil.payment p
       left join lateral (select c.to_status as last_status from tekil.payment_state_change c
                           where c.operation_id = p.operation_id order by c.version desc limit 1) h on true
-     where coalesce(h.last_status, 'Processing') <> p.status
+     where coalesce(h.last_status, 'Processing') <> coalesce(p.stage, p.status)
     union all
     select 'payment ' || c.operation_id, 'moved on from ' || c.from_status || ' but was ' || c.was
       from (select x.operation_id, x.from_status,

@@ -1,7 +1,8 @@
--- needs: operations/operation operations/drop_claims operations/stored_acceptance payments/accept refunds/accept_refund
+-- needs: operations/operation operations/drop_claims operations/stored_acceptance payments/accept refunds/accept_refund stages/start_stages stages/start_step
 -- Accepts claims of one kind: checks and reserves what the kind needs. Safe to repeat.
--- Charges are accepted as a batch; see tekil.accept_payments for the further parameters and outcomes. Any other kind gets one
--- locked claim at a time and may return a refusal, which frees the key and becomes the outcome.
+-- New payments are accepted as a batch, which may mix charges with the named kind; see tekil.accept_payments for the further
+-- parameters and outcomes. Any other kind gets one locked claim at a time and may return a refusal, which frees the key and
+-- becomes the outcome.
 create or replace function tekil.accept_operations(kind text, operation_ids uuid[], lease_epochs bigint[], instance uuid,
     announce boolean default true, request_bodies text[] default null, provider_versions int[] default null,
     lease interval default null, margin interval default null)
@@ -14,9 +15,12 @@ declare
     claim tekil.idempotency_record;
     refusal text;
 begin
-    if kind = 'payment' then
+    if kind in ('payment', 'authorization', 'checkout') then
         return query select a.*, null from tekil.accept_payments(operation_ids, lease_epochs, instance, announce, request_bodies,
                                                provider_versions, lease, margin) a;
+        if kind <> 'payment' then
+            perform tekil.start_stages(operation_ids);
+        end if;
         return;
     end if;
     for i in 1 .. cardinality(operation_ids) loop
@@ -26,6 +30,10 @@ begin
         if found and not exists (select from tekil.operation o where o.operation_id = claim.operation_id) then
             case claim.kind
                 when 'refund' then refusal := tekil.accept_refund(claim, instance);
+                when 'capture', 'cancellation' then
+                    refusal := tekil.start_step(claim.operation_id, claim.payment_id, claim.kind, claim.amount_minor,
+                        case claim.idempotency_key when tekil.internal_key(claim.operation_id) then 'restore' else 'merchant ' || claim.merchant_id end,
+                        nullif(claim.idempotency_key, tekil.internal_key(claim.operation_id)), instance);
             end case;
         end if;
         if refusal is not null then

@@ -17,7 +17,11 @@ begin
             when h.outcome = 'expired' and o.created_at + v.send_deadline <= moment
                  and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent')
                 then 'Failed'
-            when h.outcome = 'not_found' and v.not_found_final and tekil.provider_evidence(h.operation_id) is null
+            when h.outcome = 'not_found' and tekil.provider_evidence(h.operation_id) is null
+                 -- A page whose address nobody has received cannot be paid.
+                 and (v.not_found_final
+                      or h.kind = 'checkout' and (select k.repeats_pages from tekil.provider_kind k where k.kind = v.kind)
+                         and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.why = 'restored'))
                  and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'
                                     and tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until))
                  and (select coalesce(max(a.send_before), o.created_at + v.send_deadline)

@@ -1,17 +1,20 @@
--- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
+-- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
 -- Closes attempts, decides each operation's state, and has its kind post the result, all in one transaction. Outcomes:
 --   captured            the provider executed it: Completed
+--   authorized, awaiting  an authorization or a checkout has its hold or its page: Completed
 --   declined, refused   Failed
+--   lapsed              its page or hold has ended unpaid: Failed
 --   unknown             Unknown
 --   not_sent            no byte left, or the request was not executed: no change
 --   expired             Failed if nothing was ever sent and the send deadline has passed; else no change
 --   not_found           Failed if that is final at this provider and late enough; else Unknown
 --   left                an Unknown one that no engine can advance: it is due again in a day
+-- `details` has JSON for tekil.follow_provider.
 -- sent_after_us counts from the attempt's start to its first byte. Results: done | lost (the lease). Safe to repeat.
 -- Locks: records, payments, the kind's rows, reservations, accounts, each in key order.
 create or replace function tekil.finish_operations(operation_ids uuid[], lease_epochs bigint[], attempts int[],
     outcomes text[], references_ text[], codes text[], http_statuses int[], answers text[], instance uuid, asked boolean[],
-    sent_after_us bigint[] default null, sent_late boolean[] default null)
+    sent_after_us bigint[] default null, sent_late boolean[] default null, details text[] default null)
     returns table (operation_id uuid, result text, status text, response_status smallint, response_body text)
     language plpgsql
     set search_path = pg_catalog
@@ -21,7 +24,8 @@ declare
     held tekil.finish_row[] := tekil.lock_outcomes(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses, asked);
     moment constant timestamptz := clock_timestamp();
     ordinary constant uuid[] := tekil.close_attempts(held, answers, instance, moment);
-    lost tekil.finish_row[] := '{}';
+    lost tekil.finish_row[];
+    unexplained tekil.finish_row[] := '{}';
     batch record;
     may_open_case boolean := true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed'];
 begin
@@ -37,6 +41,7 @@ begin
                              with ordinality as i (id, attempt, outcome, reference, code, http_status, asked, arrival)
                        where i.id not in (select h.operation_id from unnest(held) h));
         perform tekil.keep_late_outcomes(lost, answers, instance, moment);
+        unexplained := tekil.observe_payments(lost, details, instance, moment);
         may_open_case := true;
         return query select l.operation_id, 'lost', r.status, r.response_status, r.response_body
                        from unnest(lost) l left join tekil.key_response r on r.operation_id = l.operation_id;
@@ -51,6 +56,10 @@ begin
             when 'refund' then
                 return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
                                from unnest(batch.decided) d, tekil.finish_refund(d, 'engine ' || instance, instance, moment) f;
+            when 'authorization', 'checkout', 'capture', 'cancellation' then
+                perform tekil.finish_step(d, details[d.arrival]::jsonb, instance, moment) from unnest(batch.decided) d;
+                return query select r.operation_id, 'done', r.status, r.response_status, r.response_body
+                               from unnest(batch.decided) d join tekil.key_response r on r.operation_id = d.operation_id;
         end case;
     end loop;
 
@@ -63,7 +72,7 @@ begin
         perform tekil.close_contradictions(operation_ids);
     end if;
     if may_open_case then
-        perform tekil.open_outcome_cases(held || lost, answers, sent_after_us, sent_late, instance);
+        perform tekil.open_outcome_cases(held || unexplained, answers, sent_after_us, sent_late, instance);
     end if;
 end
 $$;

@@ -11,8 +11,9 @@ as $$
            jsonb_strip_nulls(jsonb_build_object('attempt', l.attempt, 'proof', l.outcome, 'httpStatus', l.http_status,
                'code', l.code, 'providerReference', l.reference)), moment
       from unnest(lost) l cross join lateral (select * from tekil.operation x where x.operation_id = l.operation_id limit 1) o
-     -- After the final state, only a contradiction is news.
-     where case o.status when 'Completed' then l.outcome in ('declined', 'refused') when 'Failed' then l.outcome = 'captured'
+     -- After the final state, only a contradiction is news. A page that was created may well be declined later.
+     where case o.status when 'Completed' then l.outcome in ('declined', 'refused') and o.kind <> 'checkout'
+                         when 'Failed' then l.outcome = 'captured'
                          else l.outcome <> 'left' end;
     insert into tekil.reevaluation (operation_id)
     select a.operation_id from unnest(lost) l join tekil.provider_attempt a on a.operation_id = l.operation_id and a.attempt = l.attempt

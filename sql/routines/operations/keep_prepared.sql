@@ -12,7 +12,8 @@ begin
           from unnest(held) h, tekil.provider v
          where p.operation_id = h.operation_id and h.reference is distinct from p.provider_reference and h.reference is not null
            and v.provider_id = p.provider_id and v.version = h.provider_version
-        returning p.provider_id, p.provider_reference, p.operation_id)
+        returning p.provider_id, p.provider_reference, p.operation_id),
+    steps as (update tekil.payment_step s set provider_reference = k.provider_reference from kept k where s.operation_id = k.operation_id)
     insert into tekil.prepared_charge (provider_id, reference, operation_id) select * from kept on conflict do nothing;
 end
 $$;

@@ -11,7 +11,8 @@ declare
 begin
     select array_agg(row (l.arrival, l.operation_id, l.kind, l.merchant_id, l.idempotency_key, l.amount_minor, l.currency, l.attempt,
                l.outcome, l.reference, l.code, l.http_status, l.asked, l.current_epoch <> l.lease_epoch, l.status,
-               case when l.outcome = 'captured' then 'Completed' when l.outcome in ('declined', 'refused') then 'Failed' end,
+               case when l.outcome in ('captured', 'authorized', 'awaiting') then 'Completed'
+                    when l.outcome in ('declined', 'refused', 'lapsed') then 'Failed' end,
                null)::tekil.finish_row)
       into held
       from (select i.*, r.kind, r.merchant_id, r.idempotency_key, r.amount_minor, r.currency, r.status, r.lease_epoch as current_epoch
@@ -19,7 +20,9 @@ begin
                    with ordinality as i (operation_id, lease_epoch, attempt, outcome, reference, code, http_status, asked, arrival)
               join tekil.idempotency_record r on r.operation_id = i.operation_id
              order by r.merchant_id, r.idempotency_key for no key update of r) l
-     where l.status in ('Processing', 'Unknown') and (l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined'));
+     where l.status in ('Processing', 'Unknown')
+       and case when l.outcome in ('authorized', 'awaiting', 'lapsed') then l.kind in ('authorization', 'checkout')
+                else l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined') end;
     return coalesce(held, '{}');
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: cases/open_cases operations/finish_row operations/operation payments/utc_text
+-- needs: cases/open_cases operations/finish_row operations/operation operations/outcome_name payments/utc_text secrets/mask_payment_method
 -- Opens the cases that these outcomes call for, after they were posted or found lost. The other arrays are indexed by arrival.
 -- A send was late if its first byte left at or after send_before, or after another engine took the operation over.
 -- A case belongs to the payment, so one about another kind of operation names that operation in its kind and its facts.
@@ -15,11 +15,14 @@ declare
 begin
     with input as (
         select r.operation_id, r.attempt, r.outcome, r.reference, r.code, r.http_status, r.asked, r.arrival, r.was is null as is_lost,
-               o.kind, o.payment_id, o.merchant_id, o.idempotency_key, o.status, o.amount_minor, o.provider_reference, o.is_reversed,
-               case when o.kind = 'refund' and r.outcome = 'captured' then 'refunded' else r.outcome end as outcome_name,
+               case when p.status is null then o.kind else 'payment' end as kind, o.payment_id, o.merchant_id, o.idempotency_key,
+               coalesce(p.status, o.status) as status, o.amount_minor, coalesce(p.provider_reference, o.provider_reference) as provider_reference,
+               o.is_reversed, tekil.outcome_name(o.kind, r.outcome) as outcome_name,
                a.started_at, a.send_before, a.started_at + sent_after_us[r.arrival] * interval '1 microsecond' as sent_at
           from unnest(reported) r
          cross join lateral (select * from tekil.operation x where x.operation_id = r.operation_id limit 1) o
+          -- A report about a staged payment's first step is about the whole payment.
+          left join lateral (select * from tekil.payment x where x.operation_id = r.operation_id limit 1) p on true
           left join tekil.provider_attempt a on a.operation_id = r.operation_id and a.attempt = r.attempt),
     findings as (
         select i.*, f.finding, f.truth from input i cross join lateral (values
@@ -42,7 +45,7 @@ begin
            array_agg(case f.kind when 'payment' then coalesce(f.truth, '')
                                  else concat_ws(' ', f.kind, f.operation_id, coalesce(f.truth, f.outcome_name)) end),
            array_agg(jsonb_strip_nulls(jsonb_build_object('attempt', f.attempt, 'proof', f.outcome_name, 'code', f.code,
-               'httpStatus', f.http_status, 'providerReference', f.reference, 'answer', left(answers[f.arrival], 2000),
+               'httpStatus', f.http_status, 'providerReference', f.reference, 'answer', left(tekil.mask_payment_method(answers[f.arrival]), 2000),
                'asked', nullif(f.asked, false),
                'sendBefore', case when f.finding = 'late_send' then tekil.utc_text(f.send_before) end,
                'sentAt', case when f.finding = 'late_send' then tekil.utc_text(f.sent_at) end))

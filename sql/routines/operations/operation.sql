@@ -5,7 +5,12 @@ create or replace view tekil.operation as
 select p.operation_id, 'payment' as kind, p.operation_id as payment_id, p.merchant_id, p.idempotency_key, p.provider_id,
        p.amount_minor, p.currency, p.status, p.decline_code, p.failure_code, p.provider_reference, null as payment_reference,
        p.created_at, p.created_at as id_made_at, p.completed_at, false as is_reversed
-  from tekil.payment p
+  from tekil.payment p where p.stage is null
+union all
+select s.operation_id, s.kind, s.payment_id, s.merchant_id, coalesce(s.merchant_key, tekil.internal_key(s.operation_id)), s.provider_id,
+       s.amount_minor, s.currency, s.status, s.decline_code, s.failure_code, s.provider_reference, s.payment_reference,
+       s.created_at, s.created_at, s.completed_at, false
+  from tekil.payment_step s
 union all
 select f.refund_id, 'refund', f.operation_id, f.merchant_id, coalesce(f.merchant_key, tekil.internal_key(f.refund_id)), f.provider_id,
        f.amount_minor, f.currency, f.status, f.decline_code, f.failure_code, f.provider_reference,

@@ -18,7 +18,7 @@ begin
     update tekil.idempotency_record r
        set status = 'Unknown', lease_holder = null, lease_epoch = r.lease_epoch + 1,
            (buyer, locked_until) = (
-               select case when v.can_idempotent then r.buyer end, moment + case
+               select case when v.can_idempotent or r.kind = 'checkout' then r.buyer end, moment + case
                           when d.outcome = 'left' or not (v.can_inquiry or v.can_idempotent) then interval '1 day'
                           when r.status = 'Processing' then interval '1 second'
                           else least(interval '1 second' * 2 ^ least(r.recovery_tries, 10), interval '10 minutes') end

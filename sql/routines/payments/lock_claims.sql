@@ -13,7 +13,7 @@ begin
     select array_agg(row (l.arrival, l.operation_id, l.merchant_id, l.idempotency_key, l.provider_id, l.payer_id,
                l.collection_id, l.customer_id, l.payment_type, l.invoice_id, l.invoice_is_number, l.amount_minor,
                l.currency, l.exponent, l.description, l.created_at, null,
-               case when l.payment_method is null then 'account' when l.credit_account_id is null then 'token' else 'top_up' end,
+               case when l.account_id is not null then 'account' when l.credit_account_id is null then 'token' else 'top_up' end,
                l.locked_until, l.lease_epoch, l.claim_event, l.claimed_by)::tekil.accept_row),
            bool_or(l.collection_id is null), bool_or(l.payer_id is null)
       into held, without_account, without_clearing

@@ -1,4 +1,4 @@
--- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions
+-- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions stages/resolve_stages stages/open_step
 -- Ends an Unknown payment by what people have proved, in one transaction: charged (of amount_minor; null: its own amount)
 -- or not_charged. The state, the record's answer, the reservation, the ledger, the message and the history go together, and
 -- the lease epoch rises, so that whoever held it can change nothing any more.
@@ -13,22 +13,23 @@ as $$
 declare
     held tekil.payment;
     nobody constant uuid := '00000000-0000-0000-0000-000000000000';
+    open_id constant uuid := tekil.open_step(end_unknown_payment.operation_id);
     taken bigint;
 begin
     if resolution not in ('charged', 'not_charged') then
         raise exception 'a payment is resolved as charged or not_charged' using errcode = '22023';
     end if;
-    perform from tekil.idempotency_record r where r.operation_id = end_unknown_payment.operation_id for no key update;
+    perform from tekil.idempotency_record r where r.operation_id = open_id for no key update;
     select * into held from tekil.payment p where p.operation_id = end_unknown_payment.operation_id for no key update;
-    if held.status is distinct from 'Unknown' then
+    if coalesce(held.stage, held.status) is distinct from 'Unknown' or tekil.open_step(held.operation_id) <> open_id then
         return 'not_unknown';
     end if;
-    taken := case resolution when 'charged' then coalesce(end_unknown_payment.amount_minor, held.amount_minor) end;
+    taken := case resolution when 'charged' then coalesce(end_unknown_payment.amount_minor, held.captured_minor, held.amount_minor) end;
     if taken <= 0 then
         return 'amount';
     end if;
     -- A new statement: an attempt that was committed while the lock was waited for is seen.
-    if tekil.may_be_under_way(held.operation_id, resolution = 'not_charged') then
+    if tekil.may_be_under_way(open_id, resolution = 'not_charged') then
         return 'send_under_way';
     end if;
     if taken > held.amount_minor then
@@ -40,6 +41,11 @@ begin
         select row (e.operation_id, e.part, e.line, e.account_id, e.amount_minor, e.currency,
                     e.reservation_status)::tekil.effect_row
           from tekil.resolution_effect(held.operation_id, resolution, taken) e), 'resolution', posted_by, moment);
+    if held.stage is not null then
+        perform tekil.resolve_stages(held, resolution, case when taken > held.amount_minor then held.amount_minor else taken end, cause,
+            posted_by, moment);
+        return 'done';
+    end if;
     perform tekil.write_resolution(held, resolution, least(taken, held.amount_minor), cause, posted_by, moment);
     perform tekil.count_transitions('resolve', '{}', array[held.operation_id], nobody, moment);
     perform tekil.close_contradictions(array[held.operation_id]);

@@ -55,6 +55,10 @@ begin
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1000000, lease_holder = null, locked_until = moment, recovery_tries = 0
      where r.operation_id = any (open_ids) and exists (select from tekil.operation o where o.operation_id = r.operation_id offset 0);
+    -- A hold may have been captured or canceled since. Open pages are asked about anyway.
+    update tekil.staged_payment s set inquiry_at = moment, inquiries = 2
+      from tekil.payment p, tekil.provider v
+     where p.stage = 'Authorized' and s.payment_id = p.operation_id and v.provider_id = s.provider_id and v.can_inquiry and v.kind <> 'internal';
     return next;
 end
 $$;

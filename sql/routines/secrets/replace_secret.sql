@@ -14,6 +14,8 @@ begin
          where r.operation_id = payment and sha256(convert_to(r.payment_method, 'UTF8')) = old_hash;
         update tekil.idempotency_record r set buyer = convert_from(encrypted, 'UTF8')
          where r.operation_id = payment and sha256(convert_to(r.buyer, 'UTF8')) = old_hash;
+        update tekil.staged_payment s set saved_method = convert_from(encrypted, 'UTF8')
+         where s.payment_id = payment and sha256(convert_to(s.saved_method, 'UTF8')) = old_hash;
         return;
     end if;
     update tekil.request_secret q set secret = encrypted where sha256(q.secret) = old_hash;

@@ -22,5 +22,8 @@ select s.*, tekil.secret_key_id(s.value) as key_id
         union all
         select 'token', null, r.operation_id, convert_to(x.value, 'UTF8'), true
           from tekil.idempotency_record r cross join lateral (values (r.payment_method), (r.buyer)) x (value)
-         where r.status in ('Processing', 'Unknown') and r.payment_method is not null) s
+         where r.status in ('Processing', 'Unknown') and coalesce(r.payment_method, r.buyer) is not null
+        union all
+        select 'token', null, g.payment_id, convert_to(g.saved_method, 'UTF8'), false
+          from tekil.staged_payment g where g.saved_method is not null) s
  where s.value is not null;

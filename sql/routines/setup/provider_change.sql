@@ -15,6 +15,7 @@ begin
      where case when kind.kind = 'internal' then f.key not in ('providerKind', 'disabled') and f.value not in ('null', 'false', '[]')
                 when f.key = 'capability' then f.value #>> '{}' <> kind.capability
                 when f.key in ('fetchFrom', 'fetchEveryMs') then kind.kind not in ('stripe', 'iyzico')
+                when f.key = 'features' then kind.kind <> 'generic' and f.value <> 'null'
                 when f.key = 'notFoundFinal' then kind.kind <> 'generic' and f.value = 'true' end;
     if change = 'add' and kind.kind <> 'internal' then
         fields := jsonb_strip_nulls(jsonb_build_object('url', kind.default_url, 'capability', kind.capability)) || fields;
@@ -29,6 +30,8 @@ begin
         when (fields ->> 'to')::date < (fields ->> 'from')::date then tekil.setup_problem('to', 'fetch_period')
         when kind.kind <> 'internal' and merged ->> 'url' is null then tekil.setup_problem('url', 'required')
         when kind.kind <> 'internal' and merged ->> 'capability' is null then tekil.setup_problem('capability', 'required')
+        when merged ->> 'features' like '%checkout%' and merged ->> 'capability' not like '%inquiry%'
+            then tekil.setup_problem('features', 'needs_inquiry')
         when kind.needs_secret and change in ('add', 'set') and merged ->> 'apiSecret' is null then tekil.setup_problem('apiSecret', 'required')
         when (merged ->> 'cutOff' is null) <> (merged ->> 'zone' is null)
             then tekil.setup_problem(case when merged ->> 'zone' is null then 'zone' else 'cutOff' end, 'required')

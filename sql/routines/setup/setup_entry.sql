@@ -31,6 +31,7 @@ select 'provider', v.name, jsonb_build_object('providerId', v.provider_id, 'name
            'feePercent', trim_scale(v.settlement_fee_percent)::text, 'feeFixed', trim_scale(v.settlement_fee_fixed)::text,
            'secretCreatedAt', tekil.utc_text(s.set_at),
            'oldSecretExpiresAt', case when s.old_expires_at > statement_timestamp() then tekil.utc_text(s.old_expires_at) end,
+           'features', nullif(array_to_string(v.features, ','), ''), 'publicUrl', v.public_url,
            'providerKind', v.kind, 'version', v.version, 'proxy', v.proxy_url, 'rate', v.rate_per_second, 'ratePerMinute', v.rate_per_minute,
            'shared', tekil.provider_is_shared(v.provider_id),
            'merchants', array(select a.merchant from access a where a.provider = v.name order by a.merchant collate "C"),

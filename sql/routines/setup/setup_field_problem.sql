@@ -17,7 +17,7 @@ declare
 begin
     if given is null then
         return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
-                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin}')
+                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
         return case when (whole <@ bounds) is not true
@@ -36,7 +36,8 @@ begin
         when field in ('feePercent', 'feeFixed') then
             case when decimal_value is null then 'amount'
                  when decimal_value > case field when 'feePercent' then 100 else 10000 end then 'range' end
-        when field = 'url' then
+        when field = 'features' then case when given = '' or not string_to_array(given, ',') <@ '{authorize,checkout,withdraw}' then 'features' end
+        when field in ('url', 'publicUrl') then
             case when given !~ ('^https?://' || host || '(/[!-~]*)?$') or given ~ '[?#@\\]' or not has_port or length(given) > 2000 then 'url' end
         when field = 'proxy' then case when given !~ ('^http://' || host || '/?$') or not has_port or length(given) > 300 then 'proxy' end
         when field in ('apiSecret', 'clientCertificate', 'ca', 'proxyLogin') then case when given <> 'new' then 'choice' end

@@ -20,10 +20,10 @@ as $$
         ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),
         ('change_merchant', 'erase_customer',  '{customerId}', '{}', null, true),
         ('change_provider', 'add',             '{}', '{providerKind,url,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
-            'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
+            'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'set',             '{}', '{url,sameAccount,capability,timeoutMs,keyWindowMs,inquiryGraceMs,notFoundFinal,'
             'maxConcurrency,definiteRefusals,profile,cutOff,zone,folder,feePercent,feeFixed,fetchFrom,fetchEveryMs,'
-            'rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
+            'features,publicUrl,rate,ratePerMinute,proxy,apiSecret,clientCertificate,ca,proxyLogin}', 'credentials', true),
         ('change_provider', 'test',            '{}', '{}', null, false),
         ('change_provider', 'fetch',           '{}', '{}', null, false),
         ('change_provider', 'refetch',         '{from,to}', '{}', null, true),

@@ -266,7 +266,7 @@ private:
         params.add(vector<optional<std::string>>(1)).add(vector<optional<std::int64_t>>{200});
         params.add(vector<optional<std::string>>(1)).add(m_books.instance).add(vector<bool>{false});
         params.add(vector<optional<std::int64_t>>(1)).add(vector<bool>{false});
-        const auto rows = m_connection.run(sql::operations::finish, params);
+        const auto rows = m_connection.run(sql::operations::finish, params.add("{}"));
         if (!rows)
             return rows.error();
         return rows->text(0, 1) == "done" && std::string_view(proof) == "captured";
@@ -465,7 +465,7 @@ void PostingModeTest::aFailureAtAnyStatementLeavesNothing()
         .add(vector<optional<std::string>>(1));
     ends.add(vector<optional<std::int64_t>>{200}).add(vector<optional<std::string>>(1)).add(books.instance);
     ends.add(vector<bool>{false}).add(vector<optional<std::int64_t>>(1)).add(vector<bool>{false});
-    const bool ended = books.engine.run(sql::operations::finish, ends).ok();
+    const bool ended = books.engine.run(sql::operations::finish, ends.add("{}")).ok();
     books.sql("drop trigger cut on tekil." + table.toStdString());
     if (!ended) {
         QCOMPARE(books.statusOf(first.id), std::string("Processing"));

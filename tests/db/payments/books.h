@@ -104,8 +104,14 @@ public:
             .add(std::vector<std::string>(n, "TRY"))
             .add(none);
         params.add(payments::kHashVersion).add(instanceId).add("30 s").add(std::vector<std::int64_t>{});
-        return std::move(
-            params.add("{}").add("{}").add("{}").add("{}").add(std::vector<std::string>(n, "payment")).add("{}"));
+        return std::move(params.add("{}")
+                             .add("{}")
+                             .add("{}")
+                             .add("{}")
+                             .add(std::vector<std::string>(n, "payment"))
+                             .add("{}")
+                             .add("{}")
+                             .add("{}"));
     }
 
     // How many keys were new.
@@ -181,7 +187,7 @@ public:
         db::Params params;
         params.add(ids).add(epochs).add(attempts).add(proofs).add(references).add(codes).add(statuses);
         params.add(vector<optional<std::string>>(ids.size())).add(instance).add(asked).add(sentAfter).add(late);
-        const db::Rows rows = must(connection.run(sql::operations::finish, params));
+        const db::Rows rows = must(connection.run(sql::operations::finish, params.add("{}")));
         std::map<Uuid, std::string> outcomes;
         for (int row = 0; row < rows.count(); ++row)
             outcomes[rows.uuid(row, 0)] = rows.text(row, 1);

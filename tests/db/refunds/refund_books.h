@@ -84,8 +84,9 @@ public:
             .add(std::vector{answer.proof});
         params.add(std::vector{answer.reference}).add(std::vector{answer.code}).add(std::vector{answer.httpStatus});
         params.add(std::vector{answer.body}).add(instance).add(std::vector{answer.asked});
-        const db::Rows rows = must(engine.run(
-            sql::operations::finish, params.add(std::vector{answer.sentAfterUs}).add(std::vector{answer.sentLate})));
+        const db::Rows rows = must(
+            engine.run(sql::operations::finish,
+                       params.add(std::vector{answer.sentAfterUs}).add(std::vector{answer.sentLate}).add("{}")));
         return std::string(rows.text(0, 1)) + " " + std::string(rows.text(0, 2));
     }
     // From its start to its end by this proof.

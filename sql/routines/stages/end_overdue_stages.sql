@@ -1,0 +1,36 @@
+-- needs: stages/start_step stages/update_stage
+-- Cancels authorizations at the provider once their time is over; the clock alone releases nothing. After three refusals the
+-- payment is Unknown, so that operators see it, and so is a page whose provider does not say how it ended. Returns how many it took.
+create or replace function tekil.end_overdue_stages(most int, instance uuid) returns int
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+declare
+    moment constant timestamptz := clock_timestamp();
+    due record;
+    taken int := 0;
+begin
+    for due in
+        select p.operation_id, p.stage
+          from (select s.payment_id from tekil.staged_payment s where s.overdue_at <= moment order by s.overdue_at limit most) d
+         cross join lateral (select * from tekil.payment x where x.operation_id = d.payment_id for no key update skip locked) p
+    loop
+        update tekil.staged_payment s set overdue_at = null where s.payment_id = due.operation_id and s.overdue_at <= moment;
+        continue when not found or due.stage not in ('Authorized', 'AwaitingCustomer'); -- an open step that fails sets it again
+        taken := taken + 1;
+        if due.stage = 'Authorized'
+           and (select count(*) from tekil.payment_step o where o.payment_id = due.operation_id and o.requested_by = 'expiry') < 3 then
+            perform tekil.start_step(gen_random_uuid(), due.operation_id, 'cancellation', null, 'expiry', null, instance);
+        else
+            update tekil.staged_payment s
+               set doubt = case due.stage when 'Authorized' then 'hold_overdue' else 'page_overdue' end, warn_at = null
+             where s.payment_id = due.operation_id;
+            perform tekil.prompt_inquiry(due.operation_id);
+            perform tekil.update_stage(due.operation_id, 'overdue', instance, moment);
+        end if;
+    end loop;
+    return taken;
+end
+$$;
+revoke all on function tekil.end_overdue_stages from public;
+grant execute on function tekil.end_overdue_stages to tekil_engine;
