@@ -66,6 +66,14 @@ int main(int argc, char** argv)
     app.add_option("--listen", options.listen, "Address and port; port 0 picks a free one")->capture_default_str();
     app.add_option("--script", script, "The faults to simulate, as JSON (see app/bank/README.md)");
     app.add_option("--books", options.books, "A file that keeps its records across restarts");
+    constexpr int kYearSeconds = 365 * 86'400;
+    const auto addLifetime = [&app](const char* name, std::chrono::milliseconds& lifetime, const char* help) {
+        app.add_option_function<int>(
+               name, [&lifetime](int seconds) { lifetime = std::chrono::seconds(seconds); }, help)
+            ->check(CLI::Range(1, kYearSeconds));
+    };
+    addLifetime("--page-lifetime", options.pageLifetime, "Seconds until a payment page expires (default 30 minutes)");
+    addLifetime("--hold-lifetime", options.holdLifetime, "Seconds until an authorization expires (default 7 days)");
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

@@ -5,6 +5,7 @@
 #include "core/base/money.h"
 #include "core/http/problem.h"
 #include "core/http/server.h"
+#include "core/sandbox/bank_page.h"
 #include "core/sandbox/dialects/iyzico_dialect.h"
 #include "core/sandbox/dialects/reports.h"
 #include "core/sandbox/dialects/stripe_dialect.h"
@@ -27,6 +28,13 @@ Response lateAnswer()
                          "Nothing was booked, and nothing will be for this request.", RetryAdvice::SameKey);
 }
 
+// Of "/charges" and "/charges/ID".
+std::optional<BankKind> kindOfPath(std::string_view path)
+{
+    const std::string_view plural = path.substr(1, path.find('/', 1) - 1);
+    return plural.ends_with('s') ? bankKindOf(plural.substr(0, plural.size() - 1)) : std::nullopt;
+}
+
 } // namespace
 
 struct Bank::Impl : BankCore {
@@ -42,44 +50,48 @@ struct Bank::Impl : BankCore {
     Response ledgerAnswer(const Request& request);
     Response settlementAnswer(const Request& request);
     std::string countsJson();
+    Response configureEvents(const std::string& json);
+    Result<void> sendEventsTo(const std::string& url, std::string secret);
+    BankEntry* find(const std::string& payment); // under the lock
 
+    BankOptions options;
     StripeDialect stripe{*this};
     std::unique_ptr<http::Server> server; // its handler holds this weakly
 };
 
 void Bank::Impl::route(const Request& request, const Responder& responder)
 {
-    constexpr std::string_view kOfCharge = "/charges/";
-    constexpr std::string_view kOfRefund = "/refunds/";
     const bool isGet = request.method == "GET";
     const bool isPost = request.method == "POST";
     const std::string& path = request.path;
-    const bool isControl = path == "/script" || path == "/release";
-    const bool isPosted = path == "/charges" || path == "/refunds" || isControl;
-    const bool isInquiry = path.starts_with(kOfCharge) || path.starts_with(kOfRefund);
+    const auto kind = kindOfPath(path);
+    const std::size_t idAt = path.find('/', 1);
+    const bool isInquiry = kind && idAt != std::string::npos;
+    const bool isPosted = (kind && !isInquiry) || path == "/script" || path == "/release" || path == "/events";
     const bool isRead = isInquiry || path == "/ledger" || path == "/ledger/counts" || path == "/settlement"
                         || path == "/settlement/stripe" || path == "/settlement/iyzico";
     if (path.starts_with("/v1/"))
         stripe.route(request, responder);
     else if (path.starts_with("/payment/") || path.starts_with("/v2/"))
         routeIyzico(*this, request, responder);
-    else if ((isInquiry || (isPosted && !isControl)) && !isAuthorized(request))
+    else if (path.starts_with(kPagePath))
+        responder.answer(servePage(*this, request));
+    else if (kind && !isAuthorized(request))
         responder.answer(http::problem(ProblemType::Unauthorized, "Send the script's secret as a Bearer token."));
     else if (!isPosted && !isRead)
-        responder.answer(http::problem(ProblemType::NotFound,
-                                       "The bank has /charges, /refunds, /script, /release, /ledger and /settlement."));
+        responder.answer(http::problem(ProblemType::NotFound, "app/bank/README.md lists the bank's endpoints."));
     else if (isPosted ? !isPost : !isGet)
         responder.answer(http::problem(ProblemType::MethodNotAllowed, "app/bank/README.md says what the bank takes."));
     else if (path == "/script")
         responder.answer(script(request.body));
     else if (path == "/release")
         responder.answer(http::jsonResponse(200, JsonWriter().number("released", release()).take()));
-    else if (isPosted)
-        receive(path == "/charges" ? BankKind::Charge : BankKind::Refund, request, responder);
-    else if (path.starts_with(kOfCharge))
-        responder.answer(inquiry(BankKind::Charge, path.substr(kOfCharge.size())));
-    else if (path.starts_with(kOfRefund))
-        responder.answer(inquiry(BankKind::Refund, path.substr(kOfRefund.size())));
+    else if (path == "/events")
+        responder.answer(configureEvents(request.body));
+    else if (kind && isInquiry)
+        responder.answer(inquiry(*kind, path.substr(idAt + 1)));
+    else if (kind)
+        receive(*kind, request, responder);
     else
         responder.answer(path.starts_with("/settlement") ? settlementAnswer(request) : ledgerAnswer(request));
 }
@@ -144,6 +156,8 @@ Result<void> Bank::Impl::follow(std::string_view json)
         return read.error();
     const std::lock_guard lock(mutex);
     rules = std::move(*read);
+    books.pageLifetime = rules.pageLifetime.value_or(options.pageLifetime);
+    books.holdLifetime = rules.holdLifetime.value_or(options.holdLifetime);
     if (rules.forgetKeys) {
         books.forgetKeys();
         stripe.forgetKeys();
@@ -159,6 +173,30 @@ Response Bank::Impl::script(const std::string& json)
     return http::jsonResponse(200, JsonWriter().number("rules", rules.rules.size()).take());
 }
 
+Result<void> Bank::Impl::sendEventsTo(const std::string& url, std::string secret)
+{
+    auto created = BankEvents::create(loop(), url, std::move(secret));
+    if (!created)
+        return created.error();
+    const std::lock_guard lock(mutex);
+    events = *std::move(created);
+    return {};
+}
+
+Response Bank::Impl::configureEvents(const std::string& json)
+{
+    const auto body = parseJson(json);
+    if (!body || !body->at("secret").isString() || !sendEventsTo(body->at("url").text, body->at("secret").text))
+        return http::problem(ProblemType::RequestInvalid, "Send an object with an HTTP \"url\" and a \"secret\".");
+    return http::jsonResponse(200, "{}");
+}
+
+BankEntry* Bank::Impl::find(const std::string& payment)
+{
+    const std::size_t at = payment.rfind(kPagePath);
+    return at == std::string::npos ? books.ofPayment(payment) : books.ofPage(payment.substr(at + kPagePath.size()));
+}
+
 std::string Bank::Impl::countsJson()
 {
     const BankCounts& counts = books.counts;
@@ -169,6 +207,11 @@ std::string Bank::Impl::countsJson()
         .number("duplicates", counts.duplicates)
         .number("refundRequests", counts.refundRequests)
         .number("refunds", counts.refunds)
+        .number("stepRequests", counts.stepRequests)
+        .number("authorizations", counts.authorizations)
+        .number("checkouts", counts.checkouts)
+        .number("captures", counts.captures)
+        .number("cancellations", counts.cancellations)
         .number("declined", counts.declined)
         .number("pending", counts.pending)
         .number("replayed", counts.replayed)
@@ -239,6 +282,7 @@ Bank::Bank(std::shared_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 Result<std::unique_ptr<Bank>> Bank::start(http::Loop& loop, BankOptions options)
 {
     auto impl = std::make_shared<Impl>(loop);
+    impl->options = options;
     if (const auto followed = impl->follow(options.script); !followed)
         return followed.error();
     if (!options.books.empty()) {
@@ -265,6 +309,8 @@ Bank::~Bank()
 {
     m_impl->server.reset(); // here, not on a loop thread that lets the last delayed charge go
     m_impl->discardHolds();
+    const std::lock_guard lock(m_impl->mutex);
+    m_impl->events.reset();
 }
 
 std::string Bank::url() const
@@ -287,7 +333,7 @@ std::vector<BankBooking> Bank::ledger() const
     std::vector<BankBooking> out;
     const std::lock_guard lock(m_impl->mutex);
     for (const BankEntry& entry : m_impl->books.entries())
-        if (entry.isInBooks() && entry.operation.kind == BankKind::Charge)
+        if (entry.isInBooks() && isPayment(entry.operation.kind))
             out.push_back(BankBooking{entry.reference, entry.operation.idempotencyKey, entry.operation.operationId,
                                       entry.merchantReference,
                                       decimalFromMinor(entry.bookedMinor, entry.operation.currency.exponent()),
@@ -299,6 +345,32 @@ BankCounts Bank::counts() const
 {
     const std::lock_guard lock(m_impl->mutex);
     return m_impl->books.counts;
+}
+
+std::string Bank::statusOf(const std::string& payment) const
+{
+    const std::lock_guard lock(m_impl->mutex);
+    const BankEntry* entry = m_impl->find(payment);
+    return std::string(entry ? sandbox::statusOf(*entry) : "");
+}
+
+bool Bank::actAsCustomer(const std::string& payment, CustomerAction action)
+{
+    const std::lock_guard lock(m_impl->mutex);
+    BankEntry* entry = m_impl->find(payment);
+    return entry && m_impl->actAsCustomer(*entry, action);
+}
+
+bool Bank::expire(const std::string& payment)
+{
+    const std::lock_guard lock(m_impl->mutex);
+    BankEntry* entry = m_impl->find(payment);
+    return entry && m_impl->expire(*entry);
+}
+
+Result<void> Bank::sendEventsTo(const std::string& url, std::string secret)
+{
+    return m_impl->sendEventsTo(url, std::move(secret));
 }
 
 std::string Bank::takePast(const BankOperation& operation, const BankRule& rule, std::int64_t atUs)

@@ -16,21 +16,32 @@ namespace tekil::sandbox {
 
 namespace {
 
-std::string_view statusOf(const BankEntry& entry)
+std::int64_t after(std::int64_t atUs, std::chrono::milliseconds lifetime)
 {
-    switch (entry.status) {
-    case BankStatus::Booked: return entry.operation.kind == BankKind::Charge ? "captured" : "refunded";
-    case BankStatus::Declined: return "declined";
-    case BankStatus::Pending: return "pending";
+    return atUs + std::chrono::microseconds(lifetime).count();
+}
+
+// Why a capture or cancellation cannot act on the payment; "": it can.
+std::string_view conflictOf(const BankOperation& operation, const BankEntry& payment, std::int64_t atUs)
+{
+    const bool isCapture = operation.kind == BankKind::Capture;
+    switch (payment.statusAt(atUs)) {
+    case BankStatus::Booked: return "already_captured";
+    case BankStatus::Canceled: return "already_canceled";
+    case BankStatus::Expired: return "expired";
+    case BankStatus::Declined:
+    case BankStatus::Pending: return "not_authorized";
+    case BankStatus::Awaiting: return isCapture ? "not_authorized" : "";
+    case BankStatus::Authorized: break;
     }
-    return "";
+    return isCapture && operation.amountMinor > payment.operation.amountMinor ? "exceeds_authorization" : "";
 }
 
 // The charge that it is or gives back, in its currency: a code has three letters, so no two of these are alike.
 std::string chargeOf(const BankOperation& operation)
 {
-    const bool isCharge = operation.kind == BankKind::Charge;
-    return std::string(operation.currency.code()) + (isCharge ? operation.operationId : operation.originalOperationId);
+    return std::string(operation.currency.code())
+           + (isPayment(operation.kind) ? operation.operationId : operation.originalOperationId);
 }
 
 // RFC 4180: quoted where it must be.
@@ -67,15 +78,44 @@ std::size_t BankEntry::number() const
     return std::stoul(reference.substr(reference.find('-') + 1));
 }
 
+bool BankEntry::hasSavedMethod() const
+{
+    return operation.page.savesMethod && (status == BankStatus::Booked || status == BankStatus::Authorized);
+}
+
+std::string_view statusOf(const BankEntry& entry)
+{
+    const BankKind kind = entry.operation.kind;
+    switch (entry.statusAt(wallClockUs())) {
+    case BankStatus::Booked:
+        return kind == BankKind::Refund ? "refunded" : kind == BankKind::Cancellation ? "canceled" : "captured";
+    case BankStatus::Declined: return "declined";
+    case BankStatus::Pending: return "pending";
+    case BankStatus::Awaiting: return "awaiting_customer";
+    case BankStatus::Authorized: return "authorized";
+    case BankStatus::Canceled: return "canceled";
+    case BankStatus::Expired: return "expired";
+    }
+    return "";
+}
+
 std::string entryJson(const BankEntry& entry)
 {
     const BankOperation& operation = entry.operation;
+    const std::string_view status = statusOf(entry);
     JsonWriter json;
-    json.member("providerReference", entry.reference)
+    json.member("providerReference", (endsHold(operation.kind) && entry.payment ? *entry.payment : entry).reference)
         .member("operationId", operation.operationId)
-        .member("status", statusOf(entry))
-        .member("amount", decimalFromMinor(operation.amountMinor, operation.currency.exponent()))
+        .member("status", status)
+        .member("amount", decimalFromMinor(entry.shownMinor(), operation.currency.exponent()))
         .member("currency", operation.currency.code());
+    if (status == "awaiting_customer")
+        json.member("redirectUrl", operation.page.url).member("expiresAt", rfc3339(entry.untilUs));
+    if (status == "authorized")
+        json.member("authorizedUntil", rfc3339(entry.untilUs));
+    if (entry.hasSavedMethod())
+        json.raw("paymentMethod",
+                 JsonWriter().member("token", entry.savedToken()).member("customer", entry.savedCustomer()).take());
     if (entry.status == BankStatus::Declined)
         json.member("declineCode", entry.declineCode);
     else
@@ -104,12 +144,31 @@ const BankEntry* BankBooks::ofOperation(BankKind kind, const std::string& operat
     return known->second;
 }
 
-std::string_view BankBooks::reasonToDecline(const BankOperation& refund) const
+BankEntry* BankBooks::ofPage(const std::string& token) const
 {
-    const auto left = m_leftToRefund.find(chargeOf(refund));
+    const auto known = m_pages.find(token);
+    return known == m_pages.end() ? nullptr : known->second;
+}
+
+BankEntry* BankBooks::ofPayment(const std::string& operationId) const
+{
+    const auto known = m_payments.find(operationId);
+    return known == m_payments.end() ? nullptr : known->second;
+}
+
+std::string_view BankBooks::reasonToDecline(const BankOperation& operation, std::int64_t atUs) const
+{
+    if (isPayment(operation.kind))
+        return "";
+    if (endsHold(operation.kind)) {
+        const BankEntry* payment = ofPayment(operation.originalOperationId);
+        return payment && payment->operation.currency == operation.currency ? conflictOf(operation, *payment, atUs)
+                                                                            : "unknown_authorization";
+    }
+    const auto left = m_leftToRefund.find(chargeOf(operation));
     if (left == m_leftToRefund.end())
         return "unknown_charge";
-    return left->second < refund.amountMinor ? "exceeds_capture" : "";
+    return left->second < operation.amountMinor ? "exceeds_capture" : "";
 }
 
 std::string BankBooks::nextReference() const
@@ -137,11 +196,16 @@ BankEntry& BankBooks::add(BankEntry entry)
     const BankOperation& operation = kept.operation;
     m_byKey.try_emplace(operation.idempotencyKey, &kept);
     m_byOperation[indexOf(operation.kind)].try_emplace(operation.operationId, &kept);
-    if (operation.kind == BankKind::Refund && kept.status != BankStatus::Declined) {
+    if (operation.kind == BankKind::Checkout)
+        m_pages.try_emplace(operation.page.token, &kept);
+    if (isPayment(operation.kind))
+        m_payments.try_emplace(operation.operationId, &kept);
+    else
+        kept.payment = ofPayment(operation.originalOperationId);
+    if (kept.payment)
+        kept.merchantReference = kept.payment->merchantReference;
+    if (operation.kind == BankKind::Refund && kept.status != BankStatus::Declined)
         m_leftToRefund.at(chargeOf(operation)) -= operation.amountMinor;
-        kept.merchantReference
-            = m_byOperation[indexOf(BankKind::Charge)].at(operation.originalOperationId)->merchantReference;
-    }
     return kept;
 }
 
@@ -160,7 +224,7 @@ BankEntry& BankBooks::take(const BankOperation& operation, const BankRule& rule,
                     .hiddenUntil = {}};
     if (rule.notFoundMs > 0)
         entry.hiddenUntil = now + std::chrono::milliseconds(rule.notFoundMs);
-    const std::string_view own = operation.kind == BankKind::Refund ? reasonToDecline(operation) : "";
+    const std::string_view own = reasonToDecline(operation, atUs);
     if (!own.empty() || rule.act == BankAct::Decline) {
         entry.status = BankStatus::Declined;
         entry.declineCode = own.empty() ? rule.declineCode : own;
@@ -171,36 +235,110 @@ BankEntry& BankBooks::take(const BankOperation& operation, const BankRule& rule,
     if (rule.act == BankAct::Pending || rule.act == BankAct::LateCapture)
         ++counts.pending;
     else
-        book(taken, atUs);
+        execute(taken, atUs);
     return taken;
 }
 
 bool BankBooks::restore(BankEntry entry)
 {
-    const std::int64_t bookedAtUs = entry.bookedAtUs;
-    const bool isBooked = entry.status == BankStatus::Booked;
-    BankEntry* known = isBooked ? ofReference(entry.reference) : nullptr;
-    if (known && known->status != BankStatus::Pending)
+    const BankEntry line = entry;
+    const BankKind kind = line.operation.kind;
+    BankEntry* known = ofReference(line.reference);
+    if (known && (line.status == BankStatus::Pending || (known->status != BankStatus::Pending && !known->isOpen())))
         return false;
     if (!known) {
-        if (entry.reference != nextReference()
-            || (entry.operation.kind == BankKind::Refund && entry.status != BankStatus::Declined
-                && !reasonToDecline(entry.operation).empty()))
+        const bool isDeclined = line.status == BankStatus::Declined;
+        if (line.reference != nextReference()
+            || (!isDeclined && !reasonToDecline(line.operation, line.bookedAtUs).empty()))
             return false;
-        if (isBooked)
-            entry.status = BankStatus::Pending;
+        entry.status = isDeclined ? BankStatus::Declined : BankStatus::Pending;
         entry.merchantReference = entry.operation.merchantReference;
         entry.takenAt = bootTime();
         known = &add(std::move(entry));
     }
-    if (isBooked)
-        book(*known, bookedAtUs);
+    known->declineCode = line.declineCode;
+    if (line.isOpen())
+        open(*known, line.status, line.untilUs);
+    else if (line.status != BankStatus::Booked)
+        known->status = line.status;
+    else if (endsHold(kind))
+        endHold(*known, line.bookedAtUs);
+    else
+        book(*known, line.bookedAtUs);
     return true;
 }
 
-void BankBooks::book(BankEntry& entry)
+void BankBooks::execute(BankEntry& entry, std::int64_t atUs)
 {
-    book(entry, wallClockUs());
+    switch (entry.operation.kind) {
+    case BankKind::Charge:
+    case BankKind::Refund: return book(entry, atUs);
+    case BankKind::Authorization: return open(entry, BankStatus::Authorized, after(atUs, holdLifetime));
+    case BankKind::Checkout: return open(entry, BankStatus::Awaiting, after(atUs, pageLifetime));
+    case BankKind::Capture:
+    case BankKind::Cancellation: return endHold(entry, atUs);
+    }
+}
+
+bool BankBooks::actAsCustomer(BankEntry& checkout, CustomerAction action)
+{
+    const std::int64_t now = wallClockUs();
+    if (checkout.statusAt(now) != BankStatus::Awaiting)
+        return false;
+    const BankPage& page = checkout.operation.page;
+    checkout.declineCode.clear();
+    if (action != CustomerAction::Approve) {
+        checkout.declineCode = action == CustomerAction::Decline ? "do_not_honor" : "authentication_failed";
+        ++counts.declined;
+        if (page.dialect == BankDialect::Generic)
+            checkout.status = BankStatus::Declined;
+    } else if (page.isManual) {
+        open(checkout, BankStatus::Authorized, after(now, holdLifetime));
+    } else {
+        book(checkout, now);
+    }
+    return true;
+}
+
+// Another call may have ended the hold while this one was pending.
+void BankBooks::endHold(BankEntry& entry, std::int64_t atUs)
+{
+    entry.declineCode = reasonToDecline(entry.operation, atUs);
+    if (!entry.declineCode.empty()) {
+        entry.status = BankStatus::Declined;
+        ++counts.declined;
+        return;
+    }
+    entry.status = BankStatus::Booked;
+    entry.bookedAtUs = atUs;
+    BankEntry& payment = *ofPayment(entry.operation.originalOperationId);
+    if (entry.operation.kind == BankKind::Cancellation) {
+        payment.status = BankStatus::Canceled;
+        ++counts.cancellations;
+        return;
+    }
+    ++counts.captures;
+    payment.capturedMinor = entry.operation.amountMinor;
+    payment.bookedMinor = entry.bookedMinor;
+    payment.twice = entry.twice;
+    book(payment, atUs);
+}
+
+void BankBooks::open(BankEntry& payment, BankStatus status, std::int64_t untilUs)
+{
+    if (payment.status == BankStatus::Pending)
+        ++(payment.operation.kind == BankKind::Checkout ? counts.checkouts : counts.authorizations);
+    payment.status = status;
+    payment.untilUs = untilUs;
+    if (status == BankStatus::Authorized)
+        prefer(payment);
+}
+
+void BankBooks::prefer(BankEntry& payment)
+{
+    BankEntry*& known = m_payments[payment.operation.operationId];
+    if (known->status != BankStatus::Booked && known->status != BankStatus::Authorized)
+        known = &payment;
 }
 
 void BankBooks::book(BankEntry& entry, std::int64_t atUs)
@@ -224,6 +362,7 @@ void BankBooks::write(BankEntry& entry, std::int64_t atUs)
         ++counts.refunds;
         return;
     }
+    prefer(entry);
     ++counts.booked;
     if (++m_captures[operation.operationId] == 1)
         ++counts.operations;
@@ -275,7 +414,7 @@ Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
         if (!sum)
             return sum.error();
         total = {total.count + 1, *sum};
-        csv += csvLine({nameOf(operation.kind), entry->reference, operation.operationId, entry->merchantReference,
+        csv += csvLine({entry->bookingType(), entry->reference, operation.operationId, entry->merchantReference,
                         amount.decimal(), operation.currency.code(), rfc3339(entry->bookedAtUs)});
     }
     for (const auto& [code, total] : totals)

@@ -19,12 +19,13 @@
 
 namespace tekil::sandbox {
 
-enum class BankStatus : std::uint8_t { Booked, Declined, Pending };
+// A hold or page is Booked once its money is captured. Expired is never stored: see BankEntry::statusAt.
+enum class BankStatus : std::uint8_t { Booked, Declined, Pending, Awaiting, Authorized, Canceled, Expired };
 
 struct BankEntry {
     BankOperation operation;
     std::string reference;
-    std::string merchantReference; // of a refund: its charge's
+    std::string merchantReference; // its own, or that of the payment that it acts on
     BankStatus status = BankStatus::Pending;
     std::string declineCode;
     std::int64_t bookedMinor = 0; // as its books say; answers repeat what was asked for
@@ -32,12 +33,24 @@ struct BankEntry {
     std::int64_t bookedAtUs = 0;             // Booked
     std::chrono::nanoseconds takenAt{};      // both of bootTime
     std::chrono::nanoseconds hiddenUntil{};  // an inquiry before it finds nothing
+    std::int64_t untilUs = 0; // the end of its page or hold
+    std::int64_t capturedMinor = 0; // of a hold, as responses say
+    BankEntry* payment = nullptr; // that it acts on, if there is one
 
     std::size_t number() const; // its place among all entries, from 1
-    bool isInBooks() const { return status == BankStatus::Booked && bookedMinor > 0; }
+    // Captured money is booked on its payment's entry.
+    bool isInBooks() const { return status == BankStatus::Booked && bookedMinor > 0 && !endsHold(operation.kind); }
+    bool isOpen() const { return status == BankStatus::Awaiting || status == BankStatus::Authorized; } // or expired
+    BankStatus statusAt(std::int64_t atUs) const { return isOpen() && atUs >= untilUs ? BankStatus::Expired : status; }
+    std::int64_t shownMinor() const { return capturedMinor > 0 ? capturedMinor : operation.amountMinor; }
+    std::string_view bookingType() const { return operation.kind == BankKind::Refund ? "refund" : "charge"; }
+    bool hasSavedMethod() const;
+    std::string savedToken() const { return "pm_saved_" + std::to_string(number()); }
+    std::string savedCustomer() const { return "cus_saved_" + std::to_string(number()); }
 };
 
-// The protocol's object, with status captured, refunded, declined or pending.
+// The generic protocol's status and object, as they are now.
+std::string_view statusOf(const BankEntry& entry);
 std::string entryJson(const BankEntry& entry);
 
 std::string csvLine(std::initializer_list<std::string_view> fields);
@@ -48,14 +61,16 @@ public:
     BankEntry* ofKey(const std::string& key, std::optional<std::chrono::milliseconds> forgetAfter);
     // The operation's first entry, for an inquiry; nullptr: there is none, or the inquiry must not see it yet.
     const BankEntry* ofOperation(BankKind kind, const std::string& operationId) const;
+    BankEntry* ofPage(const std::string& token) const; // nullptr if there is none
+    BankEntry* ofPayment(const std::string& operationId) const; // of several, the first that took or holds money
 
-    // Takes the operation up by the rule: booked at once, declined, or pending. A refund of what was not captured, or
-    // of more than is left of it, is declined whatever the rule says. References to entries stay valid.
+    // Takes the operation up by the rule: executed at once, declined, or pending. One that its payment's state or
+    // amount does not allow is declined whatever the rule says. References to entries stay valid.
     BankEntry& take(const BankOperation& operation, const BankRule& rule, std::int64_t atUs = wallClockUs());
-    // Books a pending entry: the end of a late capture.
-    void book(BankEntry& entry);
+    void execute(BankEntry& entry, std::int64_t atUs = wallClockUs()); // a pending entry
+    bool actAsCustomer(BankEntry& checkout, CustomerAction action); // false: its page is not open
     // Enters what was taken up before the bank's last end, in the order in which it happened: first as it was taken up,
-    // and once more when it was booked later. False: it cannot follow what is there.
+    // and again with each later change. False: it cannot follow what is there.
     bool restore(BankEntry entry);
     void forgetKeys();
 
@@ -69,18 +84,23 @@ public:
     Result<std::string> settlementCsv(const BankPeriod& period) const;
 
     BankCounts counts;
+    std::chrono::milliseconds pageLifetime = BankOptions().pageLifetime, holdLifetime = BankOptions().holdLifetime;
 
 private:
-    std::string_view reasonToDecline(const BankOperation& refund) const; // "": none
+    std::string_view reasonToDecline(const BankOperation& operation, std::int64_t atUs) const; // "": none
     std::string nextReference() const;
     BankEntry* ofReference(const std::string& reference);
     BankEntry& add(BankEntry entry);
+    void endHold(BankEntry& entry, std::int64_t atUs);
+    void open(BankEntry& payment, BankStatus status, std::int64_t untilUs);
+    void prefer(BankEntry& payment);
     void book(BankEntry& entry, std::int64_t atUs);
     void write(BankEntry& entry, std::int64_t atUs);
 
     std::deque<BankEntry> m_entries;
     std::unordered_map<std::string, BankEntry*> m_byKey;
     std::array<std::unordered_map<std::string, BankEntry*>, kBankKinds> m_byOperation; // the first of each
+    std::unordered_map<std::string, BankEntry*> m_pages, m_payments;
     std::unordered_map<std::string, std::int64_t> m_captures;
     // By currency and charge: what was captured, less what refunds took or hold.
     std::unordered_map<std::string, std::int64_t> m_leftToRefund;

@@ -15,7 +15,9 @@ void BankCore::operate(BankCall call, const Responder& responder)
         const std::lock_guard lock(mutex);
         epoch = m_holdEpoch;
         const BankOperation& operation = call.operation;
-        ++(operation.kind == BankKind::Charge ? books.counts.requests : books.counts.refundRequests);
+        ++(operation.kind == BankKind::Charge   ? books.counts.requests
+           : operation.kind == BankKind::Refund ? books.counts.refundRequests
+                                                : books.counts.stepRequests);
         if (const BankRule* found = rules.decide(operation,
                                                  ++m_attempts[indexOf(operation.kind)][operation.operationId]))
             rule = *found;
@@ -46,8 +48,7 @@ Response BankCore::book(const BankCall& call, const BankRule& rule, std::uint64_
     const bool isRefused = response && response->status >= 400;
     if (!response) {
         BankEntry& entry = books.take(call.operation, rule);
-        if (journal)
-            journal->write(entry);
+        record(entry);
         scheduleEffects(entry, rule, epoch);
         response = call.respond(entry);
     }
@@ -72,14 +73,61 @@ void BankCore::scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint
         return;
     Step capture = [self = shared_from_this(), &entry] {
         const std::lock_guard lock(self->mutex);
-        self->books.book(entry);
-        if (self->journal)
-            self->journal->write(entry);
+        self->books.execute(entry);
+        self->record(entry);
+        self->announce(entry);
     };
     if (rule.hold == BankHeldStep::Capture && !isReleased)
         addHold(std::move(capture));
     else
         m_loop.after(std::chrono::milliseconds(rule.captureAfterMs), std::move(capture));
+}
+
+bool BankCore::actAsCustomer(BankEntry& checkout, CustomerAction action)
+{
+    if (!books.actAsCustomer(checkout, action))
+        return false;
+    record(checkout);
+    announce(checkout);
+    return true;
+}
+
+bool BankCore::expire(BankEntry& payment)
+{
+    const std::int64_t now = wallClockUs();
+    if (!payment.isOpen() || payment.untilUs <= now)
+        return false;
+    payment.untilUs = now;
+    record(payment);
+    return true;
+}
+
+void BankCore::record(const BankEntry& entry)
+{
+    if (journal)
+        journal->write(entry);
+    if (events && entry.isOpen())
+        announceExpiry(entry);
+}
+
+void BankCore::announce(const BankEntry& entry)
+{
+    if (events && entry.operation.page.dialect == BankDialect::Generic)
+        events->send(entryJson(entry));
+}
+
+void BankCore::announceExpiry(const BankEntry& payment)
+{
+    constexpr std::int64_t kMarginUs = 2'000; // the timer runs on another clock
+    m_loop.after(std::chrono::microseconds(payment.untilUs - wallClockUs() + kMarginUs),
+                 [weak = weak_from_this(), &payment, untilUs = payment.untilUs] {
+                     const auto self = weak.lock();
+                     if (!self)
+                         return;
+                     const std::lock_guard lock(self->mutex);
+                     if (payment.isOpen() && payment.untilUs == untilUs)
+                         self->announce(payment);
+                 });
 }
 
 void BankCore::hold(std::uint64_t epoch, Step step)

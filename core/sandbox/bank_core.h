@@ -3,6 +3,7 @@
 
 #include "core/http/server.h"
 #include "core/sandbox/bank_books.h"
+#include "core/sandbox/bank_events.h"
 #include "core/sandbox/bank_journal.h"
 
 #include <functional>
@@ -11,7 +12,7 @@
 
 namespace tekil::sandbox {
 
-// A charge or refund, with its dialect's responses. The functions run under the bank's lock.
+// An operation, with its dialect's responses. The functions run under the bank's lock.
 struct BankCall {
     BankOperation operation;
     // A response in place of a booking, such as a replay. Called at the instant of booking.
@@ -29,11 +30,16 @@ public:
     // but not yet reached their hold will pass it. Takes the lock itself.
     std::size_t release();
     void discardHolds(); // they keep the bank alive; takes the lock itself
+    // Under the lock. See the same functions of Bank.
+    bool actAsCustomer(BankEntry& checkout, CustomerAction action);
+    bool expire(BankEntry& payment);
+    http::Loop& loop() { return m_loop; }
 
     std::mutex mutex; // of all that follows, and of the dialects' own state
     BankScript rules;
     BankBooks books;
     std::optional<BankJournal> journal;
+    std::shared_ptr<BankEvents> events;
 
 private:
     using Step = std::function<void()>;
@@ -42,6 +48,10 @@ private:
     void proceed(const BankCall& call, const BankRule& rule, std::uint64_t epoch, const http::Responder& responder);
     http::Response book(const BankCall& call, const BankRule& rule, std::uint64_t epoch);
     void scheduleEffects(BankEntry& entry, const BankRule& rule, std::uint64_t epoch); // under the lock
+    // These three run under the lock.
+    void record(const BankEntry& entry);
+    void announce(const BankEntry& entry);
+    void announceExpiry(const BankEntry& payment);
     void hold(std::uint64_t epoch, Step step);
     void addHold(Step step); // under the lock
     std::vector<Step> takeHolds();

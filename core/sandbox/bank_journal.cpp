@@ -4,6 +4,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <charconv>
 #include <cstring>
 #include <string>
@@ -12,27 +13,46 @@ namespace tekil::sandbox {
 
 namespace {
 
-constexpr std::string_view kBooked = "booked";
-constexpr std::string_view kDeclined = "declined";
-constexpr std::string_view kPending = "pending";
+// In the order of BankStatus and BankDialect. A cancellation's line also cancels its payment.
+constexpr std::array<std::string_view, 7> kStatuses{"booked",     "declined", "pending", "awaiting",
+                                                    "authorized", "canceled", "expired"};
+constexpr std::array<std::string_view, 3> kDialects{"generic", "stripe", "iyzico"};
 
-std::string_view nameOf(BankStatus status)
+template <typename Enum, std::size_t Count>
+std::optional<Enum> enumOf(const std::array<std::string_view, Count>& names, std::string_view name)
 {
-    switch (status) {
-    case BankStatus::Booked: return kBooked;
-    case BankStatus::Declined: return kDeclined;
-    case BankStatus::Pending: return kPending;
-    }
-    return "";
+    const auto place = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+    return place < Count ? std::optional(static_cast<Enum>(place)) : std::nullopt;
+}
+
+std::string pageJson(const BankPage& page)
+{
+    JsonWriter json;
+    json.member("token", page.token).member("url", page.url).member("label", page.label);
+    json.member("returnUrl", page.returnUrl)
+        .boolean("savesMethod", page.savesMethod)
+        .boolean("isManual", page.isManual);
+    return json.member("dialect", kDialects.at(static_cast<std::size_t>(page.dialect))).take();
+}
+
+BankPage pageOf(const JsonValue& json)
+{
+    return {.token = json.at("token").text,
+            .url = json.at("url").text,
+            .label = json.at("label").text,
+            .returnUrl = json.at("returnUrl").text,
+            .savesMethod = json.at("savesMethod").boolean,
+            .isManual = json.at("isManual").boolean,
+            .dialect = enumOf<BankDialect>(kDialects, json.textOf("dialect")).value_or(BankDialect::Generic)};
 }
 
 std::string lineOf(const BankEntry& entry)
 {
     const BankOperation& operation = entry.operation;
-    return JsonWriter()
-        .member("kind", nameOf(operation.kind))
+    JsonWriter json;
+    json.member("kind", nameOf(operation.kind))
         .member("reference", entry.reference)
-        .member("status", nameOf(entry.status))
+        .member("status", kStatuses.at(static_cast<std::size_t>(entry.status)))
         .member("operation", operation.operationId)
         .member("original", operation.originalOperationId)
         .member("merchantReference", operation.merchantReference)
@@ -42,8 +62,12 @@ std::string lineOf(const BankEntry& entry)
         .member("currency", operation.currency.code())
         .member("declineCode", entry.declineCode)
         .boolean("twice", entry.twice)
-        .number("bookedAtUs", entry.bookedAtUs)
-        .take();
+        .number("bookedAtUs", entry.bookedAtUs);
+    if (entry.isOpen())
+        json.number("untilUs", entry.untilUs);
+    if (operation.kind == BankKind::Checkout)
+        json.raw("page", pageJson(operation.page));
+    return json.take();
 }
 
 // Of one line; a member that is missing leaves `isWhole` false.
@@ -86,29 +110,29 @@ std::optional<BankEntry> entryOf(std::string_view text)
         return std::nullopt;
     LineReader read(*line);
     const auto currency = Currency::fromCode(read.text("currency"));
-    const std::string kind = read.text("kind");
-    const std::string status = read.text("status");
-    if (!currency || (kind != nameOf(BankKind::Charge) && kind != nameOf(BankKind::Refund))
-        || (status != kBooked && status != kDeclined && status != kPending))
+    const auto kind = bankKindOf(read.text("kind"));
+    const auto status = enumOf<BankStatus>(kStatuses, read.text("status"));
+    if (!currency || !kind || !status)
         return std::nullopt;
-    BankEntry entry{.operation = {.kind = kind == nameOf(BankKind::Charge) ? BankKind::Charge : BankKind::Refund,
+    BankEntry entry{.operation = {.kind = *kind,
                                   .idempotencyKey = read.text("key"),
                                   .operationId = read.text("operation"),
                                   .originalOperationId = read.text("original"),
                                   .merchantReference = read.text("merchantReference"),
                                   .amountMinor = read.number("amountMinor"),
-                                  .currency = *currency},
+                                  .currency = *currency,
+                                  .page = pageOf(line->at("page"))},
                     .reference = read.text("reference"),
                     .merchantReference = {},
-                    .status = status == kBooked     ? BankStatus::Booked
-                              : status == kDeclined ? BankStatus::Declined
-                                                    : BankStatus::Pending,
+                    .status = *status,
                     .declineCode = read.text("declineCode"),
                     .bookedMinor = read.number("bookedMinor"),
                     .twice = read.flag("twice"),
                     .bookedAtUs = read.number("bookedAtUs"),
                     .takenAt = {},
                     .hiddenUntil = {}};
+    if (entry.isOpen())
+        entry.untilUs = read.number("untilUs");
     return read.isWhole ? std::optional(std::move(entry)) : std::nullopt;
 }
 

@@ -1,5 +1,5 @@
 // A simulated bank's books on disk, so that it remembers after it has ended what it took up before. One JSON object a
-// line, written as a request is taken up and once more when what was pending is booked; what a kill cut off is dropped.
+// line, written as a request is taken up and again when its state changes; what a kill cut off is dropped.
 #pragma once
 
 #include "core/base/result.h"

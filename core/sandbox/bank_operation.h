@@ -1,31 +1,64 @@
-// What the simulated bank is asked to book: a charge, or a refund of one.
+// A call that the simulated bank is asked to execute.
 #pragma once
 
 #include "core/base/currency.h"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace tekil::sandbox {
 
-enum class BankKind : std::uint8_t { Charge, Refund };
-inline constexpr std::size_t kBankKinds = 2;
+enum class BankKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation };
+inline constexpr std::size_t kBankKinds = 6;
 constexpr std::size_t indexOf(BankKind kind)
 {
     return static_cast<std::size_t>(kind);
 }
-std::string_view nameOf(BankKind kind); // "charge", "refund"
+// In the generic protocol, a kind's path is its name in the plural.
+inline constexpr std::array<std::string_view, kBankKinds> kBankKindNames{"charge",   "refund",  "authorization",
+                                                                         "checkout", "capture", "cancellation"};
+constexpr std::string_view nameOf(BankKind kind)
+{
+    return kBankKindNames[indexOf(kind)];
+}
+std::optional<BankKind> bankKindOf(std::string_view name);
+
+// The other kinds act on an earlier payment.
+constexpr bool isPayment(BankKind kind)
+{
+    return kind == BankKind::Charge || kind == BankKind::Authorization || kind == BankKind::Checkout;
+}
+constexpr bool endsHold(BankKind kind)
+{
+    return kind == BankKind::Capture || kind == BankKind::Cancellation;
+}
+
+enum class BankDialect : std::uint8_t { Generic, Stripe, Iyzico };
+
+// A checkout's payment page.
+struct BankPage {
+    std::string token = {}; // random; the last segment of `url`
+    std::string url = {};
+    std::string label = {}; // the merchant's text that the customer sees
+    std::string returnUrl = {};
+    bool savesMethod = false;
+    bool isManual = false; // it only authorizes
+    BankDialect dialect = BankDialect::Generic; // in the others, a declined card leaves the page open
+};
 
 struct BankOperation {
     BankKind kind = BankKind::Charge;
     std::string idempotencyKey;
     std::string operationId;
-    std::string originalOperationId; // Refund: the charge it gives back
-    std::string merchantReference;   // Charge: its invoice; in Stripe's dialect its intent, in iyzico's "iyzico"
+    std::string originalOperationId; // the payment that it acts on
+    std::string merchantReference;   // a payment's invoice; in Stripe's dialect its intent, in iyzico's "iyzico"
     std::int64_t amountMinor = 0;    // above zero
     Currency currency;
+    BankPage page = {};
 };
 
 // The same but for its key.

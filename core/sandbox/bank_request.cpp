@@ -3,6 +3,7 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/base/money.h"
+#include "core/sandbox/bank_page.h"
 
 #include <algorithm>
 #include <array>
@@ -20,6 +21,8 @@ constexpr std::int64_t kDayUs = 86'400 * kSecondUs;
 
 constexpr std::array<std::string_view, 5> kChargeMembers{"operationId", "merchantReference", "amount", "currency",
                                                          "paymentMethod"};
+constexpr std::array<std::string_view, 7> kCheckoutMembers{"operationId", "merchantReference", "amount", "currency",
+                                                           "returnUrl",   "saveMethod",        "capture"};
 constexpr std::array<std::string_view, 4> kRefundMembers{"operationId", "originalOperationId", "amount", "currency"};
 
 Error invalid(std::string detail)
@@ -121,21 +124,49 @@ Result<Money> readAmount(const JsonValue& body)
     return amount;
 }
 
+Result<BankPage> readPage(const JsonValue& body, const http::Request& request)
+{
+    const std::string_view capture = body.find("capture") ? body.textOf("capture") : "automatic";
+    if (capture != "manual" && capture != "automatic")
+        return invalid("member \"capture\" must be manual or automatic");
+    if (body.find("saveMethod") && !body.at("saveMethod").isBool())
+        return invalid("member \"saveMethod\" must be true or false");
+    return openPage({.label = std::string(body.textOf("merchantReference")),
+                     .returnUrl = std::string(body.textOf("returnUrl")),
+                     .savesMethod = body.at("saveMethod").boolean,
+                     .isManual = capture == "manual"},
+                    request);
+}
+
 } // namespace
 
-std::string_view nameOf(BankKind kind)
+std::optional<BankKind> bankKindOf(std::string_view name)
 {
-    switch (kind) {
-    case BankKind::Charge: return "charge";
-    case BankKind::Refund: return "refund";
-    }
-    return "";
+    for (std::size_t kind = 0; kind < kBankKinds; ++kind)
+        if (kBankKindNames[kind] == name)
+            return static_cast<BankKind>(kind);
+    return std::nullopt;
+}
+
+http::Query formOf(const http::Request& request)
+{
+    std::string path;
+    http::Query form;
+    return http::parseTarget("/?" + request.body, path, form) ? form : http::Query();
+}
+
+std::string valueOf(const http::Query& fields, std::string_view name)
+{
+    const auto found = std::ranges::find(fields, name, &http::Query::value_type::first);
+    return found == fields.end() ? std::string() : found->second;
 }
 
 bool samePayload(const BankOperation& a, const BankOperation& b)
 {
     return a.kind == b.kind && a.operationId == b.operationId && a.originalOperationId == b.originalOperationId
-           && a.merchantReference == b.merchantReference && a.amountMinor == b.amountMinor && a.currency == b.currency;
+           && a.merchantReference == b.merchantReference && a.amountMinor == b.amountMinor && a.currency == b.currency
+           && a.page.returnUrl == b.page.returnUrl && a.page.savesMethod == b.page.savesMethod
+           && a.page.isManual == b.page.isManual;
 }
 
 Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
@@ -149,29 +180,35 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
         return body.error();
     if (!body->isObject())
         return invalid("the body must be an object");
-    const bool isCharge = kind == BankKind::Charge;
+    const bool isNew = isPayment(kind);
     using Names = std::span<const std::string_view>;
-    const Names known = isCharge ? Names(kChargeMembers) : Names(kRefundMembers);
+    const Names known = kind == BankKind::Checkout ? Names(kCheckoutMembers)
+                        : isNew                    ? Names(kChargeMembers)
+                                                   : Names(kRefundMembers);
     for (const JsonMember& member : body->members)
         if (std::find(known.begin(), known.end(), member.name) == known.end())
             return invalid("member \"" + member.name + "\" is not known");
     const auto operationId = readText(*body, "operationId", true);
     if (!operationId)
         return operationId.error();
-    const auto other = isCharge ? readText(*body, "merchantReference", false)
-                                : readText(*body, "originalOperationId", true);
+    const auto other = isNew ? readText(*body, "merchantReference", false)
+                             : readText(*body, "originalOperationId", true);
     if (!other)
         return other.error();
     const auto amount = readAmount(*body);
     if (!amount)
         return amount.error();
+    const auto page = kind == BankKind::Checkout ? readPage(*body, request) : BankPage();
+    if (!page)
+        return page.error();
     return BankOperation{.kind = kind,
                          .idempotencyKey = std::string(keys[0]),
                          .operationId = *operationId,
-                         .originalOperationId = isCharge ? "" : *other,
-                         .merchantReference = isCharge ? *other : "",
+                         .originalOperationId = isNew ? "" : *other,
+                         .merchantReference = isNew ? *other : "",
                          .amountMinor = amount->minor(),
-                         .currency = amount->currency()};
+                         .currency = amount->currency(),
+                         .page = *page};
 }
 
 Result<std::int64_t> readSendBefore(const http::Request& request)

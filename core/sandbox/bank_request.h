@@ -12,7 +12,10 @@
 
 namespace tekil::sandbox {
 
-// POST /charges or POST /refunds. KeyMissing, KeyInvalid, RequestInvalid, AmountInvalid, CurrencyInvalid.
+http::Query formOf(const http::Request& request); // its form-encoded body; empty if that is malformed
+std::string valueOf(const http::Query& fields, std::string_view name); // the first; empty if there is none
+
+// A POST of the generic protocol. KeyMissing, KeyInvalid, RequestInvalid, AmountInvalid, CurrencyInvalid.
 Result<BankOperation> readOperation(const http::Request& request, BankKind kind);
 
 // The header Send-Before in microseconds since 1970; the end of time where it is not sent. RequestInvalid.

@@ -112,9 +112,9 @@ constexpr std::array kActs{
 void readWhen(Reader& when, BankRule& rule)
 {
     if (const auto kind = when.text("kind")) {
-        rule.kind = *kind == nameOf(BankKind::Refund) ? BankKind::Refund : BankKind::Charge;
-        if (*kind != nameOf(*rule.kind))
-            when.fail("kind", "must be charge or refund");
+        rule.kind = bankKindOf(*kind);
+        if (!rule.kind)
+            when.fail("kind", "must be charge, refund, authorization, checkout, capture or cancellation");
     }
     rule.amount = when.text("amount");
     if (rule.amount && !minorFromDecimal(*rule.amount, kMostDecimals))
@@ -271,6 +271,11 @@ Result<BankScript> BankScript::fromJson(std::string_view json)
     constexpr std::int64_t kLongestMemoryMs = 86'400'000;
     if (const auto after = top.integer("forgetKeysAfterMs", 0, kLongestMemoryMs))
         script.forgetKeysAfter = std::chrono::milliseconds(*after);
+    constexpr std::int64_t kLongestLifetimeMs = 365 * kLongestMemoryMs;
+    if (const auto lifetime = top.integer("pageLifetimeMs", 1, kLongestLifetimeMs))
+        script.pageLifetime = std::chrono::milliseconds(*lifetime);
+    if (const auto lifetime = top.integer("holdLifetimeMs", 1, kLongestLifetimeMs))
+        script.holdLifetime = std::chrono::milliseconds(*lifetime);
     script.secret = top.text("secret").value_or("");
     const JsonValue* rules = top.take("rules");
     top.refuseUnknown();

@@ -1,4 +1,4 @@
-// What the simulated bank is told to do: a list of rules; the first that fits a charge or refund decides
+// What the simulated bank is told to do: a list of rules; the first that fits a call decides
 // (app/bank/README.md).
 #pragma once
 
@@ -74,13 +74,14 @@ struct BankScript {
     bool inquiry = true;
     bool forgetKeys = false; // those that are known when the script is set
     std::optional<std::chrono::milliseconds> forgetKeysAfter;
+    std::optional<std::chrono::milliseconds> pageLifetime, holdLifetime; // in place of the bank's options
     std::string secret; // that callers must authenticate with; empty: any
     std::vector<BankRule> rules;
 
     // RequestInvalid, naming the member, for anything that the format does not know.
     static Result<BankScript> fromJson(std::string_view json);
 
-    // The rule for this operation, counted as used; nullptr: a plain capture or refund.
+    // The rule for this operation, counted as used; nullptr: it simply succeeds.
     const BankRule* decide(const BankOperation& operation, std::int64_t attempt);
 };
 

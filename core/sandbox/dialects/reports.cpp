@@ -42,15 +42,9 @@ std::string payoutOf(const BankPeriod& period)
 
 constexpr std::int64_t kSecondsPerDay = 86'400;
 
-std::string parameterOf(const http::Request& request, std::string_view name)
-{
-    const auto found = std::ranges::find(request.query, name, &http::Query::value_type::first);
-    return found == request.query.end() ? std::string() : found->second;
-}
-
 std::int64_t numberOr(const http::Request& request, std::string_view name, std::int64_t otherwise)
 {
-    const auto number = minorFromDecimal(parameterOf(request, name), 0);
+    const auto number = minorFromDecimal(valueOf(request.query, name), 0);
     return number ? *number : otherwise;
 }
 
@@ -141,7 +135,7 @@ StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
 // Newest first.
 http::Response stripePage(std::vector<StripeObject> objects, const http::Request& request)
 {
-    const std::string payout = parameterOf(request, "payout"), after = parameterOf(request, "starting_after");
+    const std::string payout = valueOf(request.query, "payout"), after = valueOf(request.query, "starting_after");
     const std::int64_t from = numberOr(request, "created[gte]", 0), to = numberOr(request, "created[lt]", INT64_MAX);
     std::erase_if(objects, [&](const StripeObject& object) {
         return object.created < from || object.created >= to || (!payout.empty() && object.payout != payout);
@@ -183,7 +177,7 @@ http::Response stripePayouts(const BankBooks& books, const http::Request& reques
 bool addIyzicoTransactions(JsonWriter& response, const BankBooks& books, const http::Request& request)
 {
     constexpr std::int64_t kPageRows = 100;
-    const auto day = parseDay(parameterOf(request, "transactionDate"));
+    const auto day = parseDay(valueOf(request.query, "transactionDate"));
     const std::int64_t page = numberOr(request, "page", 0);
     if (!day || page < 1)
         return false;

@@ -34,19 +34,6 @@ Response invalid(std::string_view code)
     return error(code == "resource_missing" ? 404 : 400, "invalid_request_error", code);
 }
 
-std::string valueOf(const http::Query& fields, std::string_view name)
-{
-    const auto found = std::ranges::find(fields, name, &http::Query::value_type::first);
-    return found == fields.end() ? std::string() : found->second;
-}
-
-http::Query formOf(const Request& request)
-{
-    std::string path;
-    http::Query form;
-    return http::parseTarget("/?" + request.body, path, form) ? form : http::Query();
-}
-
 // 0 if it is no amount.
 std::int64_t minorOf(const http::Query& form, Currency currency)
 {

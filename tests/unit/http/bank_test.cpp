@@ -1,6 +1,8 @@
 #include "core/base/clock.h"
 #include "core/base/json.h"
 #include "core/http/client.h"
+#include "core/http/server.h"
+#include "core/providers/event_signature.h"
 #include "core/sandbox/bank.h"
 #include "core/sandbox/bank_books.h"
 #include "tests/support/test_main.h"
@@ -80,6 +82,33 @@ struct Desk {
                          .member("currency", currency)
                          .take()});
     }
+    Outcome post(const std::string& path, const std::string& operation, JsonWriter& body, const char* amount)
+    {
+        body.member("operationId", operation).member("amount", amount).member("currency", "TRY");
+        return send({"POST", path, {{"Idempotency-Key", operation}}, body.take()});
+    }
+    Outcome authorize(const std::string& operation)
+    {
+        return post("/authorizations", operation, JsonWriter().member("merchantReference", "INV-1"), "10.00");
+    }
+    // The decline code, or else the status.
+    std::string step(const char* path, const std::string& operation, const char* original, const char* amount = "10.00")
+    {
+        const Outcome outcome = post(path, operation, JsonWriter().member("originalOperationId", original), amount);
+        return member(outcome, member(outcome, "status") == "declined" ? "declineCode" : "status");
+    }
+    // The page's path.
+    std::string checkout(const std::string& operation, const char* capture = "automatic", const char* label = "INV-1")
+    {
+        JsonWriter body;
+        body.member("merchantReference", label).member("returnUrl", "https://shop.example/back?a='&b");
+        body.boolean("saveMethod", true).member("capture", capture);
+        return member(post("/checkouts", operation, body, "10.00"), "redirectUrl").substr(bank->url().size());
+    }
+    Answered press(const std::string& page, const std::string& button)
+    {
+        return std::get<Answered>(send({"POST", page, {}, "action=" + button}));
+    }
     int script(const std::string& json) { return statusOf(send({"POST", "/script", {}, json})); }
     std::string text(const std::string& path)
     {
@@ -101,6 +130,11 @@ class BankTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void holdIsCapturedOnceAndSettledAtThatAmount();
+    void captureAndCancellationExcludeEachOther();
+    void pageIsPaidOnceAndShowsMerchantTextAsText();
+    void pagesAndHoldsExpireAndAreAnnounced();
+    void holdsAndPagesSurviveARestart();
     void chargeIsBookedOnceForItsKey();
     void sameKeyWithAnotherPayloadIsRefused();
     void inquiryTellsTheCharge();
@@ -842,6 +876,123 @@ void BankTest::settlementAsksForOneDay()
     const Outcome refused = desk.get(target.toStdString());
     QCOMPARE(statusOf(refused), 400);
     QVERIFY(member(refused, "detail").find("YYYY-MM-DD") != std::string::npos);
+}
+
+void BankTest::holdIsCapturedOnceAndSettledAtThatAmount()
+{
+    Desk desk;
+    QVERIFY(!member(desk.authorize("a"), "authorizedUntil").empty());
+    QVERIFY(desk.bank->ledger().empty());
+    QCOMPARE(desk.step("/refunds", "r0", "a"), "unknown_charge");
+    QCOMPARE(desk.step("/captures", "c0", "b"), "unknown_authorization");
+    QCOMPARE(desk.step("/captures", "c1", "a", "10.01"), "exceeds_authorization");
+    QCOMPARE(desk.step("/captures", "c2", "a", "8.00"), "captured");
+    QCOMPARE(desk.step("/captures", "c2", "a", "8.00"), "captured");
+    QCOMPARE(desk.step("/captures", "c3", "a", "2.00"), "already_captured");
+    QCOMPARE(desk.inquire("/captures/c2"), "captured");
+    QCOMPARE(member(desk.get("/authorizations/a"), "amount"), "8.00");
+    QCOMPARE(desk.step("/refunds", "r1", "a", "8.01"), "exceeds_capture");
+    const std::string file = desk.bank->settlementFile(0, wallClockUs() + 1).value();
+    QVERIFY(file.find("\r\ncharge,BNK-0000000001,a,INV-1,8.00,TRY,") != std::string::npos);
+    QVERIFY(file.ends_with(",1,,8.00,TRY,\r\n"));
+    QCOMPARE(desk.step("/refunds", "r2", "a", "8.00"), "refunded");
+    QCOMPARE(member(desk.get("/ledger/counts"), "captures"), "1");
+}
+
+void BankTest::captureAndCancellationExcludeEachOther()
+{
+    Desk desk(R"({"rules":[{"when":{"kind":"capture","times":1},"do":"late_capture","hold":"capture"}]})");
+    desk.authorize("a");
+    QCOMPARE(desk.step("/captures", "c1", "a"), "pending");
+    QCOMPARE(desk.step("/cancellations", "x1", "a"), "canceled");
+    desk.release();
+    QCOMPARE(member(desk.get("/captures/c1"), "declineCode"), "already_canceled");
+    QCOMPARE(desk.inquire("/authorizations/a"), "canceled");
+    desk.authorize("b");
+    QCOMPARE(desk.step("/captures", "c2", "b"), "captured");
+    QCOMPARE(desk.step("/cancellations", "x2", "b"), "already_captured");
+    const std::string page = desk.checkout("p");
+    QCOMPARE(desk.step("/captures", "c3", "p"), "not_authorized");
+    QCOMPARE(desk.step("/cancellations", "x3", "p"), "canceled");
+    QCOMPARE(desk.press(page, "approve").status, 409);
+    QCOMPARE(desk.bank->ledger().size(), 1U);
+}
+
+void BankTest::pageIsPaidOnceAndShowsMerchantTextAsText()
+{
+    Desk desk;
+    const std::string page = desk.checkout("p", "automatic", "<b>Tea & co</b>");
+    const auto shown = std::get<Answered>(desk.get(page));
+    QVERIFY(shown.body.find("&#60;b&#62;Tea &#38; co") != std::string::npos);
+    QVERIFY(shown.body.find("10.00 TRY") != std::string::npos);
+    QVERIFY(shown.headers.find("Content-Security-Policy")->starts_with("default-src 'none'"));
+    const std::string challenge = "/pay/" + *desk.press(page, "secure").headers.find("Location");
+    QVERIFY(desk.text(challenge).find("id='pass'") != std::string::npos);
+    QCOMPARE(desk.press(page, "other").status, 400);
+    QCOMPARE(desk.inquire("/checkouts/p"), "awaiting_customer");
+    const Answered paid = desk.press(page, "pass");
+    QCOMPARE(paid.status, 303);
+    QCOMPARE(*paid.headers.find("Location"), "https://shop.example/back?a='&b");
+    QCOMPARE(desk.press(page, "approve").status, 409);
+    QVERIFY(desk.text(page).find("href='https://shop.example/back?a=&#39;&#38;b'") != std::string::npos);
+    QCOMPARE(desk.bank->counts().booked, 1U);
+    QVERIFY(desk.text("/checkouts/p").find("pm_saved_1") != std::string::npos);
+    desk.press(desk.checkout("q"), "fail");
+    QCOMPARE(member(desk.get("/checkouts/q"), "declineCode"), "authentication_failed");
+    QCOMPARE(statusOf(desk.get("/pay/none")), 404);
+}
+
+void BankTest::pagesAndHoldsExpireAndAreAnnounced()
+{
+    std::atomic<int> expired = 0, authorized = 0, deliveries = 0;
+    Desk desk(R"({"holdLifetimeMs":1})");
+    ServerOptions options;
+    options.listen = "127.0.0.1:0";
+    options.handler = [&](const Request& event, const Responder& responder) {
+        const auto check = providers::checkSignature(*event.headers.find(providers::kSignatureHeader), event.body, "s",
+                                                     std::chrono::seconds(wallClockMs() / 1'000));
+        const bool accepts = ++deliveries > 1 && check == providers::SignatureCheck::Good && event.path == "/in";
+        if (accepts)
+            ++(parseJson(event.body)->textOf("status") == "expired" ? expired : authorized);
+        responder.answer(jsonResponse(accepts ? 200 : 503, "{}"));
+    };
+    const auto receiver = std::move(Server::start(desk.loop, options).value());
+    const std::string target = JsonWriter().member("url", receiver->url() + "/in").member("secret", "s").take();
+    QCOMPARE(statusOf(desk.send({"POST", "/events", {}, target})), 200);
+    desk.authorize("a");
+    QTRY_COMPARE(expired.load(), 1);
+    QCOMPARE(desk.step("/captures", "c", "a"), "expired");
+    QCOMPARE(desk.script("{}"), 200);
+    const std::string page = desk.checkout("p");
+    QVERIFY(desk.bank->expire("p"));
+    QVERIFY(desk.press(page, "approve").body.find("has expired") != std::string::npos);
+    QVERIFY(desk.bank->actAsCustomer(desk.checkout("q", "manual"), CustomerAction::Approve));
+    QTRY_COMPARE(expired.load(), 2);
+    QTRY_COMPARE(authorized.load(), 1);
+}
+
+void BankTest::holdsAndPagesSurviveARestart()
+{
+    const QTemporaryDir folder;
+    const std::filesystem::path books = folder.path().toStdString() + "/books";
+    std::string page;
+    {
+        Desk desk("{}", books);
+        desk.press(desk.checkout("captured", "manual"), "approve");
+        desk.step("/captures", "c", "captured", "7.00");
+        desk.authorize("canceled");
+        desk.step("/cancellations", "x", "canceled");
+        desk.authorize("authorized");
+        desk.press(desk.checkout("declined"), "decline");
+        desk.authorize("expired");
+        desk.bank->expire("expired");
+        page = desk.checkout("awaiting_customer");
+    }
+    Desk desk("{}", books);
+    for (const std::string status : {"captured", "canceled", "authorized", "declined", "expired", "awaiting_customer"})
+        QCOMPARE(desk.bank->statusOf(status), status);
+    QCOMPARE(desk.bank->ledger().at(0).amount, "7.00");
+    QCOMPARE(desk.press(page, "approve").status, 303);
 }
 
 TEKIL_TEST(BankTest)
