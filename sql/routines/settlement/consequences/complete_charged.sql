@@ -1,4 +1,4 @@
--- needs: operations/finish_operations cases/open_cases
+-- needs: operations/finish_operations cases/open_cases recovery/end_unknown_payment stages/set_reference
 -- Completes payments of which a settlement line is the provider's word that it charged them: by the very routine that books
 -- its answers, whoever holds their leases. What the books refuse fails alone, and is a case. Returns what was completed;
 -- what is missing had ended or was refused.
@@ -8,20 +8,27 @@ create or replace function tekil.complete_charged(payment_ids uuid[], references
 as $$
 declare
     times constant int := cardinality(payment_ids);
+    has_staged constant boolean := exists (select from tekil.payment p where p.operation_id = any (payment_ids) and p.stage is not null);
     done uuid[] := '{}';
 begin
     if times = 0 then
         return done;
     end if;
     begin
-        return array(
-            select b.operation_id
-              from tekil.finish_operations(payment_ids, array(select r.lease_epoch from unnest(payment_ids) with ordinality i (id, place)
-                                                            join tekil.idempotency_record r on r.operation_id = i.id order by i.place),
-                       array_fill(null::int, array[times]), array_fill('captured'::text, array[times]), references_,
-                       array_fill('settlement'::text, array[times]), array_fill(null::int, array[times]),
-                       array_fill(null::text, array[times]), instance, array_fill(false, array[times])) b
-             where b.result = 'done');
+        if not has_staged then
+            return array(
+                select b.operation_id
+                  from tekil.finish_operations(payment_ids, array(select r.lease_epoch from unnest(payment_ids) with ordinality i (id, place)
+                                                                join tekil.idempotency_record r on r.operation_id = i.id order by i.place),
+                           array_fill(null::int, array[times]), array_fill('captured'::text, array[times]), references_,
+                           array_fill('settlement'::text, array[times]), array_fill(null::int, array[times]),
+                           array_fill(null::text, array[times]), instance, array_fill(false, array[times])) b
+                 where b.result = 'done');
+        elsif times = 1 then -- it may have no open operation, so it ends like one that operators resolve
+            perform tekil.set_reference(p, references_[1]) from tekil.payment p where p.operation_id = payment_ids[1] and p.stage = 'Unknown';
+            return case tekil.end_unknown_payment(payment_ids[1], 'charged', null, 'settlement', 'engine ' || instance, clock_timestamp())
+                       when 'done' then payment_ids else done end;
+        end if;
     exception when data_exception or integrity_constraint_violation or raise_exception then
         if times = 1 then
             perform tekil.open_cases(array['cannot_post'], payment_ids, array[coalesce(references_[1], '')],

@@ -35,9 +35,14 @@ begin
     -- Its lines are not analysed yet: by a join with files the planner would go through all of them for each payment.
     absent := array(
         select p.operation_id
-          from tekil.payment p
-         where p.provider_id = file.provider_id and p.status = 'Completed'
-           and p.created_at > file.covers_from - grace - interval '2 days' and p.created_at < file.covers_to + grace
+          from (select x.operation_id, x.created_at, x.completed_at from tekil.payment x
+                 where x.provider_id = file.provider_id and x.status = 'Completed'
+                   and (x.stage is null or not exists (select from tekil.payment_step s where s.payment_id = x.operation_id
+                                                          and s.kind = 'capture' and s.status = 'Completed'))
+                union all
+                select s.payment_id, s.created_at, s.completed_at from tekil.payment_step s -- days after its authorization
+                 where s.provider_id = file.provider_id and s.kind = 'capture' and s.status = 'Completed') p
+         where p.created_at > file.covers_from - grace - interval '2 days' and p.created_at < file.covers_to + grace
            and tstzrange(p.created_at - grace, p.completed_at + grace, '[]') <@ cover
            and p.completed_at + grace > file.covers_from
            -- Nearly all of them are in this file: those are known by one hash of it, which must fit into memory.

@@ -64,7 +64,7 @@ begin
     end if;
     with given as materialized (
         select g.*, own.operation_id as own_id, back.refund_id, coalesce(own.operation_id, back.operation_id, told.operation_id) as payment_id,
-               case when own.operation_id is not null or back.refund_id is not null then 'operation'
+               case when own.operation_id is not null or back.operation_id is not null then 'operation'
                     when told.operation_id is not null then 'merchant' end as named_by,
                g.kind = 'sale' and g.is_booked and own.status = 'Completed' and (own.currency, own.money) = (g.currency, g.amount)
                    and coalesce(g.provider_ref = own.provider_reference, true) as is_settled
@@ -81,6 +81,9 @@ begin
                               where p.operation_id = g.operation_id and p.provider_id = provider offset 0) own on true
           left join lateral (select r.refund_id, r.operation_id from tekil.refund r
                               where own.operation_id is null and r.refund_id = g.operation_id and r.provider_id = provider
+                             union all
+                             select null, s.payment_id from tekil.payment_step s -- a charge under its capture's id
+                              where own.operation_id is null and s.operation_id = g.operation_id and s.provider_id = provider
                              offset 0) back on true
           left join lateral (select m.operation_id
                                from (select case when g.kind = 'sale' or g.provider_ref in (
@@ -88,7 +91,7 @@ begin
                                                  then g.provider_ref else g.original_ref end as charge_ref offset 0) c
                                cross join lateral tekil.payment_of_reference(provider, g.merchant_ref, c.charge_ref,
                                               case when g.kind <> 'sale' then g.provider_ref end, g.amount, g.currency) as m (operation_id)
-                              where own.operation_id is null and back.refund_id is null and g.merchant_ref is not null
+                              where own.operation_id is null and back.operation_id is null and g.merchant_ref is not null
                                 -- A charge under an operation's id that is not this provider's is no other payment of the order.
                                 -- Without an operation reference, the id is only an order number that looks like one.
                                 and (g.operation_id is null or g.operation_ref is null or g.kind <> 'sale')

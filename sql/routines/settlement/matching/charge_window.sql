@@ -1,10 +1,12 @@
 -- When a provider may have booked a payment's charge, as far as is known, with its grace on both sides: from the first attempt
--- until nothing that was sent can arrive any more; of a Completed one until it was told.
+-- until nothing that was sent can arrive any more; of a Completed one until it was told. A capture starts it anew.
 create or replace function tekil.charge_window(operation_id uuid) returns tstzrange
     language sql stable
     set search_path = pg_catalog
 as $$
-    select tstzrange(p.created_at - v.settlement_grace,
+    select tstzrange(coalesce((select max(s.created_at) from tekil.payment_step s
+                                where s.payment_id = p.operation_id and s.kind = 'capture' and s.status = 'Completed'),
+                              p.created_at) - v.settlement_grace,
                      case when p.status = 'Completed' then p.completed_at
                           else greatest(p.created_at, coalesce(
                                    (select max(a.send_before) from tekil.provider_attempt a where a.operation_id = p.operation_id),
