@@ -32,6 +32,8 @@ http::Response responseOf(const Response& result, const std::string& location, c
                                      location);
         if (result.replayed)
             response.headers.set("Idempotent-Replayed", "true");
+        if (result.status == 202) // a checkout that awaits its customer
+            response.headers.set("Retry-After", "5");
         return response;
     }
     case Response::Kind::Pending: {

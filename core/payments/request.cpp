@@ -295,7 +295,7 @@ Result<StepRequest> readStepRequest(std::string_view body, OperationKind kind)
 {
     constexpr std::array<std::string_view, 2> kOfCapture{"amount", "currency"};
     const bool isCapture = kind == OperationKind::Capture;
-    const auto json = readObject(body, isCapture ? "a capture" : "a cancellation", {},
+    const auto json = readObject(body.empty() ? "{}" : body, isCapture ? "a capture" : "a cancellation", {},
                                  std::span(kOfCapture).first(isCapture ? kOfCapture.size() : 0));
     if (!json)
         return json.error();

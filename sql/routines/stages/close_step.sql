@@ -12,7 +12,7 @@ declare
                                    when step.status = 'Completed' then 201 else 402 end;
 begin
     decided.response_body := case
-        when code = 402 and step.operation_id <> step.payment_id and stage not in ('Failed', 'Canceled') then
+        when code = 402 and step.operation_id <> step.payment_id then
             left(tekil.staged_json(step.payment_id, false), -1)
                 || coalesce(',"declineCode":' || to_json(step.decline_code),
                             ',"failureCode":' || to_json(replace(step.failure_code, 'not_charged', 'not_executed')), '')

@@ -194,6 +194,7 @@ private:
     }
     Reply head(const std::string& target) const;
     void pay();
+    void payInStages();
     void payInVain();
     void askBadly();
     void ask();
@@ -209,12 +210,14 @@ private:
 
 void OpenApiTest::initTestCase()
 {
-    m_lab = std::make_unique<EngineLab>(LabOptions{.providerArguments = {"--timeout", kLongTimeout}});
+    m_lab = std::make_unique<EngineLab>(
+        LabOptions{.providerArguments = {"--timeout", kLongTimeout, "--features", "authorize,checkout"}});
     m_document = parseJson(m_lab->send("GET", "/openapi.json", {}).body).value();
     const BankHold hold(*m_lab, R"({"rules":[{"when":{"amount":"41.00"},"do":"decline"},
                                              {"when":{"amount":"31.00"},"do":"capture","hold":"after"},
                                              {"when":{"amount":"32.00"},"do":"pending"}]})");
     pay();
+    payInStages();
     payInVain();
     askBadly();
     ask();
@@ -265,6 +268,33 @@ void OpenApiTest::pay()
     post("unknown, in flight", 409, unknown, unknownKey);
     m_lab->sql("update tekil.idempotency_record set expires_at = created_at where operation_id = '" + m_paid + "'");
     post("expired", 409, body, key);
+}
+
+void OpenApiTest::payInStages()
+{
+    const auto post = [this](const char* name, int status, const std::string& body, const std::string& key) {
+        note(name, "post", "/payments", status, m_lab->post(body, key));
+        return m_exchanges.back().reply.member("operationId");
+    };
+    const auto step = [this](const char* name, int status, const std::string& id, const std::string& path,
+                             const char* body) {
+        note(name, "post", ("/payments/{operationId}" + path).c_str(), status,
+             m_lab->send("POST", "/payments/" + id + path, as(m_lab->apiKey(), freshKey()), body));
+    };
+    const std::string manual = R"("capture":"manual")";
+    const std::string held = post("authorized", 201, payment("50.00", "TRY", manual), freshKey());
+    note("authorized, by id", "get", "/payments/{operationId}", 200, m_lab->get("/payments/" + held));
+    step("capture, too much", 409, held, "/capture", R"({"amount":51})");
+    step("capture, declined", 402, held, "/capture", R"({"amount":41})");
+    step("captured", 201, held, "/capture", R"({"amount":40})");
+    step("cancel, too late", 409, held, "/cancel", "{}");
+    step("cancel, with an amount", 400, held, "/cancel", R"({"amount":1})");
+    const std::string key = freshKey(),
+                      checkout = payment("50.00", "TRY", "\"checkout\":{\"returnUrl\":\"https://shop.example\"}");
+    const std::string page = post("checkout", 202, checkout, key);
+    post("checkout, repeated", 202, checkout, key);
+    step("canceled", 201, page, "/cancel", "");
+    post("checkout, canceled", 402, checkout, key);
 }
 
 void OpenApiTest::payInVain()

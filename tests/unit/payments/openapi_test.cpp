@@ -125,7 +125,13 @@ void OpenApiTest::itKnowsTheMembersOfAPayment()
     byToken.insert({{"paymentMethod", R"({"token":"t"})"}, {"buyer", R"({"name":"A"})"}, {"creditAccountId", "102"}});
     for (const auto& [name, value] : byToken)
         known.insert(name);
+    auto staged = byToken;
+    staged.erase("paymentMethod");
+    staged.insert({{"capture", "\"manual\""}, {"checkout", "{\"returnUrl\":\"https://shop.example\"}"}});
+    for (const auto& [name, value] : staged)
+        known.insert(name);
     QVERIFY(described == known);
+    QVERIFY(payments::readPaymentRequest(bodyOf(staged)).ok());
     QVERIFY(payments::readPaymentRequest(bodyOf(byToken)).ok());
     QVERIFY(payments::readPaymentRequest(bodyOf(kSamples)).ok());
     std::set<std::string> required;
