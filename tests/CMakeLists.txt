@@ -106,6 +106,7 @@ add_custom_target(schema
   COMMENT "Writing sql/schema.sql")
 tekil_tests(db jobs tekil_jobs)
 tekil_tests(db payments tekil_sandbox tekil_refunds tekil_ledger tekil_test_lab)
+tekil_tests(db stages tekil_recovery tekil_refunds tekil_reconciliation tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db people tekil_people tekil_secrets tekil_payments tekil_ledger tekil_test_lab)

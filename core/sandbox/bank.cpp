@@ -140,6 +140,7 @@ std::optional<Response> Bank::Impl::intercept(const BankOperation& operation, st
 Response Bank::Impl::inquiry(BankKind kind, const std::string& operationId)
 {
     const std::lock_guard lock(mutex);
+    ++books.counts.inquiries;
     if (!rules.inquiry)
         return http::problem(501, "no-inquiry", "This provider has no status inquiry",
                              "The script sets inquiry to false.", RetryAdvice::Never);
@@ -212,6 +213,7 @@ std::string Bank::Impl::countsJson()
         .number("checkouts", counts.checkouts)
         .number("captures", counts.captures)
         .number("cancellations", counts.cancellations)
+        .number("inquiries", counts.inquiries)
         .number("declined", counts.declined)
         .number("pending", counts.pending)
         .number("replayed", counts.replayed)
@@ -229,8 +231,12 @@ Response Bank::Impl::ledgerAnswer(const Request& request)
     const auto wanted = request.queryValues("operationId");
     std::string charges;
     std::string refunds;
+    std::string steps;
     for (const BankEntry& entry : books.entries()) {
         const BankOperation& operation = entry.operation;
+        if (operation.kind != BankKind::Charge && operation.kind != BankKind::Refund
+            && entry.status != BankStatus::Declined && entry.status != BankStatus::Pending)
+            steps.append(steps.empty() ? "" : ",").append(quoteJson(operation.operationId));
         if (!entry.isInBooks() || (!wanted.empty() && wanted[0] != operation.operationId))
             continue;
         const bool isRefund = operation.kind == BankKind::Refund;
@@ -252,6 +258,7 @@ Response Bank::Impl::ledgerAnswer(const Request& request)
                                        .raw("counts", countsJson())
                                        .raw("charges", "[" + charges + "]")
                                        .raw("refunds", "[" + refunds + "]")
+                                       .raw("steps", "[" + steps + "]")
                                        .take());
 }
 

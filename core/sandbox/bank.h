@@ -51,6 +51,7 @@ struct BankCounts {
     std::uint64_t captures = 0;
     std::uint64_t cancellations = 0;
     // Of every kind:
+    std::uint64_t inquiries = 0; // in the generic protocol
     std::uint64_t declined = 0;
     std::uint64_t pending = 0;    // taken up without an end, or with a late one
     std::uint64_t replayed = 0;   // answered from the idempotency key

@@ -92,6 +92,9 @@ struct Payment {
     std::int64_t captured = 0; // what was taken, where people have resolved it; else the amount
     std::int64_t held = 0, givenBack = 0;
     bool isByToken = false, isInternal = false;
+    std::string stage = {}; // of one with manual capture or a checkout
+
+    const std::string& shown() const { return stage.empty() ? status : stage; }
 };
 
 struct Refund {
@@ -108,10 +111,10 @@ public:
              m_reader.read("select operation_id, merchant_id, account_id, collection_account_id, invoice_id, "
                            "payment_type, currency, status, amount_minor, coalesce(captured_minor, amount_minor), "
                            "refund_held_minor, refunded_minor, source <> 'account', provider_id in (select provider_id "
-                           "from tekil.provider where kind = 'internal') from tekil.payment"))
+                           "from tekil.provider where kind = 'internal'), stage from tekil.payment"))
             m_payments[row[0]] = {row[0],          row[1],          row[2],         row[3],         row[4],
                                   row[5],          row[6],          row[7],         number(row[8]), number(row[9]),
-                                  number(row[10]), number(row[11]), row[12] == "t", row[13] == "t"};
+                                  number(row[10]), number(row[11]), row[12] == "t", row[13] == "t", row[14]};
         for (const Row& row : m_reader.read("select refund_id, operation_id, account_id, currency, status, "
                                             "merchant_key, amount_minor, case_id is not null, reversed_at is not null, "
                                             "charge_reference is not null from tekil.refund"))
@@ -253,7 +256,7 @@ void Bookkeeper::judgePayments()
             const decltype(m_entriesOf)::mapped_type wanted{{payment.account, -payment.captured, payment.currency},
                                                             {credited, payment.captured, payment.currency}};
             expect(m_resolved[id] ? std::includes(posted.begin(), posted.end(), wanted.begin(), wanted.end())
-                                  : posted == wanted && payment.captured == payment.amount,
+                                  : posted == wanted && (payment.captured == payment.amount || !payment.stage.empty()),
                    name + " has not the two entries of its charge");
         } else if (payment.status == "Failed") {
             expect(held == "Released" || held == "none", name + " has a reservation that is " + held);
@@ -322,13 +325,14 @@ void Bookkeeper::judgeHistories()
     for (const Row& row : m_reader.read("select operation_id, from_status, to_status from tekil.payment_state_change "
                                         "order by operation_id, version")) {
         const std::string was = at.contains(row[0]) ? at[row[0]] : "Processing";
-        expect(row[1] == was && kWays.contains({row[1], row[2]}),
+        const bool isFinal = was == "Completed" || was == "Failed" || was == "Canceled";
+        expect(row[1] == was && (m_payments[row[0]].stage.empty() ? kWays.contains({row[1], row[2]}) : !isFinal),
                "payment " + row[0] + " went from " + row[1] + " to " + row[2] + " but was " + was);
         at[row[0]] = row[2];
     }
     for (const auto& [id, payment] : m_payments)
-        expect((at.contains(id) ? at[id] : "Processing") == payment.status,
-               "payment " + id + " is " + payment.status + ", which its history does not say");
+        expect((at.contains(id) ? at[id] : "Processing") == payment.shown(),
+               "payment " + id + " is " + payment.shown() + ", which its history does not say");
 }
 
 void Bookkeeper::judgeRecords()
@@ -336,10 +340,18 @@ void Bookkeeper::judgeRecords()
     std::set<std::string> recorded;
     for (const Row& row :
          m_reader.read("select operation_id, r.status, r.response_status, k.response_body, amount_minor, r.account_id, "
-                       "r.merchant_id, currency, r.shrunk_at is not null, kind from tekil.idempotency_record r "
-                       "join tekil.key_response k using (operation_id)")) {
+                       "r.merchant_id, currency, r.shrunk_at is not null, r.kind, "
+                       "(select s.status from tekil.payment_step s where s.operation_id = r.operation_id) "
+                       "from tekil.idempotency_record r join tekil.key_response k using (operation_id)")) {
         if (row[9] == "account")
             continue;
+        if (row[9] != "payment" && row[9] != "refund") {
+            recorded.insert(row[0]);
+            const bool isFinal = row[1] == "Completed" || row[1] == "Failed";
+            expect(row[1] == (row[10].empty() ? "Processing" : row[10]) && row[3].empty() != (isFinal && row[8] == "f"),
+                   "record " + row[0] + " is " + row[1] + ", its step or its response is not");
+            continue;
+        }
         if (row[9] == "refund") {
             const auto refund = m_refunds.find(row[0]);
             expect(refund == m_refunds.end()
@@ -405,7 +417,9 @@ void Bookkeeper::judgeMessages()
             kind = row[2];
     }
     for (const auto& [id, payment] : m_payments) {
-        const std::string wanted = payment.status == "Processing" ? "PaymentRequested" : "Payment" + payment.status;
+        if (payment.stage == "Processing" || payment.stage == "AwaitingCustomer")
+            continue; // neither has a message
+        const std::string wanted = payment.shown() == "Processing" ? "PaymentRequested" : "Payment" + payment.shown();
         expect(last.contains(id) ? last[id].second == wanted
                                  : payment.status == "Processing" && maySkipRequest.contains(id),
                "payment " + id + " was not told as " + wanted);
@@ -428,7 +442,9 @@ void Bookkeeper::judgeBank(const std::vector<BankCharge>& bank)
         const std::size_t point = charge.amount.find('.');
         const std::size_t decimals = point == std::string::npos ? 0 : charge.amount.size() - point - 1;
         expect(std::to_string(decimals) == exponents[charge.currency] && charge.currency == payment->second.currency
-                   && withoutPoint(charge.amount) == std::to_string(payment->second.amount),
+                   && withoutPoint(charge.amount)
+                          == std::to_string(payment->second.stage.empty() ? payment->second.amount
+                                                                          : payment->second.captured),
                "the bank charged " + charge.amount + " " + charge.currency + " for " + charge.operationId);
     }
     // Money that was found at the bank after the payment had failed: told to people, and never booked as if it had not.

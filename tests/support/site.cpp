@@ -54,9 +54,13 @@ Reply exchange(std::uint16_t port, std::string_view method, std::string_view tar
     return {statusOf(message), bodyOf(message), message.substr(0, message.find("\r\n\r\n"))};
 }
 
-std::string paymentFor(const ProviderClass& provider, std::string_view amount)
+std::string paymentFor(const ProviderClass& provider, std::string_view amount, std::string_view moreMembers)
 {
-    return payment(amount, "TRY", provider.hasAdapter ? kTokenMembers : "");
+    std::string_view members = provider.hasAdapter ? kTokenMembers : "";
+    if (provider.hasAdapter && moreMembers.find("checkout") != std::string_view::npos)
+        members.remove_prefix(members.find("\"buyer\""));
+    return payment(amount, "TRY",
+                   std::string(members).append(members.empty() || moreMembers.empty() ? "" : ",").append(moreMembers));
 }
 
 Banks::Banks(const std::string& rules)
@@ -103,6 +107,17 @@ std::vector<BankRefund> Banks::refunds() const
     for (const Bank& bank : m_banks)
         for (BankRefund& refund : readBankRefunds(exchange(bank.port, "GET", "/ledger", {}).body))
             all.push_back(std::move(refund));
+    return all;
+}
+
+std::vector<std::string> Banks::steps() const
+{
+    std::vector<std::string> all;
+    for (const Bank& bank : m_banks) {
+        const JsonValue ledger = parseJson(exchange(bank.port, "GET", "/ledger", {}).body).value();
+        for (const JsonValue& id : ledger.at("steps").items)
+            all.push_back(id.text);
+    }
     return all;
 }
 
@@ -159,6 +174,9 @@ Site::Site(const Banks& banks, const SiteOptions& options)
             + ", 'UTF8')), a.id, (select max(provider_id) from tekil.provider) from a returning merchant_id, "
               "default_account_id) insert into tekil.merchant_account (merchant_id, account_id) select * from m");
     }
+    sql("update tekil.provider set features = case when can_inquiry then '{authorize,checkout}' else '{authorize}' "
+        "end::text[] "
+        "where kind = 'generic'");
 }
 
 Site::~Site()

@@ -35,7 +35,7 @@ constexpr const ProviderClass& providerClass(std::size_t index) // those of the 
 {
     return index < kProviderClasses.size() ? kProviderClasses[index] : kAdapterClasses[index - kProviderClasses.size()];
 }
-std::string paymentFor(const ProviderClass& provider, std::string_view amount);
+std::string paymentFor(const ProviderClass& provider, std::string_view amount, std::string_view moreMembers = {});
 
 // Four banks, for each of what a bank can do: what one cannot, it truly cannot.
 class Banks {
@@ -47,6 +47,8 @@ public:
     void setRules(const std::string& rules) const;
     std::vector<BankCharge> charges() const;
     std::vector<BankRefund> refunds() const;
+    // The ids of the authorizations, checkouts, captures and cancellations that took effect, once for each time.
+    std::vector<std::string> steps() const;
     // Whether it would find the operation: captured, declined or pending.
     bool knows(const ProviderClass& provider, const std::string& collection, const std::string& operationId) const;
 

@@ -1,12 +1,6 @@
 // Each step of the engine alone: it gets operations in a known state, and the test sees where it sends them.
-#include "core/operations/accept_step.h"
-#include "core/operations/attempt_step.h"
-#include "core/operations/claim_step.h"
-#include "core/operations/finish_step.h"
 #include "core/operations/send_step.h"
-#include "core/operations/status_reader.h"
-#include "core/refunds/refund_submission.h"
-#include "tests/db/refunds/refund_books.h"
+#include "tests/db/payments/steps.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -15,75 +9,6 @@ using namespace tekil;
 using namespace tekil::operations;
 using namespace tekil::test;
 using namespace std::string_literals;
-
-namespace {
-
-// Stands in for the pipeline, and runs nothing by itself.
-class Steps : public Flow {
-public:
-    Steps() { books.sql("update tekil.merchant set refunds_allowed = true"); }
-    ~Steps() override { m_loop.stop(); }
-
-    void advance(const OperationPtr&, Stage next) override { stage = next; }
-    void respondWithStatus(const OperationPtr& operation) override
-    {
-        must(readStatuses(context, books.engine, {statusQueryFor(operation)}));
-    }
-    void defer(jobs::Chore chore) override { must(chore.run(books.engine)); }
-
-    OperationPtr make(OperationKind kind, const std::string& key = "K", const std::string& amount = "10.00")
-    {
-        Submission submission = kind == OperationKind::Charge ? charge(key, amount) : refund(key, amount);
-        submission.onResponse = [this](Response given) { response = std::move(given); };
-        return std::make_shared<Operation>(Uuid::next(), std::move(submission), Origin::Request);
-    }
-    template <class AnyStep>
-    Stage run(const OperationPtr& operation)
-    {
-        Batch batch{operation};
-        must(AnyStep(context, *this).run(books.engine, batch));
-        return stage;
-    }
-    OperationPtr accepted(OperationKind kind, const std::string& key = "K", const std::string& amount = "10.00")
-    {
-        OperationPtr operation = make(kind, key, amount);
-        context.inFlight.add(operation);
-        run<ClaimStep>(operation);
-        run<AcceptStep>(operation);
-        operation->call.version = 1;
-        return operation;
-    }
-    std::string stateOf(const Operation& operation) const
-    {
-        return books.sql("select status from tekil.operation where operation_id = '" + operation.id.text() + "'");
-    }
-
-    RefundBooks books;
-
-private:
-    Submission charge(const std::string& key, const std::string& amount) const
-    {
-        const auto request = must(
-            payments::readPaymentRequest(R"({"invoiceId":"I","currency":"TRY","amount":)" + amount + "}"));
-        return {.merchantId = books.merchant, .key = key, .request = request, .hash = payments::canonicalHash(request)};
-    }
-    Submission refund(const std::string& key, const std::string& amount)
-    {
-        const auto request = must(payments::readRefundRequest(R"({"amount":)" + amount + "}"));
-        return std::get<Submission>(
-            must(refunds::submissionOf(books.engine, books.merchant, key, books.paid.id, request)));
-    }
-
-    http::Loop m_loop{{.name = "steps", .threads = 1}};
-    providers::ProviderRegistry m_providers{m_loop};
-
-public:
-    Context context{m_loop, m_providers, {.dsn = {}, .instance = books.instance}};
-    Stage stage = Stage::Done;
-    Response response;
-};
-
-} // namespace
 
 class StepsTest : public QObject {
     Q_OBJECT
@@ -99,7 +24,7 @@ private Q_SLOTS:
     {
         QFETCH_GLOBAL(int, kind);
         m_kind = static_cast<OperationKind>(kind);
-        m_steps = std::make_unique<Steps>();
+        m_steps = std::make_unique<Steps<RefundBooks>>();
     }
     void cleanup()
     {
@@ -115,13 +40,17 @@ private Q_SLOTS:
         QCOMPARE(m_steps->run<ClaimStep>(m_steps->make(m_kind)), Stage::Done);
         QCOMPARE(m_steps->response.kind, Response::Kind::InFlight);
         QCOMPARE(m_steps->response.operationId, first->id);
-        m_steps->run<ClaimStep>(m_steps->make(m_kind, "K", "11.00"));
+        m_steps->run<ClaimStep>(
+            m_steps->make(m_kind == OperationKind::Cancellation ? OperationKind::Capture : m_kind, "K", "9.00"));
         QCOMPARE(m_steps->response.kind, Response::Kind::Mismatch);
 
         m_steps->respondWithStatus(first);
         QCOMPARE(m_steps->response.status, 202);
-        QVERIFY2(m_steps->response.body.find(first->id.text()) != std::string::npos
-                     && m_steps->response.body.find(R"("status":"Processing")") != std::string::npos,
+        const Uuid shown = m_kind == OperationKind::Refund ? first->id : first->request().paymentId.value_or(first->id);
+        const bool isStep = shown != first->id; // which changes its payment only when it is accepted
+        QVERIFY2(m_steps->response.body.find(shown.text()) != std::string::npos
+                     && m_steps->response.body.find(isStep ? R"("status":"Authorized")" : R"("status":"Processing")")
+                            != std::string::npos,
                  m_steps->response.body.c_str());
     }
 
@@ -135,16 +64,20 @@ private Q_SLOTS:
         operation->epoch = 1;
         for (int i = 0; i < 2; ++i)
             QCOMPARE(m_steps->run<AcceptStep>(operation), Stage::Send);
-        QCOMPARE(m_steps->books.sql("select sum(reserved_minor) from tekil.account"), "1000"s);
-        QCOMPARE(operation->call.paymentReference, operation->request().paymentId ? "CAP-1"s : ""s);
+        QCOMPARE(m_steps->books.sql("select sum(reserved_minor) from tekil.account"),
+                 m_kind == OperationKind::Checkout ? "0"s : "1000"s);
+        QCOMPARE(operation->call.paymentReference,
+                 operation->request().paymentId ? (m_kind == OperationKind::Refund ? "CAP-1"s : "HOLD"s) : ""s);
     }
 
     void aRefusalAtAcceptFreesTheKey()
     {
-        m_steps->accepted(m_kind, "first", "100.00"); // pays the invoice, or refunds the whole payment
-        m_steps->accepted(m_kind, "second", "100.00");
+        const std::string whole = m_kind == OperationKind::Refund ? "100.00" : "10.00";
+        m_steps->accepted(m_kind, "first", whole); // takes the invoice, or the whole payment
+        m_steps->accepted(m_kind, "second", whole);
         QCOMPARE(m_steps->stage, Stage::Done);
         QVERIFY(m_steps->response.kind == Response::Kind::Duplicate
+                || m_steps->response.kind == Response::Kind::WrongStatus
                 || m_steps->response.error.code == ErrorCode::RefundExceeds);
         QCOMPARE(m_steps->books.sql("select count(*) from tekil.idempotency_record where idempotency_key = 'second'"),
                  "0"s);
@@ -220,26 +153,9 @@ private Q_SLOTS:
                  "Processing"s);
     }
 
-    void aStatusRuleChangesOnlyWhatTheMerchantSees()
-    {
-        const OperationPtr operation = m_steps->accepted(m_kind);
-        const Uuid payment = operation->request().paymentId.value_or(operation->id);
-        const std::string stored = m_steps->books.statusOf(payment);
-        m_steps->books.sql(
-            "insert into tekil.status_rule values ('" + std::string(nameOf(m_kind))
-            + "', 'Processing', 'Novel') on conflict (kind, state) do update set payment_status = 'Novel'");
-        std::string body;
-        must(readStatuses(m_steps->context, m_steps->books.engine,
-                          {{.merchantId = m_steps->books.merchant,
-                            .operationId = payment,
-                            .onStatus = [&body](const auto& found) { body = (*found)->body; }}}));
-        QVERIFY2(body.find(R"("status":"Novel")") != std::string::npos, body.c_str());
-        QCOMPARE(m_steps->books.statusOf(payment), stored);
-    }
-
 private:
     OperationKind m_kind = OperationKind::Charge;
-    std::unique_ptr<Steps> m_steps;
+    std::unique_ptr<Steps<RefundBooks>> m_steps;
 };
 
 TEKIL_TEST(StepsTest)

@@ -26,7 +26,7 @@ using namespace std::literals;
 namespace {
 
 constexpr std::size_t kWorkers = 16;
-constexpr std::size_t kStride = 13; // a prime, so that a sample has every provider and behaviour
+constexpr std::size_t kStride = 37; // a prime, so that a sample has every provider and behaviour
 constexpr int kTries = 4; // where a machine is so slow that a lease ends before its payment comes to the place
 constexpr const char* kNotReached = "the place was never reached";
 constexpr auto kPatience = 120s; // for one scenario's end, on a machine that does other work
@@ -62,22 +62,41 @@ constexpr const char* kRules = R"(
     {"when":{"amount":"17.00","attempt":1},"do":"capture","hold":"after"})";
 constexpr std::size_t kNeverAnswered = 10; // the hold is not released
 
+// A cancellation has its authorization's amount, so it gets the same rules for amounts that are 100 higher.
+std::string allRules()
+{
+    return kRules + ","s
+           + QString::fromLatin1(kRules)
+                 .replace(QLatin1String("{\"amount\":\""), QLatin1String("{\"kind\":\"cancellation\",\"amount\":\"1"))
+                 .toStdString();
+}
+
 // A kind of operation. One that acts on a payment is posted below that payment's path.
 struct Kind {
-    const char* name;
+    std::string_view name;
     const char* pathBelowPayment;
-    const char* idMember;
+    const char* idMember; // null if the response has only its payment's id
     const char* atTheBank;
+    const char* paymentMembers = ""; // of the payment that it is or acts on
+    int done = 201;
 };
+constexpr const char* kManual = R"("capture":"manual")";
 constexpr Kind kCharge{"charge", nullptr, "operationId", "/charges"};
-constexpr std::array kOtherKinds{Kind{"refund", "/refunds", "refundId", "/refunds"}};
+constexpr std::array kOtherKinds{Kind{"refund", "/refunds", "refundId", "/refunds"},
+                                 Kind{"authorization", nullptr, "operationId", "/authorizations", kManual},
+                                 Kind{"checkout", nullptr, "operationId", "/checkouts",
+                                      "\"checkout\":{\"returnUrl\":\"https://shop.example\"}", 202},
+                                 Kind{"capture", "/capture", nullptr, "/captures", kManual},
+                                 Kind{"cancellation", "/cancel", nullptr, "/cancellations", kManual}};
 
 // The ids of the operations that the banks have executed, once for each execution.
 std::vector<std::string> executed(const Banks& banks)
 {
-    std::vector<std::string> ids;
+    std::vector<std::string> ids = banks.steps();
+    const std::set<std::string> steps(ids.begin(), ids.end());
     for (const BankCharge& charge : banks.charges())
-        ids.push_back(charge.operationId);
+        if (!steps.contains(charge.operationId)) // the books' own check counts what a hold was charged
+            ids.push_back(charge.operationId);
     for (const BankRefund& refund : banks.refunds())
         ids.push_back(refund.refundId);
     return ids;
@@ -101,14 +120,18 @@ struct Scenario {
     }
 };
 
-// Only a charge has a preparation, a cancellation, and an attempt that commits with its accept.
+// Only a new payment has an attempt that commits with its accept. Of those, a checkout is not prepared, and needs
+// inquiries.
 std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
 {
     std::vector<Scenario> all = charges;
     for (const Kind& kind : kOtherKinds)
         for (Scenario scenario : charges) {
             scenario.kind = kind;
-            if (!scenario.isWarm && scenario.behaviour != kStuck && scenario.place() != "prepare.after")
+            const bool isPrepared = scenario.behaviour == kStuck || scenario.place() == "prepare.after";
+            if (kind.pathBelowPayment != nullptr
+                    ? !scenario.isWarm && !isPrepared
+                    : kind.name != "checkout" || (!isPrepared && providerClass(scenario.provider).canInquiry))
                 all.push_back(scenario);
         }
     return all;
@@ -247,11 +270,17 @@ std::unique_ptr<Site> makeSite(const Banks& banks, const std::string& timeout = 
     return site;
 }
 
+bool isEnd(const Reply& reply)
+{
+    return reply.status == 201 || reply.status == 402 || reply.member("status") == "AwaitingCustomer";
+}
+
 class Run {
 public:
     Run(const Banks& banks, const Site& site, Scenario scenario)
         : m_banks(banks), m_site(site), m_scenario(std::move(scenario)), m_provider(providerClass(m_scenario.provider)),
-          m_body(paymentFor(m_provider, kBehaviours[m_scenario.behaviour].amount)), m_key(freshKey())
+          m_body(paymentFor(m_provider, kBehaviours[m_scenario.behaviour].amount, m_scenario.kind.paymentMembers)),
+          m_key(freshKey())
     {
     }
     // "" where all is well. `survivor` goes on; without one an engine is started. `shop` takes the payment that the
@@ -304,7 +333,9 @@ std::string Run::payFirst(const Engine* shop)
     if (shop == nullptr && own == nullptr)
         return "no engine takes the payment";
     // Another scenario may have paused the provider for a moment.
-    const std::string body = paymentFor(m_provider, "100.00"), key = freshKey();
+    const bool cancels = m_scenario.kind.name == "cancellation";
+    const std::string amount = kBehaviours[m_scenario.behaviour].amount, key = freshKey();
+    const std::string body = paymentFor(m_provider, cancels ? "1" + amount : "100.00", m_scenario.kind.paymentMembers);
     Reply paid;
     if (!eventually([&] {
             paid = Site::post((own ? own.get() : shop)->port(), m_scenario.provider, body, key);
@@ -312,7 +343,7 @@ std::string Run::payFirst(const Engine* shop)
         }))
         return "the payment did not complete: " + paid.body;
     m_path += "/" + paid.member("operationId") + m_scenario.kind.pathBelowPayment;
-    m_body = std::string(R"({"amount":")") + kBehaviours[m_scenario.behaviour].amount + "\"}";
+    m_body = cancels ? "{}" : R"({"amount":")" + amount + "\"}";
     return {};
 }
 
@@ -397,6 +428,8 @@ bool Run::isSettled() const
         return true;
     if (now.status != "Unknown" || m_provider.canIdempotent || m_provider.notFoundFinal)
         return false;
+    if (m_scenario.kind.name == "checkout" && m_provider.name == "iyzico"sv) // it is created again
+        return false;
     if (now.reevaluations > 0) // a late response may still prove that nothing was charged
         return false;
     if (!m_provider.canInquiry || now.inquiries == 0)
@@ -413,7 +446,7 @@ std::string Run::retry(std::uint16_t port)
     while (std::chrono::steady_clock::now() < until) {
         m_lastReply = post(port);
         const int status = m_lastReply.status;
-        if (status == 201 || status == 402)
+        if (isEnd(m_lastReply))
             return {};
         if (status != 409 && status != 202 && status != 503)
             return "a retry was answered " + std::to_string(status) + " " + m_lastReply.body;
@@ -436,7 +469,8 @@ std::string Run::judge(std::uint16_t port) const
         return "it stays Unknown although the provider executed no attempt";
     if (end.claims != 1 || !end.beginsWithItsClaim)
         return "its history does not begin with one claim";
-    if (!m_provider.canIdempotent && end.sent > 1)
+    const bool repeatsPage = m_scenario.kind.name == "checkout" && m_provider.name == "iyzico"sv;
+    if (!m_provider.canIdempotent && !repeatsPage && end.sent > 1)
         return "it was sent " + std::to_string(end.sent) + " times to a provider that cannot tell";
     static const std::set<std::string> kHeld{
         "claim.after",   "accept.before", "accept.after", "slot.acquired", "attempt.before",
@@ -446,14 +480,18 @@ std::string Run::judge(std::uint16_t port) const
                       + (m_scenario.second == "takeover.after:crash" ? 1 : 0);
     if (!m_scenario.first.ends_with(":fail") && end.takeovers < least)
         return "its history tells " + std::to_string(end.takeovers) + " takeovers";
-    const bool firstEnded = m_firstReply.status == 201 || m_firstReply.status == 402;
+    const bool firstEnded = isEnd(m_firstReply);
     if (firstEnded && m_firstReply.body != m_lastReply.body)
         return "the client was told two ends: " + m_firstReply.body + " and " + m_lastReply.body;
+    const bool hasEffect = std::ranges::count(executed(m_banks), end.operation) > 0;
+    if (ended && !m_provider.hasAdapter && hasEffect != (end.status == "Completed")
+        && m_scenario.kind.paymentMembers != ""sv)
+        return "it is " + end.status + ", which the bank contradicts";
     const Reply again = post(port);
     if (ended
-        && (again.status != (end.status == "Completed" ? 201 : 402) || again.body != m_lastReply.body
+        && (again.status != (end.status == "Completed" ? m_scenario.kind.done : 402) || again.body != m_lastReply.body
             || again.header("Idempotent-Replayed") != "true"
-            || again.member(m_scenario.kind.idMember) != end.operation))
+            || (m_scenario.kind.idMember != nullptr && again.member(m_scenario.kind.idMember) != end.operation)))
         return "it is not replayed: " + again.head + again.body;
     if (!ended && again.status != 409)
         return "an Unknown one is answered " + again.head;
@@ -499,7 +537,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         makeClusterDurable();
-        m_banks = std::make_unique<Banks>(kRules);
+        m_banks = std::make_unique<Banks>(allRules());
         m_front = makeSite(*m_banks);
     }
     void cleanupTestCase()

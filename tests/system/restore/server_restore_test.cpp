@@ -23,6 +23,22 @@ Reply refund(const Engine& engine, std::size_t provider, const std::string& paym
                     R"({"amount":4})");
 }
 
+Reply step(const Engine& engine, const Reply& payment, const std::string& path, const std::string& key,
+           const std::string& body = "{}")
+{
+    return exchange(engine.port(), "POST", "/payments/" + payment.member("operationId") + path,
+                    Site::headers(kInquiry, key), body);
+}
+
+Reply hold(const Engine& engine)
+{
+    return Site::post(engine.port(), kInquiry, payment("10.00", "TRY", R"("capture":"manual")"), freshKey());
+}
+
+const std::string kCheckout = "\"checkout\":{\"returnUrl\":\"https://shop.example\"}";
+const std::string kStages
+    = "select string_agg(concat_ws(':', stage, captured_minor), ' ' order by created_at) from tekil.payment";
+
 } // namespace
 
 class ServerRestoreTest : public QObject {
@@ -108,6 +124,64 @@ private Q_SLOTS:
         QCOMPARE(m_banks->refunds().size(), 1U);
         QCOMPARE(restored.sql(kRestoreAlarms), isReported ? "0"s : "1"s);
         checkLedger(restored);
+    }
+
+    void stagedPaymentsCatchUpAfterARestore()
+    {
+        auto engine = m_site->start("api");
+        const Reply captured = hold(*engine), canceled = hold(*engine), unsent = hold(*engine), retried = hold(*engine);
+        const Reply page = Site::post(engine->port(), kInquiry, payment("10.00", "TRY", kCheckout), freshKey());
+        QCOMPARE(step(*m_site->start("api", "attempt.before:crash"), unsent, "/capture", "unsent").status, 0);
+        for (const std::string& members : {R"("capture":"manual")"s, kCheckout})
+            QCOMPARE(Site::post(m_site->start("api", "accept.before:crash")->port(), kInquiry,
+                                payment("10.00", "TRY", members), freshKey())
+                         .status,
+                     0);
+        const ServerCopy restored = copy(Method::NewTimeline);
+
+        engine = m_site->start();
+        QCOMPARE(step(*engine, captured, "/capture", "part", R"({"amount":4})").status, 201);
+        QCOMPARE(step(*engine, canceled, "/cancel", "cancel").status, 201);
+        QCOMPARE(step(*engine, retried, "/capture", "retried").status, 201);
+        const std::string url = page.member("redirectUrl");
+        QCOMPARE(exchange(m_banks->portOf(kProviderClasses[kInquiry]), "POST", url.substr(url.find('/', 8)), {},
+                          "action=approve")
+                     .status,
+                 303);
+        const std::string ends = "Completed:400 Canceled Completed Completed Completed Authorized AwaitingCustomer";
+        QTRY_COMPARE_WITH_TIMEOUT(m_site->sql(kStages), ends, kWait);
+
+        // The merchant repeats a capture whose key was lost, before anything is asked.
+        engine = m_site->start("api", {}, restored.dsn());
+        QCOMPARE(step(*engine, retried, "/capture", "retried").member("declineCode"), "already_captured"s);
+        engine = m_site->start({}, {}, restored.dsn());
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kStages), ends, kWait);
+        QCOMPARE(m_banks->charges().size(), 4U);
+        checkLedger(restored);
+    }
+
+    void aFailoverRewritesLostSteps()
+    {
+        ServerCopy primary = copy(Method::Snapshot);
+        const std::string standbyLink = primary.host() + "/standby";
+        const auto engine = m_site->start({}, {}, primary.dsn() + " host=" + primary.host() + "," + standbyLink);
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select beats > 0 from tekil.engine_instance"), "t"s, kWait);
+        const ServerCopy standby(primary.host(), m_site->database().name(), Method::NewTimeline);
+        std::filesystem::create_directory_symlink(standby.host(), standbyLink);
+        standby.sql("update tekil.engine_instance set beats = 0");
+        const Reply captured = hold(*engine);
+        QCOMPARE(step(*engine, captured, "/capture", "part", R"({"amount":4})").status, 201);
+        QCOMPARE(step(*engine, hold(*engine), "/cancel", "cancel").status, 201);
+        const std::string checkout = payment("10.00", "TRY", kCheckout);
+        const std::string page = Site::post(engine->port(), kInquiry, checkout, "page").member("redirectUrl");
+
+        primary.crash();
+        QTRY_COMPARE_WITH_TIMEOUT(standby.sql(kStages), "Completed:400 Canceled AwaitingCustomer"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(Site::post(engine->port(), kInquiry, checkout, "page").member("redirectUrl"), page,
+                                  kWait);
+        QCOMPARE(step(*engine, captured, "/capture", "part", R"({"amount":4})").status, 201);
+        QCOMPARE(m_banks->steps().size(), 5U);
+        checkLedger(standby);
     }
 
     void anUndetectedSnapshotIsCaughtByInquiry()
