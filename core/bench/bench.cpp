@@ -2,6 +2,7 @@
 
 #include "core/bench/payment_writer.h"
 
+#include <algorithm>
 #include <array>
 
 namespace tekil::bench {
@@ -37,6 +38,8 @@ constexpr std::array kMeasurements{
     Measurement{"settlement", "a settlement file of --payments lines, imported during payment traffic at --rate",
                 measureSettlement, false},
     Measurement{"sampling", "the metric sampler's share of all CPU time under full load", measureSampling, false},
+    Measurement{"checkouts", "throughput of charges with and without --payments open checkouts", measureCheckouts,
+                false},
     Measurement{"relay", "throughput with and without the relay and the worker, on the default broker", measureRelay,
                 false},
     Measurement{"backlog", "time and memory to drain the two messages of each of --payments payments", measureBacklog,
@@ -139,6 +142,12 @@ void addStatuses(Report& report, const LoadResult& result)
         report.figure("status" + std::to_string(status), "answers " + std::to_string(status),
                       static_cast<std::int64_t>(count));
     report.figure("broken", "connections without an answer", static_cast<std::int64_t>(result.broken));
+}
+
+std::int64_t median(std::vector<std::int64_t> values)
+{
+    std::ranges::sort(values);
+    return values[values.size() / 2];
 }
 
 std::int64_t perSecond(std::uint64_t count, std::chrono::nanoseconds time)

@@ -45,6 +45,7 @@ Result<void> measureRows(const Options& options, Report& report);
 Result<void> measureHot(const Options& options, Report& report);
 Result<void> measureSettlement(const Options& options, Report& report);
 Result<void> measureSampling(const Options& options, Report& report);
+Result<void> measureCheckouts(const Options& options, Report& report);
 Result<void> measureRelay(const Options& options, Report& report);
 Result<void> measureBacklog(const Options& options, Report& report);
 Result<void> measureCache(const Options& options, Report& report);
@@ -73,6 +74,7 @@ void addLatencies(Report& report, const std::string& prefix, const std::string& 
                   std::vector<std::uint32_t>& latenciesUs);
 void addCpu(Report& report, const CpuUse& use, std::uint64_t payments);
 void addStatuses(Report& report, const LoadResult& result);
+std::int64_t median(std::vector<std::int64_t> values);
 std::int64_t perSecond(std::uint64_t count, std::chrono::nanoseconds time);
 
 } // namespace tekil::bench

@@ -81,12 +81,6 @@ Result<Round> runRound(Site& site, const Options& options, PaymentWriter& writer
                  .cpuPerMyriad = 10'000 * (*cpuAfter - *cpuBefore) / all};
 }
 
-std::int64_t median(std::vector<std::int64_t> values)
-{
-    std::ranges::sort(values);
-    return values[values.size() / 2];
-}
-
 Result<void> finish(Site& site, Report& report)
 {
     if (auto started = site.startEngine(); !started)

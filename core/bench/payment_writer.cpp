@@ -23,14 +23,16 @@ PaymentWriter::PaymentWriter(const Site& site, Keys keys, const std::string& pre
                           + apiKey + "\r\nIdempotency-Key: ");
 }
 
-void PaymentWriter::write(std::string& out)
+void PaymentWriter::write(std::string& out, std::string_view checkout)
 {
     const std::size_t place = m_random() % m_accounts;
     const std::int64_t minor = kLeastMinor + static_cast<std::int64_t>(m_random()) % (kMostMinor - kLeastMinor);
     std::string body = "{\"invoiceId\":";
     body += std::to_string(m_invoice++);
-    body += ",\"accountId\":";
-    body += std::to_string(m_firstAccount + static_cast<std::int64_t>(place));
+    if (checkout.empty())
+        body.append(",\"accountId\":").append(std::to_string(m_firstAccount + static_cast<std::int64_t>(place)));
+    else
+        body.append(",\"checkout\":").append(checkout);
     body += ",\"amount\":";
     body += decimalFromMinor(minor, 2);
     body += ",\"currency\":\"TRY\"}";

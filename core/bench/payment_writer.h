@@ -14,7 +14,8 @@ public:
     // `prefer` is the Prefer header's value, empty for none.
     explicit PaymentWriter(const Site& site, Keys keys = Keys::V7, const std::string& prefer = "");
 
-    void write(std::string& out);
+    // `checkout` is that member's JSON, which replaces the account.
+    void write(std::string& out, std::string_view checkout = {});
 
 private:
     std::vector<std::string> m_heads; // by merchant, up to the idempotency key
