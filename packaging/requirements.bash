@@ -49,6 +49,7 @@ ci|clang-19 libclang-rt-19-dev|Clang 19, with libFuzzer|has_program clang++-19
 ci|clang-format-19 clang-tidy-19|clang-format 19 and clang-tidy 19|has_program clang-format-19 clang-tidy-19
 ci|shellcheck flake8 mypy|ShellCheck, flake8 and mypy|has_program shellcheck flake8 mypy
 ci|nodejs npm|Node.js 18.18 or later, with npm|has_program node npm
+ci|chromium chromium-driver python3-selenium|Chromium, its driver and Selenium for Python|has_program chromium chromedriver
 ci|appstream desktop-file-utils systemd man-db lintian debootstrap||
 TABLE
 }
