@@ -2483,6 +2483,7 @@ CREATE TABLE staged_payment (
     inquiries integer NOT NULL DEFAULT 0,
     overdue_at timestamp with time zone,
     created_at timestamp with time zone NOT NULL,
+    returned_at timestamp with time zone,
     CONSTRAINT staged_payment_pkey PRIMARY KEY (payment_id),
     CONSTRAINT staged_payment_payment_id_fkey FOREIGN KEY (payment_id) REFERENCES payment(operation_id),
     CONSTRAINT staged_payment_doubt_check CHECK (doubt = ANY (ARRAY['page_overdue'::text, 'hold_overdue'::text, 'amount_mismatch'::text])),

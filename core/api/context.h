@@ -16,6 +16,7 @@ namespace tekil::api {
 struct Services {
     operations::Pipeline& pipeline;
     cache::ResponseCache* cache = nullptr;
+    bool servesTls = false;
 };
 
 struct Context {

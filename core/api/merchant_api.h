@@ -13,6 +13,7 @@ public:
 
     // Replays payments from this cache. Call it before the first request.
     void useCache(cache::ResponseCache& cache) { m_services.cache = &cache; }
+    void setServesTls(bool servesTls) { m_services.servesTls = servesTls; } // likewise
 
     // Runs on a loop thread and does not block; answers now or later.
     void handle(http::Request request, http::Responder responder);

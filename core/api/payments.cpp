@@ -4,6 +4,7 @@
 #include "core/base/json.h"
 #include "core/operations/saved_method.h"
 #include "core/payments/step_submission.h"
+#include "sql_queries.h"
 
 namespace tekil::api {
 
@@ -60,6 +61,38 @@ Result<void> submitStep(const Context& context, OperationKind kind)
     });
 }
 
+// The address at which the merchant reached this engine. Empty if the Host header is not a plain host and port.
+std::string originOf(const Context& context)
+{
+    constexpr std::string_view kHostCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[]";
+    constexpr std::size_t kLongestHost = 260;
+    const std::string* host = context.request.headers.find("Host");
+    const std::string* forwarded = context.request.headers.find("X-Forwarded-Proto");
+    if (!host || host->empty() || host->size() > kLongestHost
+        || host->find_first_not_of(kHostCharacters) != std::string::npos)
+        return "";
+    return (context.services.servesTls || (forwarded && *forwarded == "https") ? "https://" : "http://") + *host;
+}
+
+// The engine's URL is stored with the claim, but is not hashed: a retry may arrive at another address.
+Result<void> submitCheckout(const Context& context, operations::Submission checkout)
+{
+    checkout.request.checkout->engineUrl = originOf(context);
+    return context.onDatabase(
+        [checkout = std::move(checkout)](db::Connection& connection, const Exchange& exchange) -> Result<void> {
+            const auto rows = connection.run(sql::stages::publicUrl,
+                                             db::Params().add(checkout.merchantId).add(checkout.request.provider),
+                                             db::Mode::Reads);
+            if (!rows)
+                return rows.error();
+            operations::Submission submission = checkout;
+            if (rows->count() > 0)
+                submission.request.checkout->engineUrl = rows->text(0, 0);
+            exchange.pipeline.submit(std::move(submission));
+            return {};
+        });
+}
+
 } // namespace
 
 Result<void> createPayment(const Context& context)
@@ -74,6 +107,8 @@ Result<void> createPayment(const Context& context)
                                       .hash = hash,
                                       .wait = context.wait(),
                                       .onResponse = context.onResponse("/payments")};
+    if (submission.request.checkout) // its response is never cached
+        return submitCheckout(context, std::move(submission));
     const Services& services = context.services;
     if (services.cache != nullptr)
         submitThroughCache(*services.cache, services.pipeline, std::move(submission), std::string(context.apiKey));

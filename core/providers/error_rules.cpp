@@ -41,11 +41,11 @@ bool matches(std::string_view list, std::string_view value)
 
 } // namespace
 
-Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> providerRules,
-                          std::span<const ErrorRule> flowRules)
+Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> first,
+                          std::span<const ErrorRule> second)
 {
     const std::string status = std::to_string(httpStatus);
-    for (const std::span<const ErrorRule> table : {providerRules, flowRules, std::span<const ErrorRule>(kHttpRules)})
+    for (const std::span<const ErrorRule> table : {first, second, std::span<const ErrorRule>(kHttpRules)})
         for (const ErrorRule& rule : table)
             if (matches(rule.httpStatuses, status) && matches(rule.types, error.providerStatus)
                 && matches(rule.codes, error.code))

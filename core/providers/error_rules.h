@@ -13,10 +13,10 @@ struct ErrorRule {
     Report::Status status;
 };
 
-// The class of an error with this HTTP status, `providerStatus` and `code`. The first matching rule decides: the
-// provider's, then the flow's, then those of HTTP itself. Without a match it is Unrecognized, which may hide a
+// The class of an error with this HTTP status, `providerStatus` and `code`. The first matching rule decides: of
+// the first table, then of the second, then of HTTP itself. Without a match it is Unrecognized, which may hide a
 // movement.
-Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> providerRules,
-                          std::span<const ErrorRule> flowRules = {});
+Report::Status matchError(int httpStatus, const Report& error, std::span<const ErrorRule> first,
+                          std::span<const ErrorRule> second = {});
 
 } // namespace tekil::providers

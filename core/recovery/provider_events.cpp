@@ -127,6 +127,8 @@ ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std
 
 void ProviderEvents::handle(const http::Request& request, const http::Responder& responder)
 {
+    if (request.path.starts_with(kCheckoutsPath))
+        return handleCustomerReturn(m_lane, request, responder);
     const auto provider = providerOf(request.path);
     if (!provider) {
         responder.answer(http::problemOf(Error{ErrorCode::NotFound, "providers post to /providers/{name}/events"}));

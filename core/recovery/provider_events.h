@@ -7,6 +7,7 @@
 #include "core/http/server.h"
 #include "core/jobs/chore_task.h"
 #include "core/providers/provider_registry.h"
+#include "core/recovery/customer_return.h"
 
 #include <atomic>
 #include <string>
@@ -19,7 +20,11 @@ public:
     ProviderEvents(std::string dsn, Uuid instance, int niceness, std::optional<SecretsKey> key,
                    providers::ProviderRegistry& providers);
 
-    static bool isFor(std::string_view path) { return path.starts_with("/providers/"); }
+    // Returning customers share the lane of events, so that no unauthenticated request delays a merchant's.
+    static bool isFor(std::string_view path)
+    {
+        return path.starts_with("/providers/") || path.starts_with(kCheckoutsPath);
+    }
     // Runs on a loop thread and does not block; answers later.
     void handle(const http::Request& request, const http::Responder& responder);
     // Applies stored events. Unless it is started, this engine only stores them.

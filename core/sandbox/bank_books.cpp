@@ -330,7 +330,8 @@ void BankBooks::open(BankEntry& payment, BankStatus status, std::int64_t untilUs
         ++(payment.operation.kind == BankKind::Checkout ? counts.checkouts : counts.authorizations);
     payment.status = status;
     payment.untilUs = untilUs;
-    if (status == BankStatus::Authorized)
+    payment.hasHeld = status == BankStatus::Authorized;
+    if (payment.hasHeld)
         prefer(payment);
 }
 

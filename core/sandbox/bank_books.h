@@ -35,6 +35,7 @@ struct BankEntry {
     std::chrono::nanoseconds hiddenUntil{};  // an inquiry before it finds nothing
     std::int64_t untilUs = 0; // the end of its page or hold
     std::int64_t capturedMinor = 0; // of a hold, as responses say
+    bool hasHeld = false; // it is or was Authorized
     BankEntry* payment = nullptr; // that it acts on, if there is one
 
     std::size_t number() const; // its place among all entries, from 1
@@ -44,6 +45,8 @@ struct BankEntry {
     BankStatus statusAt(std::int64_t atUs) const { return isOpen() && atUs >= untilUs ? BankStatus::Expired : status; }
     std::int64_t shownMinor() const { return capturedMinor > 0 ? capturedMinor : operation.amountMinor; }
     std::string_view bookingType() const { return operation.kind == BankKind::Refund ? "refund" : "charge"; }
+    bool isPaid() const { return status == BankStatus::Booked || hasHeld; } // of a page
+    bool isAttempted() const { return operation.kind != BankKind::Checkout || isPaid() || !declineCode.empty(); }
     bool hasSavedMethod() const;
     std::string savedToken() const { return "pm_saved_" + std::to_string(number()); }
     std::string savedCustomer() const { return "cus_saved_" + std::to_string(number()); }

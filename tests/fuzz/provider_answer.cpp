@@ -86,6 +86,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::holds(inquiry.charge.proof != Proof::Refused && inquiry.charge.proof != Proof::NotSent,
                 "asking refuses nothing");
     const auto json = parseJson(body);
+    second.subject.reference = size % 2 == 0 ? "cs_1" : "";
+    second.subject.paymentReference = size % 2 == 0 ? "cs_1" : "pi_1";
+    second.subject.paymentId = operation;
+    second.subject.isOverdue = true;
     for (const Adapter* adapter : adapters()) {
         for (const OperationKind kind : kOperationKinds) {
             if (!adapter->findFlow(kind))
@@ -94,8 +98,18 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             const ChargeOutcome outcome = classify(*adapter, answered, second, row);
             const InquiryOutcome asked = classifyInquiry(*adapter, answered, second.subject);
             fuzz::holds(outcome.proof != Proof::Refused, "a repeated request is never refused");
-            fuzz::holds(status / 100 == 2 || (outcome.proof != Proof::Captured && asked.charge.proof == Proof::Unknown),
+            // Stripe's error may show that a hold is canceled already.
+            const bool isCaptured = outcome.proof == Proof::Captured && kind != OperationKind::Cancellation;
+            fuzz::holds(status / 100 == 2 || (!isCaptured && asked.charge.proof == Proof::Unknown),
                         "an error proves no capture");
+            for (const ChargeOutcome& read : {outcome, asked.charge}) {
+                fuzz::holds(startsStages(kind) || (read.proof != Proof::Authorized && read.proof != Proof::Lapsed),
+                            "only an authorization or a checkout holds or lapses");
+                if (read.proof == Proof::AwaitingCustomer)
+                    fuzz::holds(kind == OperationKind::Checkout && read.stage
+                                    && read.stage->redirectUrl.starts_with("http"),
+                                "an open page has an address");
+            }
         }
         if (json)
             fuzz::holds(parseJson(reportJson(adapter->readEvent(*json))).ok(), "a translated event is JSON");

@@ -6,6 +6,7 @@ import { stripeEmulator } from './suites/stripe_emulator.js';
 import { stripeEvents } from './suites/stripe_events.js';
 import { stripeRequests } from './suites/stripe_requests.js';
 import { stripeRestore } from './suites/stripe_restore.js';
+import { stripeStages } from './suites/stripe_stages.js';
 import { transport } from './suites/transport.js';
 import { cleanUp } from './support/cleanup.js';
 import { Engine } from './support/engine.js';
@@ -18,6 +19,7 @@ describe('Tekil', () => {
   const suites = {
     'Stripe after a restore': stripeRestore, // first, so that its backup holds no other test's payment
     'Stripe requests': stripeRequests,
+    'Stripe checkouts and authorizations': stripeStages,
     'Stripe events': stripeEvents,
     'Stripe emulator': stripeEmulator,
     'iyzico requests': iyzicoRequests,

@@ -25,7 +25,8 @@ JsonWriter startBody(const Subject& subject)
 std::string buyerOf(const Subject& subject)
 {
     JsonWriter buyer;
-    buyer.member("id", subject.buyer["id"].empty() ? subject.method["customer"] : subject.buyer["id"]);
+    const std::string_view id = subject.buyer["id"].empty() ? subject.method["customer"] : subject.buyer["id"];
+    buyer.member("id", id.empty() ? subject.operationId.text() : std::string(id));
     for (const char* name : {"name", "surname", "identityNumber", "email", "gsmNumber", "registrationAddress", "city",
                              "country", "zipCode", "ip"})
         if (!subject.buyer[name].empty())
@@ -45,6 +46,19 @@ std::string addressOf(const TextFields& buyer)
         .take();
 }
 
+std::string basketOf(const Subject& subject)
+{
+    // One item, so that the settlement report has one row. A virtual item needs no shipping address.
+    const std::string item = JsonWriter()
+                                 .member("id", subject.invoiceId)
+                                 .member("price", priceOf(subject.amount))
+                                 .member("name", subject.invoiceId)
+                                 .member("category1", "Payment")
+                                 .member("itemType", "VIRTUAL")
+                                 .take();
+    return "[" + item + "]";
+}
+
 } // namespace
 
 Keys keysOf(std::string_view secret)
@@ -56,14 +70,6 @@ Keys keysOf(std::string_view secret)
 std::string paymentBody(const Subject& subject)
 {
     const std::string price = priceOf(subject.amount);
-    // One item, so that the settlement report has one row. A virtual item needs no shipping address.
-    const std::string item = JsonWriter()
-                                 .member("id", subject.invoiceId)
-                                 .member("price", price)
-                                 .member("name", subject.invoiceId)
-                                 .member("category1", "Payment")
-                                 .member("itemType", "VIRTUAL")
-                                 .take();
     return startBody(subject)
         .member("price", price)
         .member("paidPrice", price)
@@ -75,9 +81,46 @@ std::string paymentBody(const Subject& subject)
                                 .take())
         .raw("buyer", buyerOf(subject))
         .raw("billingAddress", addressOf(subject.buyer))
-        .raw("basketItems", "[" + item + "]")
+        .raw("basketItems", basketOf(subject))
         .member("currency", subject.amount.currency().code())
         .take();
+}
+
+// One instalment, because a surcharge for more would change the amount.
+std::string formBody(const Subject& subject)
+{
+    const std::string price = priceOf(subject.amount);
+    return startBody(subject)
+        .member("price", price)
+        .member("basketId", subject.operationId.text())
+        .raw("buyer", buyerOf(subject))
+        .raw("billingAddress", addressOf(subject.buyer))
+        .raw("basketItems", basketOf(subject))
+        .member("callbackUrl", subject.checkout.engineUrl + "/checkouts/" + subject.operationId.text() + "/return")
+        .member("currency", subject.amount.currency().code())
+        .member("paidPrice", price)
+        .number("forceThreeDS", 1)
+        .raw("enabledInstallments", "[1]")
+        .take();
+}
+
+std::string formDetailBody(const Subject& subject)
+{
+    return startBody(subject).member("token", subject.reference).take();
+}
+
+std::string captureBody(const Subject& subject)
+{
+    return startBody(subject)
+        .member("paymentId", subject.paymentReference)
+        .member("paidPrice", priceOf(subject.amount))
+        .member("currency", subject.amount.currency().code())
+        .take();
+}
+
+std::string paymentIdBody(const Subject& subject)
+{
+    return startBody(subject).member("paymentId", subject.paymentReference).take();
 }
 
 std::string refundBody(const Subject& subject)

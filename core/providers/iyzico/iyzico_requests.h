@@ -11,6 +11,10 @@ struct Keys {
 Keys keysOf(std::string_view secret); // "apiKey:secretKey"
 
 std::string paymentBody(const Subject& subject);
+std::string formBody(const Subject& subject);
+std::string formDetailBody(const Subject& subject);
+std::string captureBody(const Subject& subject);
+std::string paymentIdBody(const Subject& subject); // names the payment that the subject acts on
 std::string refundBody(const Subject& subject);
 std::string detailBody(const Subject& subject);
 // The path is signed without its query.

@@ -4,6 +4,7 @@
 #include "core/base/digest.h"
 #include "core/base/json.h"
 #include "core/base/money.h"
+#include "core/sandbox/bank_page.h"
 #include "core/sandbox/dialects/reports.h"
 
 namespace tekil::sandbox {
@@ -44,7 +45,7 @@ Response scriptedFailure(int status, std::string_view code, std::string_view con
 // A number with eight decimals.
 std::string priceOf(const BankEntry& entry)
 {
-    return decimalFromMinor(entry.operation.amountMinor, 2) + "000000";
+    return decimalFromMinor(entry.shownMinor(), 2) + "000000";
 }
 
 // A script's own numeric code, or the nearest of iyzico's.
@@ -71,7 +72,7 @@ std::string signatureOf(const BankScript& script, std::initializer_list<std::str
     return hex(hmacSha256(secret.substr(secret.find(':') + 1), text.substr(1)));
 }
 
-JsonWriter paymentJson(const BankScript& script, const BankEntry& entry, std::string_view conversationId)
+JsonWriter unsignedPayment(const BankEntry& entry, std::string_view conversationId)
 {
     JsonWriter json = start("success", conversationId);
     json.member("paymentId", std::to_string(entry.number())).member("basketId", entry.operation.operationId);
@@ -82,6 +83,20 @@ JsonWriter paymentJson(const BankScript& script, const BankEntry& entry, std::st
     json.number("fraudStatus", entry.status == BankStatus::Pending ? 0 : 1);
     json.raw("itemTransactions",
              "[" + JsonWriter().member("paymentTransactionId", iyzicoTransactionId(entry)).take() + "]");
+    const bool isHold = entry.operation.kind == BankKind::Authorization || entry.operation.page.isManual;
+    json.member("phase", !isHold ? "AUTH" : entry.status == BankStatus::Booked ? "POST_AUTH" : "PRE_AUTH");
+    return json;
+}
+
+// A hold that was canceled or has lapsed is still a success.
+std::string_view paymentStatusOf(const BankEntry& entry)
+{
+    return entry.declineCode.empty() ? "SUCCESS" : "FAILURE";
+}
+
+JsonWriter paymentJson(const BankScript& script, const BankEntry& entry, std::string_view conversationId)
+{
+    JsonWriter json = unsignedPayment(entry, conversationId);
     json.member("signature", signatureOf(script, {std::to_string(entry.number()), entry.operation.currency.code(),
                                                   entry.operation.operationId, conversationId, signedPriceOf(entry),
                                                   signedPriceOf(entry)}));
@@ -104,54 +119,109 @@ bool isSigned(const Request& request, const std::string& secret)
 
 bool isCharge(const BankEntry* entry)
 {
-    return entry && entry->operation.kind == BankKind::Charge && entry->merchantReference == kIyzicoMark;
+    return entry && isPayment(entry->operation.kind) && entry->isAttempted() && entry->merchantReference == kIyzicoMark;
 }
 
-Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, const BankEntry* charge)
+Response formResponse(const BankScript& script, const BankEntry& checkout)
 {
-    const std::string id(body.textOf("conversationId"));
-    const auto currency = Currency::fromCode(body.textOf("currency"));
-    const auto minor = minorFromDecimal(body.textOf(charge ? "price" : "paidPrice"), 2);
-    if (id.empty() || !currency || currency->exponent() != 2 || !minor || *minor <= 0)
-        return failure("11", id);
-    const auto respond = [&script, id, paymentId = std::string(body.textOf("paymentId"))](const BankEntry& entry) {
-        if (entry.status == BankStatus::Declined)
-            return failure(codeOf(entry), id);
-        if (entry.operation.kind == BankKind::Charge)
-            return http::jsonResponse(200, paymentJson(script, entry, id).take());
-        if (entry.status == BankStatus::Pending)
-            return failure("10219", id); // the bank timed out
-        JsonWriter json = start("success", id);
-        json.member("paymentId", paymentId).raw("price", priceOf(entry));
+    const BankPage& page = checkout.operation.page;
+    const std::string& id = checkout.operation.operationId;
+    JsonWriter json = start("success", id);
+    json.member("token", page.token).member("paymentPageUrl", page.url);
+    json.number("tokenExpireTime", std::max<std::int64_t>((checkout.untilUs - wallClockUs() + 999'999) / 1'000'000, 1));
+    return http::jsonResponse(200, json.member("signature", signatureOf(script, {id, page.token})).take());
+}
+
+Response responseTo(const BankScript& script, const BankEntry& entry)
+{
+    const std::string& id = entry.operation.operationId;
+    const BankKind kind = entry.operation.kind;
+    if (entry.status == BankStatus::Declined)
+        return failure(codeOf(entry), id);
+    if (kind == BankKind::Charge || kind == BankKind::Authorization)
+        return http::jsonResponse(200, paymentJson(script, entry, id).take());
+    if (entry.status == BankStatus::Pending)
+        return failure("10219", id); // the bank timed out
+    if (kind == BankKind::Checkout)
+        return formResponse(script, entry);
+    if (kind == BankKind::Capture)
+        return http::jsonResponse(200, paymentJson(script, *entry.payment, id).take());
+    const std::string paymentId = std::to_string(entry.payment->number());
+    JsonWriter json = start("success", id);
+    json.member("paymentId", paymentId).raw("price", priceOf(entry));
+    if (kind == BankKind::Refund)
         json.member("signature",
                     signatureOf(script, {paymentId, signedPriceOf(entry), entry.operation.currency.code(), id}));
-        return http::jsonResponse(200, json.member("currency", entry.operation.currency.code()).take());
-    };
+    return http::jsonResponse(200, json.member("currency", entry.operation.currency.code()).take());
+}
+
+Routed callOf(const BankScript& script, BankKind kind, const JsonValue& body, const BankEntry* charge,
+              BankPage page = {})
+{
+    const std::string id(body.textOf("conversationId"));
+    const bool isWhole = kind == BankKind::Cancellation;
+    const auto currency = isWhole ? charge->operation.currency : Currency::fromCode(body.textOf("currency"));
+    const auto minor = isWhole ? charge->operation.amountMinor
+                               : minorFromDecimal(body.textOf(kind == BankKind::Refund ? "price" : "paidPrice"), 2);
+    if (id.empty() || !currency || currency->exponent() != 2 || !minor || *minor <= 0)
+        return failure("11", id);
     return BankCall{.operation = {.kind = kind,
                                   .idempotencyKey = std::string(kIyzicoMark),
                                   .operationId = id,
                                   .originalOperationId = charge ? charge->operation.operationId : "",
                                   .merchantReference = charge ? "" : std::string(kIyzicoMark),
                                   .amountMinor = *minor,
-                                  .currency = *currency},
+                                  .currency = *currency,
+                                  .page = std::move(page)},
                     .intercept = [] { return std::nullopt; },
-                    .respond = respond,
+                    .respond = [&script](const BankEntry& entry) { return responseTo(script, entry); },
                     .fail = [id](int status, const std::string& code) { return scriptedFailure(status, code, id); }};
 }
 
-Routed charge(const BankScript& script, const JsonValue& body)
+Routed pay(const BankScript& script, BankKind kind, const JsonValue& body, BankPage page = {})
 {
     const std::string_view id = body.textOf("conversationId");
     if (body.at("buyer").textOf("email").find('@') == std::string_view::npos)
         return failure("5", id);
     if (body.at("buyer").textOf("identityNumber").empty())
         return failure("8", id);
-    if (body.at("paymentCard").textOf("cardToken").empty() || body.at("paymentCard").textOf("cardUserKey").empty())
+    const JsonValue& card = body.at("paymentCard");
+    if (kind != BankKind::Checkout && (card.textOf("cardToken").empty() || card.textOf("cardUserKey").empty()))
         return failure("3006", id);
     const auto& items = body.at("basketItems").items;
     if (items.size() != 1 || items.front().textOf("price") != body.textOf("price"))
         return failure("5062", id);
-    return callOf(script, BankKind::Charge, body, nullptr);
+    return callOf(script, kind, body, nullptr, std::move(page));
+}
+
+// At iyzico the customer chooses whether the card is saved. Here it always is.
+Routed openForm(const BankScript& script, const Request& request, const JsonValue& body, bool isManual)
+{
+    const auto& items = body.at("basketItems").items;
+    auto page = openPage({.label = items.empty() ? "" : items.front().at("name").text,
+                          .returnUrl = body.at("callbackUrl").text,
+                          .savesMethod = true,
+                          .isManual = isManual,
+                          .dialect = BankDialect::Iyzico},
+                         request, "form-");
+    return page ? pay(script, BankKind::Checkout, body, *std::move(page))
+                : failure("11", body.textOf("conversationId"));
+}
+
+Response formDetail(const BankScript& script, const BankBooks& books, const JsonValue& body)
+{
+    const std::string id(body.textOf("conversationId")), token(body.textOf("token"));
+    const BankEntry* entry = books.ofPage(token);
+    if (!isCharge(entry))
+        return failure(entry ? "5122" : "5124", id);
+    JsonWriter json = unsignedPayment(*entry, id);
+    json.member("token", token).member("paymentStatus", paymentStatusOf(*entry));
+    if (entry->hasSavedMethod())
+        json.member("cardToken", entry->savedToken()).member("cardUserKey", entry->savedCustomer());
+    json.member("signature", signatureOf(script, {paymentStatusOf(*entry), std::to_string(entry->number()),
+                                                  entry->operation.currency.code(), entry->operation.operationId, id,
+                                                  signedPriceOf(*entry), signedPriceOf(*entry), token}));
+    return http::jsonResponse(200, json.take());
 }
 
 Response detail(const BankScript& script, const BankBooks& books, const JsonValue& body)
@@ -159,32 +229,36 @@ Response detail(const BankScript& script, const BankBooks& books, const JsonValu
     const std::string_view id = body.textOf("conversationId");
     const BankEntry* entry = body.find("paymentId")
                                  ? books.ofNumber(body.textOf("paymentId"))
-                                 : books.ofOperation(BankKind::Charge,
-                                                     std::string(body.textOf("paymentConversationId")));
+                                 : books.ofPayment(std::string(body.textOf("paymentConversationId")));
     if (!isCharge(entry) || bootTime() < entry->hiddenUntil)
         return failure("5087", id);
     JsonWriter json = paymentJson(script, *entry, id);
-    json.member("paymentStatus", entry->status == BankStatus::Declined ? "FAILURE" : "SUCCESS");
+    json.member("paymentStatus", paymentStatusOf(*entry));
     return http::jsonResponse(200, json.take());
 }
 
 Response report(const BankBooks& books, const Request& request)
 {
     const auto wanted = request.queryValues("paymentConversationId");
-    std::string refunds;
-    for (const BankEntry& entry : books.entries())
-        if (wanted.size() == 1 && entry.operation.originalOperationId == wanted.front()
-            && bootTime() >= entry.hiddenUntil)
-            refunds += (refunds.empty() ? "" : ",")
-                       + JsonWriter()
-                             .number("refundTxId", entry.number())
-                             .member("refundConversationId", entry.operation.operationId)
-                             .raw("refundPrice", priceOf(entry))
-                             .member("currencyCode", entry.operation.currency.code())
-                             .number("refundStatus", entry.status == BankStatus::Booked ? 1 : 0)
-                             .take();
-    return http::jsonResponse(
-        200, start("success", {}).raw("payments", R"([{"itemTransactions":[{"refunds":[)" + refunds + "]}]}]").take());
+    std::string refunds, cancels;
+    for (const BankEntry& entry : books.entries()) {
+        const bool isRefund = entry.operation.kind == BankKind::Refund;
+        if (wanted.size() != 1 || entry.operation.originalOperationId != wanted.front()
+            || entry.operation.kind == BankKind::Capture || bootTime() < entry.hiddenUntil)
+            continue;
+        std::string& list = isRefund ? refunds : cancels;
+        list += (list.empty() ? "" : ",")
+                + JsonWriter()
+                      .number(isRefund ? "refundTxId" : "refundId", entry.number())
+                      .member(isRefund ? "refundConversationId" : "cancelConversationId", entry.operation.operationId)
+                      .raw("refundPrice", priceOf(entry))
+                      .member("currencyCode", entry.operation.currency.code())
+                      .number("refundStatus", entry.status == BankStatus::Booked ? 1 : 0)
+                      .take();
+    }
+    const std::string payments = R"([{"cancels":[)" + cancels + R"(],"itemTransactions":[{"refunds":[)" + refunds
+                                 + "]}]}]";
+    return http::jsonResponse(200, start("success", {}).raw("payments", payments).take());
 }
 
 Routed dispatch(const BankCore& bank, const Request& request)
@@ -195,15 +269,23 @@ Routed dispatch(const BankCore& bank, const Request& request)
     if (!body)
         return failure("11", {});
     const std::string call = request.method + " " + request.path;
-    if (call == "POST /payment/auth")
-        return charge(bank.rules, *body);
-    if (call == "POST /v2/payment/refund") {
+    const std::string forms = "POST /payment/iyzipos/checkoutform/";
+    if (call == "POST /payment/auth" || call == "POST /payment/preauth")
+        return pay(bank.rules, call.ends_with("preauth") ? BankKind::Authorization : BankKind::Charge, *body);
+    if (call == forms + "initialize/auth/ecom" || call == forms + "initialize/preauth/ecom")
+        return openForm(bank.rules, request, *body, call.ends_with("preauth/ecom"));
+    for (const auto& [name, kind] : {std::pair("POST /v2/payment/refund", BankKind::Refund),
+                                     {"POST /payment/postauth", BankKind::Capture},
+                                     {"POST /payment/cancel", BankKind::Cancellation}}) {
+        if (call != name)
+            continue;
         const BankEntry* paid = bank.books.ofNumber(body->textOf("paymentId"));
-        return isCharge(paid) ? callOf(bank.rules, BankKind::Refund, *body, paid)
-                              : failure("5086", body->textOf("conversationId"));
+        return isCharge(paid) ? callOf(bank.rules, kind, *body, paid) : failure("5086", body->textOf("conversationId"));
     }
     if (!bank.rules.inquiry)
         return failure("1", {}, 501);
+    if (call == forms + "auth/ecom/detail")
+        return formDetail(bank.rules, bank.books, *body);
     if (call == "POST /payment/detail")
         return detail(bank.rules, bank.books, *body);
     if (call == "GET /v2/reporting/payment/transactions") {

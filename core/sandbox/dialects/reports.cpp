@@ -18,14 +18,20 @@ struct Amounts {
     std::string gross, fee, net;
 };
 
-Amounts amountsOf(const BankEntry& entry, int refundSign)
+Amounts amountsOf(const BankEntry& entry, int refundSign, std::int64_t moreMinor = 0)
 {
     const bool isRefund = entry.operation.kind == BankKind::Refund;
     const std::int64_t gross = isRefund ? refundSign * entry.bookedMinor : entry.bookedMinor;
     const std::int64_t fee = isRefund ? 0 : gross / 50;
     const int exponent = entry.operation.currency.exponent();
-    return {decimalFromMinor(gross, exponent), decimalFromMinor(fee, exponent),
-            decimalFromMinor(gross - fee, exponent)};
+    return {decimalFromMinor(gross + moreMinor, exponent), decimalFromMinor(fee, exponent),
+            decimalFromMinor(gross + moreMinor - fee, exponent)};
+}
+
+// Stripe lists a partial capture as a charge of the whole hold, and a reversal of this rest.
+std::int64_t releasedMinor(const BankEntry& entry)
+{
+    return entry.operation.amountMinor - entry.shownMinor();
 }
 
 // "2026-03-05 14:07:09"
@@ -106,13 +112,19 @@ StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
         const std::int64_t created = entry.bookedAtUs / 1'000'000, day = created / kSecondsPerDay;
         const StripeAmounts amounts = stripeAmountsOf(entry);
         const StripeObject source{(amounts.gross < 0 ? "re_" : "ch_") + number, {}, created, {}};
-        JsonWriter json = startStripeObject(source, nameOf(entry.operation.kind), currency);
+        JsonWriter json = startStripeObject(source, entry.bookingType(), currency);
         json.number("amount", std::abs(amounts.gross)).member("status", "succeeded");
         json.member("payment_intent", entry.merchantReference);
         json.raw("metadata", JsonWriter().member("operation_id", entry.operation.operationId).take());
-        account.transactions.push_back(transactionOf({"txn_" + number, payoutId(day, currency), created, {}}, currency,
-                                                     amounts, nameOf(entry.operation.kind),
-                                                     expands ? json.take() : quoteJson(source.id)));
+        const auto rest = providers::toStripeAmount(Money(releasedMinor(entry), entry.operation.currency));
+        const std::int64_t released = rest ? *rest : 0;
+        const std::string payout = payoutId(day, currency), object = expands ? json.take() : quoteJson(source.id);
+        account.transactions.push_back(transactionOf({"txn_" + number, payout, created, {}}, currency,
+                                                     {amounts.gross + released, amounts.fee}, entry.bookingType(),
+                                                     object));
+        if (released > 0)
+            account.transactions.push_back(transactionOf({"txn_rest_" + number, payout, created, {}}, currency,
+                                                         {-released, 0}, "partial_capture_reversal", object));
         nets[{day, currency}] += amounts.gross - amounts.fee;
     }
     for (const auto& [key, net] : nets) {
@@ -150,13 +162,11 @@ http::Response stripePage(std::vector<StripeObject> objects, const http::Request
     return http::jsonResponse(200, list.take());
 }
 
-const BankEntry* iyzicoChargeOf(const BankBooks& books, const BankEntry& entry)
+const BankEntry* iyzicoChargeOf(const BankEntry& entry)
 {
     if (entry.merchantReference != kIyzicoMark)
         return nullptr;
-    const BankOperation& operation = entry.operation;
-    return operation.kind == BankKind::Refund ? books.ofOperation(BankKind::Charge, operation.originalOperationId)
-                                              : &entry;
+    return entry.operation.kind == BankKind::Refund ? entry.payment : &entry;
 }
 
 } // namespace
@@ -184,13 +194,14 @@ bool addIyzicoTransactions(JsonWriter& response, const BankBooks& books, const h
     std::int64_t count = 0;
     std::string rows;
     for (const BankEntry* entry : books.bookedIn({{}, day->startUs - kIstanbulUs, day->endUs - kIstanbulUs})) {
-        const BankEntry* charge = iyzicoChargeOf(books, *entry);
+        const BankEntry* charge = iyzicoChargeOf(*entry);
         if (!charge || count++ / kPageRows != page - 1)
             continue;
         const Amounts amounts = amountsOf(*entry, 1);
         const std::string_view currency = entry->operation.currency.code();
         JsonWriter row;
-        row.member("transactionType", charge == entry ? "PAYMENT" : "REFUND").member("paymentPhase", "AUTH");
+        row.member("transactionType", charge == entry ? "PAYMENT" : "REFUND");
+        row.member("paymentPhase", charge->hasHeld ? "POST_AUTH" : "AUTH");
         row.member("transactionDate", timeOf(entry->bookedAtUs + kIstanbulUs)).number("transactionStatus", 2);
         row.number("paymentId", charge->number()).raw("paymentTxId", iyzicoTransactionId(*entry));
         row.member("conversationId", entry->operation.operationId).member("basketId", charge->operation.operationId);
@@ -216,12 +227,18 @@ std::string stripeReport(const BankBooks& books, const BankPeriod& period)
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
         const std::string number = std::to_string(entry->number());
-        const Amounts amounts = amountsOf(*entry, -1);
+        const Amounts amounts = amountsOf(*entry, -1, releasedMinor(*entry));
         // A refund's row has its payment's intent and metadata.
         csv += csvLine({"txn_" + number, timeOf(entry->bookedAtUs), paidAt, operation.currency.code(), amounts.gross,
-                        amounts.fee, amounts.net, nameOf(operation.kind), (isRefund ? "re_" : "ch_") + number,
+                        amounts.fee, amounts.net, entry->bookingType(), (isRefund ? "re_" : "ch_") + number,
                         entry->merchantReference, isRefund ? operation.originalOperationId : operation.operationId,
                         "po_" + payoutOf(period), paidAt});
+        if (releasedMinor(*entry) == 0)
+            continue;
+        const std::string rest = Money(-releasedMinor(*entry), operation.currency).decimal();
+        csv += csvLine({"txn_rest_" + number, timeOf(entry->bookedAtUs), paidAt, operation.currency.code(), rest, "0",
+                        rest, "partial_capture_reversal", "ch_" + number, entry->merchantReference,
+                        operation.operationId, "po_" + payoutOf(period), paidAt});
     }
     return csv;
 }
@@ -235,11 +252,14 @@ std::string iyzicoReport(const BankBooks& books, const BankPeriod& period)
     for (const BankEntry* entry : books.bookedIn(period)) {
         const BankOperation& operation = entry->operation;
         const bool isRefund = operation.kind == BankKind::Refund;
-        const BankEntry* charge = iyzicoChargeOf(books, *entry);
+        const BankEntry* charge = iyzicoChargeOf(*entry);
         if (!charge)
             continue;
         const Amounts amounts = amountsOf(*entry, 1);
-        csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs), isRefund ? "refund" : "auth",
+        csv += csvLine({timeOf(entry->bookedAtUs + kIstanbulUs),
+                        isRefund         ? "refund"
+                        : entry->hasHeld ? "postauth"
+                                         : "auth",
                         std::to_string(charge->number()), iyzicoTransactionId(*entry), operation.operationId,
                         charge->operation.operationId, amounts.gross, operation.currency.code(), "0", amounts.fee,
                         amounts.net, operation.currency.code(), "R" + payoutOf(period), timeOf(period.endUs - 1)});

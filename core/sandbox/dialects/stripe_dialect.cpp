@@ -4,6 +4,7 @@
 #include "core/base/digest.h"
 #include "core/base/json.h"
 #include "core/providers/stripe/stripe_amounts.h"
+#include "core/sandbox/bank_page.h"
 #include "core/sandbox/dialects/reports.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ using http::Response;
 namespace {
 
 constexpr std::string_view kIntents = "/v1/payment_intents";
+constexpr std::string_view kSessions = "/v1/checkout/sessions";
 constexpr std::string_view kOfRefund = "/v1/refunds/re_";
 
 Response error(int status, std::string_view type, std::string_view code, const std::string& intent = {})
@@ -35,20 +37,58 @@ Response invalid(std::string_view code)
 }
 
 // 0 if it is no amount.
-std::int64_t minorOf(const http::Query& form, Currency currency)
+std::int64_t minorOf(const http::Query& form, Currency currency, std::string_view name = "amount")
 {
-    const auto money = Money::fromDecimal(providers::fromStripeAmount(valueOf(form, "amount"), currency), currency);
+    const auto money = Money::fromDecimal(providers::fromStripeAmount(valueOf(form, name), currency), currency);
     return money && money->minor() > 0 && providers::toStripeAmount(*money) ? money->minor() : 0;
 }
 
-JsonWriter startObject(std::string_view id, std::string_view object, const BankOperation& operation)
+std::int64_t unitsOf(std::int64_t minor, Currency currency)
+{
+    return providers::toStripeAmount(Money(minor, currency)).value();
+}
+
+// Any expansion counts as all of them.
+bool asksToExpand(const Request& request)
+{
+    return !valueOf(request.method == "POST" ? formOf(request) : request.query, "expand[0]").empty();
+}
+
+std::string_view intentStatusOf(const BankEntry& entry)
+{
+    switch (entry.statusAt(wallClockUs())) {
+    case BankStatus::Booked: return "succeeded";
+    case BankStatus::Pending: return "processing";
+    case BankStatus::Authorized: return "requires_capture";
+    case BankStatus::Declined:
+    case BankStatus::Awaiting: return "requires_payment_method";
+    case BankStatus::Canceled:
+    case BankStatus::Expired: return "canceled";
+    }
+    return "";
+}
+
+std::string chargeJson(const BankEntry& entry, bool expands)
+{
+    const std::string id = "ch_" + std::to_string(entry.number());
+    if (!expands)
+        return quoteJson(id);
+    JsonWriter card;
+    if (entry.hasHeld)
+        card.number("capture_before", (entry.untilUs + 999'999) / 1'000'000);
+    const std::string details = JsonWriter().raw("card", card.member("brand", "visa").take()).take();
+    return JsonWriter().member("id", id).member("object", "charge").raw("payment_method_details", details).take();
+}
+
+JsonWriter startObject(std::string_view id, std::string_view object, const BankOperation& operation,
+                       std::string_view amountName = "amount")
 {
     std::string currency(operation.currency.code());
     for (char& letter : currency)
         letter = static_cast<char>(letter - 'A' + 'a');
     JsonWriter json;
     json.member("id", id).member("object", object).member("currency", currency);
-    json.number("amount", providers::toStripeAmount(Money(operation.amountMinor, operation.currency)).value());
+    json.number(amountName, unitsOf(operation.amountMinor, operation.currency));
     json.raw("metadata", JsonWriter().member("operation_id", operation.operationId).take());
     return json;
 }
@@ -106,6 +146,8 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
         return entry && isStripeRefund(*entry) ? http::jsonResponse(200, refundJson(*entry))
                                                : invalid("resource_missing");
     }
+    if (path.starts_with(kSessions))
+        return routeSession(request);
     if (path == kIntents && isPost)
         return create(request);
     const std::string rest = path.starts_with(kIntents) && path != kIntents ? path.substr(kIntents.size() + 1) : "";
@@ -113,16 +155,110 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
         return list(request);
     const std::string id = rest.substr(0, rest.find('/')), action = rest.substr(id.size());
     Intent* intent = find(id);
-    if (!intent || (isPost ? action != "/confirm" && action != "/cancel" : !action.empty()))
+    if (!intent || (isPost ? action != "/confirm" && action != "/cancel" && action != "/capture" : !action.empty()))
         return invalid("resource_missing");
+    return routeIntent(request, *intent, action);
+}
+
+StripeDialect::Routed StripeDialect::routeIntent(const Request& request, Intent& intent, const std::string& action)
+{
     if (action == "/confirm")
-        return confirm(request, *intent);
-    if (action == "/cancel") {
-        if (intent->isCancelled || (intent->entry && intent->entry->status != BankStatus::Declined))
-            return invalid("payment_intent_unexpected_state");
-        intent->isCancelled = true;
+        return confirm(request, intent);
+    const BankOperation& payment = intent.operation;
+    const bool hasHeld = intent.entry && intent.entry->hasHeld;
+    if (action == "/capture") {
+        const std::int64_t minor = minorOf(formOf(request), payment.currency, "amount_to_capture");
+        if (!hasHeld || minor == 0)
+            return invalid(hasHeld ? "parameter_invalid" : "payment_intent_unexpected_state");
+        return endHold(request, BankKind::Capture, *intent.entry, minor);
     }
-    return http::jsonResponse(200, intentJson(*intent));
+    if (action == "/cancel") {
+        if (hasHeld)
+            return endHold(request, BankKind::Cancellation, *intent.entry, payment.amountMinor);
+        if (intent.isCancelled || (intent.entry && intent.entry->status != BankStatus::Declined))
+            return invalid("payment_intent_unexpected_state");
+        intent.isCancelled = true;
+    }
+    return http::jsonResponse(200, intentJson(intent, asksToExpand(request)));
+}
+
+StripeDialect::Routed StripeDialect::routeSession(const Request& request)
+{
+    const bool isPost = request.method == "POST";
+    if (request.path == kSessions)
+        return isPost ? createSession(request) : invalid("resource_missing");
+    const std::string rest = request.path.substr(kSessions.size() + 1), id = rest.substr(0, rest.find('/'));
+    const BankEntry* checkout = m_bank.books.ofPage(id);
+    if (!checkout || rest.substr(id.size()) != (isPost ? "/expire" : ""))
+        return invalid("resource_missing");
+    if (!isPost)
+        return http::jsonResponse(200, sessionJson(*checkout, asksToExpand(request)));
+    BankCall call = endHold(request, BankKind::Cancellation, *checkout, checkout->operation.amountMinor);
+    call.intercept = [this, request, checkout]() -> std::optional<Response> {
+        if (auto replayed = replay(request))
+            return replayed;
+        return checkout->statusAt(wallClockUs()) == BankStatus::Awaiting ? std::nullopt : std::optional(invalid(""));
+    };
+    call.respond = [this, request, checkout](const BankEntry& entry) {
+        return entry.status == BankStatus::Declined ? invalid("")
+                                                    : store(request, http::jsonResponse(200, sessionJson(*checkout)));
+    };
+    return call;
+}
+
+StripeDialect::Routed StripeDialect::createSession(const Request& request)
+{
+    const http::Query form = formOf(request);
+    const std::string price = "line_items[0][price_data]", id = valueOf(form, "metadata[operation_id]");
+    const auto currency = Currency::fromCode(upperCaseCode(valueOf(form, price + "[currency]")));
+    const std::int64_t minor = currency ? minorOf(form, *currency, price + "[unit_amount]") : 0;
+    const auto page = openPage({.label = valueOf(form, price + "[product_data][name]"),
+                                .returnUrl = valueOf(form, "success_url"),
+                                .savesMethod = valueOf(form, "payment_intent_data[setup_future_usage]") == "off_session"
+                                               && valueOf(form, "customer_creation") == "always",
+                                .isManual = valueOf(form, "payment_intent_data[capture_method]") == "manual",
+                                .dialect = BankDialect::Stripe},
+                               request, "cs_");
+    if (minor == 0 || !page || id.empty() || valueOf(form, "payment_intent_data[metadata][operation_id]") != id)
+        return invalid("parameter_invalid");
+    const std::string intent = "pi_" + hex(randomToken(9));
+    BankCall call = callOf(request, {.kind = BankKind::Checkout,
+                                     .idempotencyKey = intent,
+                                     .operationId = id,
+                                     .originalOperationId = {},
+                                     .merchantReference = intent,
+                                     .amountMinor = minor,
+                                     .currency = *currency,
+                                     .page = *page});
+    call.respond = [this, request](const BankEntry& entry) {
+        return store(request, entry.status == BankStatus::Declined ? invalid(entry.declineCode)
+                                                                   : http::jsonResponse(200, sessionJson(entry)));
+    };
+    return call;
+}
+
+// The idempotency key stands for the operation id, because the call has no metadata.
+BankCall StripeDialect::endHold(const Request& request, BankKind kind, const BankEntry& payment, std::int64_t minor)
+{
+    const std::string* key = request.headers.find("Idempotency-Key");
+    BankCall call = callOf(request, {.kind = kind,
+                                     .idempotencyKey = payment.merchantReference,
+                                     .operationId = key ? *key : "dashboard-" + hex(randomToken(6)),
+                                     .originalOperationId = payment.operation.operationId,
+                                     .merchantReference = {},
+                                     .amountMinor = minor,
+                                     .currency = payment.operation.currency});
+    call.respond = [this, request, &payment](const BankEntry& entry) {
+        const std::string intent = intentJson({payment.operation, false, &payment});
+        if (entry.status != BankStatus::Declined)
+            return store(request, http::jsonResponse(200, intent));
+        if (intentStatusOf(payment) != "requires_capture")
+            return store(request, error(400, "invalid_request_error", "payment_intent_unexpected_state", intent));
+        return store(request, entry.declineCode == "exceeds_authorization"
+                                  ? invalid("amount_too_large")
+                                  : error(402, "card_error", entry.declineCode, intent));
+    };
+    return call;
 }
 
 Response StripeDialect::create(const Request& request)
@@ -137,7 +273,9 @@ Response StripeDialect::create(const Request& request)
     if (!valueOf(form, "payment_method").starts_with("pm_"))
         return error(400, "invalid_request_error", "resource_missing");
     const std::string id = "pi_" + hex(randomToken(9));
-    const BankOperation operation{.idempotencyKey = id,
+    const BankOperation operation{.kind = valueOf(form, "capture_method") == "manual" ? BankKind::Authorization
+                                                                                      : BankKind::Charge,
+                                  .idempotencyKey = id,
                                   .operationId = valueOf(form, "metadata[operation_id]"),
                                   .originalOperationId = {},
                                   .merchantReference = id,
@@ -172,7 +310,7 @@ BankCall StripeDialect::confirm(const Request& request, Intent& intent)
         intent.entry = &entry;
         return store(request, entry.status == BankStatus::Declined
                                   ? error(402, "card_error", entry.declineCode, intentJson(intent))
-                                  : http::jsonResponse(200, intentJson(intent)));
+                                  : http::jsonResponse(200, intentJson(intent, asksToExpand(request))));
     };
     return call;
 }
@@ -215,9 +353,15 @@ Response StripeDialect::list(const Request& request) const
             if (isStripeRefund(entry) && entry.operation.idempotencyKey == valueOf(request.query, "payment_intent"))
                 add(&entry, refundJson(entry));
     } else {
+        const auto isWanted = [&request](const BankOperation& payment) {
+            return valueOf(request.query, "query") == "metadata['operation_id']:'" + payment.operationId + "'";
+        };
         for (const auto& [id, intent] : m_intents)
-            if (valueOf(request.query, "query") == "metadata['operation_id']:'" + intent.operation.operationId + "'")
-                add(intent.entry, intentJson(intent));
+            if (intent.operation.kind != BankKind::Checkout && isWanted(intent.operation))
+                add(intent.entry, intentJson(intent, asksToExpand(request)));
+        for (const BankEntry& entry : m_bank.books.entries())
+            if (entry.operation.page.dialect == BankDialect::Stripe && entry.isAttempted() && isWanted(entry.operation))
+                add(&entry, intentJson({entry.operation, false, &entry}, asksToExpand(request)));
     }
     return http::jsonResponse(200, R"({"object":"list","has_more":false,"data":[)" + items + "]}");
 }
@@ -228,32 +372,51 @@ StripeDialect::Intent* StripeDialect::find(const std::string& id)
     if (const auto known = m_intents.find(id); known != m_intents.end())
         return &known->second;
     for (const BankEntry& entry : m_bank.books.entries())
-        if (id.starts_with("pi_") && entry.operation.kind == BankKind::Charge && entry.merchantReference == id)
+        if (id.starts_with("pi_") && isPayment(entry.operation.kind) && entry.merchantReference == id)
             return &m_intents.emplace(id, Intent{entry.operation, false, &entry}).first->second;
     return nullptr;
 }
 
-std::string StripeDialect::intentJson(const Intent& intent)
+std::string StripeDialect::intentJson(const Intent& intent, bool expands)
 {
     const std::string& id = intent.operation.merchantReference;
     JsonWriter json = startObject(id, "payment_intent", intent.operation);
     json.member("client_secret", id + "_secret_simulated");
     const BankEntry* entry = intent.entry;
     if (entry)
-        json.member("latest_charge", "ch_" + std::to_string(entry->number()));
-    if (entry && entry->status == BankStatus::Declined)
+        json.raw("latest_charge", chargeJson(*entry, expands));
+    if (entry && entry->status == BankStatus::Booked)
+        json.number("amount_received", unitsOf(entry->shownMinor(), intent.operation.currency));
+    if (entry && entry->hasSavedMethod())
+        json.member("payment_method", entry->savedToken()).member("customer", entry->savedCustomer());
+    if (intent.isCancelled)
+        json.member("cancellation_reason", "abandoned");
+    if (entry && !entry->declineCode.empty())
         json.raw("last_payment_error", JsonWriter()
                                            .member("type", "card_error")
                                            .member("code", "card_declined")
                                            .member("decline_code", entry->declineCode)
                                            .take());
     return json
-        .member("status", intent.isCancelled                      ? "canceled"
-                          : !entry                                ? "requires_confirmation"
-                          : entry->status == BankStatus::Booked   ? "succeeded"
-                          : entry->status == BankStatus::Declined ? "requires_payment_method"
-                                                                  : "processing")
+        .member("status", intent.isCancelled ? "canceled"
+                          : entry            ? intentStatusOf(*entry)
+                                             : "requires_confirmation")
         .take();
+}
+
+std::string StripeDialect::sessionJson(const BankEntry& checkout, bool expands)
+{
+    const BankOperation& operation = checkout.operation;
+    const BankStatus status = checkout.statusAt(wallClockUs());
+    JsonWriter json = startObject(operation.page.token, "checkout.session", operation, "amount_total");
+    json.member("payment_status", status == BankStatus::Booked ? "paid" : "unpaid");
+    if (checkout.isAttempted())
+        json.raw("payment_intent",
+                 expands ? intentJson({operation, false, &checkout}, true) : quoteJson(operation.merchantReference));
+    if (status == BankStatus::Awaiting)
+        json.member("url", operation.page.url).number("expires_at", (checkout.untilUs + 999'999) / 1'000'000);
+    const bool isOpen = status == BankStatus::Awaiting || status == BankStatus::Pending;
+    return json.member("status", checkout.isPaid() ? "complete" : isOpen ? "open" : "expired").take();
 }
 
 std::optional<Response> StripeDialect::replay(const Request& request)

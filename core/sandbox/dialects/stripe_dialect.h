@@ -1,4 +1,5 @@
-// The simulated bank as Stripe: PaymentIntents and refunds under /v1. Like Stripe, it ignores Send-Before.
+// The simulated bank as Stripe: PaymentIntents, Checkout Sessions and refunds under /v1. Like Stripe, it ignores
+// Send-Before.
 #pragma once
 
 #include "core/sandbox/bank_core.h"
@@ -31,10 +32,15 @@ private:
     Routed dispatch(const http::Request& request);
     http::Response create(const http::Request& request);
     BankCall confirm(const http::Request& request, Intent& intent);
+    Routed routeIntent(const http::Request& request, Intent& intent, const std::string& action);
+    Routed routeSession(const http::Request& request);
+    Routed createSession(const http::Request& request);
+    BankCall endHold(const http::Request& request, BankKind kind, const BankEntry& payment, std::int64_t minor);
     Routed refund(const http::Request& request);
     http::Response list(const http::Request& request) const;
     Intent* find(const std::string& id);
-    static std::string intentJson(const Intent& intent);
+    static std::string intentJson(const Intent& intent, bool expands = false);
+    static std::string sessionJson(const BankEntry& checkout, bool expands = false);
     BankCall callOf(const http::Request& request, BankOperation operation);
     std::optional<http::Response> replay(const http::Request& request);
     http::Response store(const http::Request& request, http::Response response);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { iyzicoSdk, KEYS } from '../support/iyzico_sdk.js';
-import { iyzicoStub, PAYMENT_ID } from '../support/iyzico_stub.js';
+import { iyzicoStub, PAYMENT_ID, TOKEN } from '../support/iyzico_stub.js';
 import { Merchant } from '../support/merchant.js';
 import { startRecorder } from '../support/recorder.js';
 
@@ -30,17 +30,25 @@ export function essentialsOf({ method, url, body, headers }) {
 }
 
 export function iyzicoRequests(engine) {
-  async function payWithBoth(behaviour, request = PAYMENT) {
+  async function start(behaviour, currency) {
     const recorder = await startRecorder(iyzicoStub(behaviour));
     const secret = `${KEYS.apiKey}\n${KEYS.secretKey}`;
     const provider = await engine.addProvider({ kind: 'iyzico', url: recorder.url, secret });
-    const merchant = await Merchant.add(engine, provider, request.currency);
-    const payment = await merchant.pay(request);
-    assert.equal(payment.status, 'Completed');
-    const sdk = iyzicoSdk(recorder);
-    await sdk.pay(payment.operationId, request);
-    const compare = () => assert.deepEqual(recorder.fromTekil.map(essentialsOf), recorder.fromSdk.map(essentialsOf));
-    return { merchant, payment, sdk, compare };
+    return {
+      merchant: await Merchant.add(engine, provider, currency),
+      sdk: iyzicoSdk(recorder),
+      stepId: () => JSON.parse(recorder.fromTekil[1].body).conversationId, // the merchant does not see it
+      compare: () => assert.deepEqual(recorder.fromTekil.map(essentialsOf), recorder.fromSdk.map(essentialsOf)),
+    };
+  }
+
+  async function payWithBoth(behaviour, request = PAYMENT) {
+    const site = await start(behaviour, request.currency);
+    const wanted = request.capture ? 'Authorized' : 'Completed';
+    const payment = await site.merchant.outcomeOf(await site.merchant.submit(request), wanted);
+    assert.equal(payment.status, wanted);
+    await site.sdk.pay(payment.operationId, request);
+    return { ...site, payment };
   }
 
   for (const amount of ['0.01', '12.50', '100.00', '1234567.89']) {
@@ -76,4 +84,36 @@ export function iyzicoRequests(engine) {
     compare();
     assert.equal(refund.status, 'Completed');
   });
+
+  it('authorizes, captures a part, and retrieves the payment after a lost response', async () => {
+    const { merchant, payment, sdk, stepId, compare } =
+      await payWithBoth({ dropResponse: '/payment/postauth' }, { ...PAYMENT, capture: 'manual' });
+    assert.equal((await merchant.step(payment, 'capture', { amount: '8.00' })).chargedAmount, '8.00');
+    await sdk.capture(stepId(), PAYMENT_ID, '8.00', 'TRY');
+    await sdk.retrieveHold(stepId(), PAYMENT_ID);
+    compare();
+  });
+
+  it('cancels a hold, and reads the report after a lost response', async () => {
+    const { merchant, payment, sdk, stepId, compare } =
+      await payWithBoth({ dropResponse: '/payment/cancel' }, { ...PAYMENT, capture: 'manual' });
+    assert.equal((await merchant.step(payment, 'cancel')).status, 'Canceled');
+    await sdk.cancel(stepId(), PAYMENT_ID);
+    await sdk.report(stepId(), payment.operationId);
+    compare();
+  });
+
+  for (const [capture, wanted] of [[undefined, 'Completed'], ['manual', 'Authorized']]) {
+    it(`opens a form that ends as ${wanted}, and retrieves it when the customer returns`, async () => {
+      const { merchant, sdk, compare } = await start({}, 'TRY');
+      const request = { ...PAYMENT, paymentMethod: undefined, capture, checkout: { returnUrl: 'https://shop.example/' } };
+      const { operationId } = await merchant.submit(request);
+      const callbackUrl = `${engine.url}/checkouts/${operationId}/return`;
+      await fetch(callbackUrl, { method: 'POST', body: new URLSearchParams({ token: TOKEN }), redirect: 'manual' });
+      assert.equal((await merchant.outcomeOf({ operationId }, wanted)).status, wanted);
+      await sdk.openForm(operationId, request, callbackUrl);
+      await sdk.retrieveForm(operationId, TOKEN);
+      compare();
+    });
+  }
 }

@@ -5,6 +5,24 @@ import utils from 'iyzipay/lib/utils.js';
 
 export const KEYS = { apiKey: 'oracle-api-key', secretKey: 'oracle-secret-key' };
 
+function orderOf(operationId, { invoiceId, amount, currency, buyer }, buyerId) {
+  return {
+    price: amount,
+    paidPrice: amount,
+    currency: Iyzipay.CURRENCY[currency],
+    basketId: operationId,
+    buyer: { id: buyerId, ...buyer },
+    billingAddress: { ...buyer, contactName: `${buyer.name} ${buyer.surname}`, address: buyer.registrationAddress },
+    basketItems: [{
+      id: invoiceId,
+      name: invoiceId,
+      category1: 'Payment',
+      itemType: Iyzipay.BASKET_ITEM_TYPE.VIRTUAL,
+      price: amount,
+    }],
+  };
+}
+
 /** Each call takes its random key from Tekil's request at the same position, so the signatures can be compared. */
 export function iyzicoSdk(recorder) {
   const iyzipay = new Iyzipay({ uri: recorder.url, ...KEYS });
@@ -14,24 +32,20 @@ export function iyzicoSdk(recorder) {
       (error) => (error ? reject(error) : resolve()));
   });
   return {
-    pay: (operationId, { invoiceId, amount, currency, paymentMethod, buyer }) =>
-      call(iyzipay.payment, 'create', operationId, {
-        price: amount,
-        paidPrice: amount,
-        currency: Iyzipay.CURRENCY[currency],
+    pay: (operationId, payment) =>
+      call(payment.capture ? iyzipay.paymentPreAuth : iyzipay.payment, 'create', operationId, {
+        ...orderOf(operationId, payment, payment.paymentMethod.customer),
         installment: 1,
-        basketId: operationId,
-        paymentCard: { cardUserKey: paymentMethod.customer, cardToken: paymentMethod.token },
-        buyer: { id: paymentMethod.customer, ...buyer },
-        billingAddress: { ...buyer, contactName: `${buyer.name} ${buyer.surname}`, address: buyer.registrationAddress },
-        basketItems: [{
-          id: invoiceId,
-          name: invoiceId,
-          category1: 'Payment',
-          itemType: Iyzipay.BASKET_ITEM_TYPE.VIRTUAL,
-          price: amount,
-        }],
+        paymentCard: { cardUserKey: payment.paymentMethod.customer, cardToken: payment.paymentMethod.token },
       }),
+    openForm: (operationId, payment, callbackUrl) =>
+      call(payment.capture ? iyzipay.checkoutFormInitializePreAuth : iyzipay.checkoutFormInitialize, 'create', operationId,
+        { ...orderOf(operationId, payment, operationId), callbackUrl, forceThreeDS: 1, enabledInstallments: [1] }),
+    retrieveForm: (operationId, token) => call(iyzipay.checkoutForm, 'retrieve', operationId, { token }),
+    capture: (captureId, paymentId, paidPrice, currency) =>
+      call(iyzipay.paymentPostAuth, 'create', captureId, { paymentId, paidPrice, currency }),
+    retrieveHold: (captureId, paymentId) => call(iyzipay.payment, 'retrieve', captureId, { paymentId }),
+    cancel: (cancellationId, paymentId) => call(iyzipay.cancel, 'create', cancellationId, { paymentId }),
     retrieve: (operationId, paymentId) =>
       call(iyzipay.payment, 'retrieve', operationId, { paymentId, paymentConversationId: operationId }),
     refund: (refundId, paymentId, price, currency) =>

@@ -29,12 +29,12 @@ export class Merchant {
     return result;
   }
 
-  /** Waits for the final state of a payment or refund, and returns it. */
-  async outcomeOf({ operationId, refundId }) {
+  /** Waits for the final state of a payment or refund, or for the status `wanted`, and returns it. */
+  async outcomeOf({ operationId, refundId }, wanted = 'Completed') {
     const path = `/payments/${operationId}${refundId ? `/refunds/${refundId}` : ''}`;
     for (const deadline = Date.now() + PATIENCE_MS; ; await sleep(100)) {
       const state = await this.call('GET', path);
-      if (state.status === 'Completed' || state.status === 'Failed') return state;
+      if ([wanted, 'Completed', 'Failed', 'Canceled'].includes(state.status)) return state;
       assert.ok(Date.now() < deadline, `no final state: ${JSON.stringify(state)}`);
     }
   }
@@ -45,6 +45,11 @@ export class Merchant {
 
   async pay(payment) {
     return this.outcomeOf(await this.submit(payment));
+  }
+
+  /** `name` is capture or cancel. */
+  async step({ operationId }, name, body = {}) {
+    return this.outcomeOf(await this.call('POST', `/payments/${operationId}/${name}`, body));
   }
 
   async refund({ operationId, currency }, amount) {

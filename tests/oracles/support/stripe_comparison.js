@@ -22,7 +22,7 @@ function withKnownDifferences(sdk) {
     assert.equal(sdk.contentType, 'application/x-www-form-urlencoded');
     return { ...sdk, contentType: undefined };
   }
-  if (sdk.path.endsWith('/cancel')) {
+  if (sdk.body.some(([name]) => name === 'cancellation_reason')) {
     assert.match(sdk.idempotencyKey, /^stripe-node-retry-/);
     return { ...sdk, idempotencyKey: undefined };
   }

@@ -8,9 +8,9 @@ export const SECRET = 'sk_test_oracle';
 export function stripeSdk(url) {
   const { hostname, port } = new URL(url);
   const stripe = new Stripe(SECRET, { host: hostname, port, protocol: 'http', telemetry: false, maxNetworkRetries: 0 });
-  const { balanceTransactions, charges, customers, paymentIntents, payouts, refunds, webhooks } = stripe;
+  const { balanceTransactions, charges, checkout, customers, paymentIntents, payouts, refunds, webhooks } = stripe;
   return {
-    create: (operationId, { amount, currency, customer, token }) => paymentIntents.create(
+    create: (operationId, { amount, currency, customer, token, manual = false }) => paymentIntents.create(
       {
         amount,
         currency,
@@ -18,6 +18,7 @@ export function stripeSdk(url) {
         payment_method: token,
         allowed_payment_method_types: ['card'],
         metadata: { operation_id: operationId },
+        capture_method: manual ? 'manual' : undefined,
       },
       { idempotencyKey: `${operationId}-create` }),
     confirm: (operationId, intent) => paymentIntents.confirm(
@@ -25,6 +26,34 @@ export function stripeSdk(url) {
     retrieve: (intent) => paymentIntents.retrieve(intent),
     search: (operationId) => paymentIntents.search({ query: `metadata['operation_id']:'${operationId}'` }),
     cancel: (intent) => paymentIntents.cancel(intent, { cancellation_reason: 'abandoned' }),
+    authorize: (operationId, intent) => paymentIntents.confirm(intent,
+      { off_session: true, error_on_requires_action: true, expand: ['latest_charge'] }, { idempotencyKey: operationId }),
+    retrieveHold: (intent) => paymentIntents.retrieve(intent, { expand: ['latest_charge'] }),
+    searchHolds: (operationId) =>
+      paymentIntents.search({ query: `metadata['operation_id']:'${operationId}'`, expand: ['data.latest_charge'] }),
+    capture: (idempotencyKey, intent, amount) =>
+      paymentIntents.capture(intent, { amount_to_capture: amount }, { idempotencyKey }),
+    release: (idempotencyKey, intent) => paymentIntents.cancel(intent, {}, { idempotencyKey }),
+    createSession: (operationId, { amount, currency, name, returnUrl, manual = false, saveMethod = false }) =>
+      checkout.sessions.create(
+        {
+          mode: 'payment',
+          line_items: [{ quantity: 1, price_data: { currency, unit_amount: amount, product_data: { name } } }],
+          success_url: returnUrl,
+          cancel_url: returnUrl,
+          client_reference_id: operationId,
+          allowed_payment_method_types: ['card'],
+          metadata: { operation_id: operationId },
+          payment_intent_data: {
+            metadata: { operation_id: operationId },
+            capture_method: manual ? 'manual' : undefined,
+            setup_future_usage: saveMethod ? 'off_session' : undefined,
+          },
+          customer_creation: saveMethod ? 'always' : undefined,
+        },
+        { idempotencyKey: operationId }),
+    retrieveSession: (session) => checkout.sessions.retrieve(session, { expand: ['payment_intent.latest_charge'] }),
+    expireSession: (idempotencyKey, session) => checkout.sessions.expire(session, {}, { idempotencyKey }),
     refund: (refundId, intent, amount) => refunds.create(
       { payment_intent: intent, amount, metadata: { operation_id: refundId } }, { idempotencyKey: refundId }),
     listRefunds: (intent) => refunds.list({ payment_intent: intent, limit: 100 }),

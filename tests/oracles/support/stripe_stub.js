@@ -2,6 +2,7 @@
 import { DROP } from './recorder.js';
 
 export const INTENT = 'pi_oracle';
+export const SESSION = 'cs_oracle';
 export const REFUND = 're_oracle';
 
 const CALLS = {
@@ -10,6 +11,10 @@ const CALLS = {
   [`POST /v1/payment_intents/${INTENT}/cancel`]: 'cancel',
   [`GET /v1/payment_intents/${INTENT}`]: 'retrieve',
   'GET /v1/payment_intents/search': 'search',
+  [`POST /v1/payment_intents/${INTENT}/capture`]: 'capture',
+  'POST /v1/checkout/sessions': 'createSession',
+  [`GET /v1/checkout/sessions/${SESSION}`]: 'retrieveSession',
+  [`POST /v1/checkout/sessions/${SESSION}/expire`]: 'expireSession',
   'POST /v1/refunds': 'refund',
   'GET /v1/refunds': 'listRefunds',
   [`GET /v1/refunds/${REFUND}`]: 'retrieveRefund',
@@ -21,6 +26,8 @@ const MISSING = { status: 404, body: { error: { type: 'invalid_request_error', c
 export function stripeStub(options = {}) {
   const { dropRequest, dropResponse, confirmStatus = 'succeeded', refundStatus = 'succeeded' } = options;
   const intent = { id: INTENT, object: 'payment_intent' };
+  let { dropFirstResponse } = options;
+  const session = { id: SESSION, object: 'checkout.session', status: 'open', url: 'https://pay.example/1' };
   const refund = { id: REFUND, object: 'refund', payment_intent: INTENT };
   const membersOf = (form) => ({
     amount: Number(form.get('amount')),
@@ -33,6 +40,19 @@ export function stripeStub(options = {}) {
     cancel: () => Object.assign(intent, { status: 'canceled' }),
     retrieve: () => intent,
     search: () => ({ object: 'search_result', data: [intent] }),
+    capture: (form) =>
+      Object.assign(intent, { status: 'succeeded', amount_received: Number(form.get('amount_to_capture')) }),
+    createSession: (form) => Object.assign(session, {
+      metadata: membersOf(form).metadata,
+      currency: form.get('line_items[0][price_data][currency]'),
+      amount_total: Number(form.get('line_items[0][price_data][unit_amount]')),
+    }),
+    retrieveSession: () => ({
+      ...session,
+      status: 'complete',
+      payment_intent: { ...intent, amount: session.amount_total, currency: session.currency, status: 'requires_capture' },
+    }),
+    expireSession: () => Object.assign(session, { status: 'expired' }),
     refund: (form) => Object.assign(refund, membersOf(form), { currency: intent.currency, status: refundStatus }),
     listRefunds: () => ({ object: 'list', data: [refund] }),
     retrieveRefund: () => ({ ...refund, status: 'succeeded' }),
@@ -42,7 +62,9 @@ export function stripeStub(options = {}) {
     if (!call) return MISSING;
     if (call === dropRequest) return DROP;
     const result = handlers[call](new URLSearchParams(body));
-    return call === dropResponse ? DROP : { body: result };
+    if (call !== dropResponse && call !== dropFirstResponse) return { body: result };
+    dropFirstResponse = undefined;
+    return DROP;
   };
   return { intent, respond };
 }

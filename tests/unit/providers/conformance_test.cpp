@@ -1,6 +1,6 @@
 // The rules that every adapter must follow. Its sample responses are in tests/data/providers/<kind>.json, where $ID
 // stands for the operation id, $AMOUNT for the amount as a string and #AMOUNT as a number. PRIVATE marks what must not
-// be stored, and $SIGNATURE is an iyzico signature.
+// be stored, and $SIGNATURE is an iyzico signature. In "stages", $PAYMENT is the payment that a step acts on.
 #include "core/http/problem.h"
 #include "core/providers/adapters.h"
 #include "core/providers/answer_rules.h"
@@ -15,6 +15,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+#include <set>
+
 namespace {
 
 using namespace tekil;
@@ -22,6 +24,7 @@ using namespace tekil::providers;
 using namespace Qt::Literals::StringLiterals;
 
 const char* const kId = "019cbdae-17be-7d51-84cb-d30304861d02";
+const char* const kPayment = "019cbdae-17be-7d51-84cb-d30304861d03";
 
 Subject subjectOf(OperationKind kind)
 {
@@ -30,7 +33,7 @@ Subject subjectOf(OperationKind kind)
                     .amount = Money(1'050, *Currency::fromCode("TRY")),
                     .reference = "ref1",
                     .invoiceId = "A \"1\" & 2",
-                    .paymentId = *Uuid::fromText("019cbdae-17be-7d51-84cb-d30304861d03"),
+                    .paymentId = *Uuid::fromText(kPayment),
                     .paymentReference = "pi_1"};
     subject.method.add("token", "tok&amount=1\r\n");
     subject.method.add("customer", "cus_1");
@@ -48,12 +51,16 @@ class AdapterConformanceTest : public QObject {
 
     http::Answered sample(const QString& name, const QString& from = {}, const QString& to = {}) const
     {
-        const QJsonArray pair = m_samples[name].toArray();
+        return responseOf(m_samples[name].toArray(), from, to);
+    }
+    http::Answered responseOf(const QJsonArray& pair, const QString& from = {}, const QString& to = {}) const
+    {
         const QString amount = m_samples[from == u"amount"_s ? u"otherAmount"_s : u"amount"_s].toString();
         QString body = QString::fromUtf8(QJsonDocument(pair[1].toObject()).toJson(QJsonDocument::Compact));
         if (!to.isEmpty())
             body.replace(from, to);
         body.replace(u"$ID"_s, QString::fromLatin1(kId))
+            .replace(u"$PAYMENT"_s, QString::fromLatin1(kPayment))
             .replace(u"\"#AMOUNT\""_s, amount)
             .replace(u"$AMOUNT"_s, amount);
         return {pair[0].toInt(), {}, test::withIyzicoSignature(body.toStdString())};
@@ -77,6 +84,18 @@ class AdapterConformanceTest : public QObject {
     InquiryOutcome asked(const http::Outcome& response, OperationKind kind = OperationKind::Charge) const
     {
         return classifyInquiry(*m_adapter, response, subjectOf(kind), secret());
+    }
+    InquiryOutcome staged(const QJsonObject& row, const http::Answered& response) const
+    {
+        Subject subject = subjectOf(operationKindFromName(row[u"kind"_s].toString().toStdString()).value());
+        subject.reference = row[u"reference"_s].toString(u"ref1"_s).toStdString();
+        subject.paymentReference = row[u"paymentReference"_s].toString(u"pi_1"_s).toStdString();
+        subject.isOverdue = row[u"overdue"_s].toBool();
+        if (row[u"inquiry"_s].toBool())
+            return classifyInquiry(*m_adapter, response, subject, secret());
+        ProviderRow provider;
+        provider.credentials.apiSecret = secret();
+        return {.charge = classify(*m_adapter, response, {.subject = subject, .body = {}, .sendBefore = {}}, provider)};
     }
     // The four ways to hear of a success, each changed in the same way.
     std::vector<ChargeOutcome> successes(const QString& from = {}, const QString& to = {}) const
@@ -112,6 +131,47 @@ private Q_SLOTS:
         QVERIFY(successes().front().reference == "ref1");
         const ChargeOutcome declined = sent(sample(u"declined"_s));
         QVERIFY(declined.proof == Proof::Declined && declined.code != "declined");
+    }
+
+    void pagesAndHoldsProveWhatTheirSamplesSay()
+    {
+        std::set<QString> proven;
+        const QJsonObject rows = m_samples[u"stages"_s].toObject();
+        for (const QString& name : rows.keys()) {
+            const QJsonObject row = rows[name].toObject();
+            const auto [notFound, outcome, isUnconfirmed] = staged(row, responseOf(row[u"response"_s].toArray()));
+            const std::string result = notFound ? "not_found"
+                                                : std::string(nameOf(outcome.proof))
+                                                      + (outcome.code ? " " + *outcome.code : "");
+            QCOMPARE(name + u": "_s + QString::fromStdString(result), name + u": "_s + row[u"expect"_s].toString());
+            QVERIFY2(outcome.answer->find("PRIVATE") == std::string::npos, qPrintable(name));
+            if (row.contains(u"until"_s))
+                QCOMPARE(QString::fromStdString(outcome.stage.value().until), row[u"until"_s].toString());
+            QCOMPARE(std::string(outcome.stage.value_or(StageDetails()).method["token"]),
+                     row[u"token"_s].toString().toStdString());
+            if (outcome.proof != Proof::Unknown)
+                proven.insert(row[u"kind"_s].toString());
+        }
+        QCOMPARE(proven.size(), supportedKinds().size() - 2); // all but charges and refunds
+    }
+
+    void aStageIsProvenOnlyByOurObjectAndAmount()
+    {
+        const QJsonObject rows = m_samples[u"stages"_s].toObject();
+        for (const QString& name : rows.keys()) {
+            const QJsonObject row = rows[name].toObject();
+            const QJsonArray response = row[u"response"_s].toArray();
+            QByteArray foreign = QJsonDocument(response).toJson();
+            for (const char* ours : {"$ID", "$PAYMENT", "pi_1"})
+                foreign.replace(ours, "019cbdae-17be-7d51-84cb-d30304861d09");
+            const Proof ofAnother = staged(row, responseOf(QJsonDocument::fromJson(foreign).array())).charge.proof;
+            QVERIFY2(ofAnother == Proof::Unknown || ofAnother == Proof::Refused, qPrintable(name));
+            const Proof ofMore = staged(row, responseOf(response, u"amount"_s)).charge.proof;
+            QVERIFY2(ofMore != Proof::Captured && ofMore != Proof::Authorized, qPrintable(name));
+            http::Answered broken = responseOf(response);
+            broken.status = 500;
+            QVERIFY2(staged(row, broken).charge.proof == Proof::Unknown, qPrintable(name));
+        }
     }
 
     void anotherAmountIsAMismatch()
@@ -258,11 +318,13 @@ private Q_SLOTS:
             QVERIFY(checkSubject(provider, subjectOf(OperationKind::Refund)).ok());
             const auto checked = checkSubject(provider, unsupported);
             QVERIFY(!checked.ok());
-            QCOMPARE(checked.error().detail, "provider: does not support this kind of operation");
+            QVERIFY(checked.error().detail.starts_with("provider: does not support"));
             QCOMPARE(http::problemOf(checked.error()).status, 400);
             QVERIFY(refusingKinds(unsupported).find(provider) != std::string::npos);
         }
         QCOMPARE(refusingKinds(subjectOf(OperationKind::Refund)), "");
+        QCOMPARE(checkSubject(kInternal.name, subjectOf(OperationKind::Checkout)).error().detail,
+                 "provider: does not support checkout");
     }
 
     void anUnsignedEventIsRefused()

@@ -15,9 +15,14 @@ inline std::string withIyzicoSignature(std::string body)
         return body;
     const JsonValue json = parseJson(body).value();
     std::string text;
-    for (const char* name : json.find("basketId") ? std::vector{"paymentId", "currency", "basketId", "conversationId",
-                                                                "paidPrice", "price"}
-                                                  : std::vector{"paymentId", "price", "currency", "conversationId"}) {
+    std::vector names{"paymentId", "price", "currency", "conversationId"};
+    if (json.find("paymentPageUrl"))
+        names = {"conversationId", "token"};
+    else if (json.find("token"))
+        names = {"paymentStatus", "paymentId", "currency", "basketId", "conversationId", "paidPrice", "price", "token"};
+    else if (json.find("basketId"))
+        names = {"paymentId", "currency", "basketId", "conversationId", "paidPrice", "price"};
+    for (const char* name : names) {
         std::string value(json.textOf(name));
         while (value.find('.') != std::string::npos && (value.ends_with('0') || value.ends_with('.')))
             value.pop_back();

@@ -101,6 +101,13 @@ void SourcesTest::providers_data()
                "2026-03-05,preauth,2,20\n"
                "2026-03-05,refund,1,4\n",
                "iyzico-sftp unproved; 1 refund; 1 sale; TRY 6.00 0.00 6.00");
+    summaryRow("iyzico: a hold and its cancellation, by phase",
+               "transactionDate,transactionType,paymentPhase,paymentId,paidPrice\n"
+               "2026-03-05,PAYMENT,POST_AUTH,1,10\n"
+               "2026-03-05,PAYMENT,PRE_AUTH,2,20\n"
+               "2026-03-05,CANCEL,PRE_AUTH,2,20\n"
+               "2026-03-05,REFUND,,1,4\n",
+               "iyzico-sftp unproved; 1 refund; 1 sale; TRY 6.00 0.00 6.00");
     summaryRow("Garanti: fee and penalty",
                "UYENO;TERMINAL;ISLEMTIPI;BURUT;NET\n"
                "1;2;PUCRT;0,00;-5,00\n"
