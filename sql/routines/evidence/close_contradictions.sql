@@ -1,12 +1,12 @@
--- Closes the report_contradicted cases of those payments or refunds that have reached a final state.
+-- needs: operations/operation
+-- Closes the report_contradicted cases of those operations that have reached a final state.
 create or replace function tekil.close_contradictions(ids uuid[]) returns void
     language sql security definer
     set search_path = pg_catalog
 as $$
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = clock_timestamp()
      where c.kind = 'report_contradicted' and c.state = 'open' and c.subject = any (ids)
-       and coalesce((select f.completed_at from tekil.refund f where f.refund_id = c.subject),
-                    (select p.completed_at from tekil.payment p where p.operation_id = c.subject)) is not null
+       and (select o.completed_at from tekil.operation o where o.operation_id = c.subject limit 1) is not null
 $$;
 revoke all on function tekil.close_contradictions(uuid[]) from public;
 grant execute on function tekil.close_contradictions(uuid[]) to tekil_engine;

@@ -1,4 +1,4 @@
--- Everything that says the provider has this payment or refund: its own reports, and settlement lines, including those of
+-- Everything that says the provider has this operation, or a step's payment: its own reports, and settlement lines, including those of
 -- files that await approval. A JSON array of at most 20 lines plus the reports; null if there is none. A voided sale is none.
 create or replace function tekil.provider_evidence(id uuid) returns jsonb
     language sql stable
@@ -13,10 +13,11 @@ as $$
                         'providerReference', l.provider_ref, 'amountMinor', abs(l.amount_minor), 'currency', l.currency,
                         'unapplied', f.consequences = 'held' or exists (select from tekil.settlement_match m where m.line_id = l.line_id))
                from tekil.settlement_line l join tekil.settlement_file f on f.file_id = l.file_id
-              where l.payment_id = coalesce((select r.operation_id from tekil.refund r where r.refund_id = id), id)
-                and case when l.payment_id = id then l.kind = 'sale' and not exists (
+              where l.payment_id = coalesce((select r.operation_id from tekil.refund r where r.refund_id = id),
+                                            (select s.payment_id from tekil.payment_step s where s.operation_id = id), id)
+                and case when not exists (select from tekil.refund r where r.refund_id = id) then l.kind = 'sale' and not exists (
                              select from tekil.settlement_line v join tekil.settlement_file h on h.file_id = v.file_id
-                              where v.payment_id = id and v.kind = 'void' and (h.consequences <> 'held' or h.file_id = l.file_id))
+                              where v.payment_id = l.payment_id and v.kind = 'void' and (h.consequences <> 'held' or h.file_id = l.file_id))
                          else l.refund_id = id and l.kind in ('refund', 'void') end
               order by l.line_id limit 20)) e
 $$;

@@ -113,6 +113,22 @@ private Q_SLOTS:
         QCOMPARE(shop->messages(hold), "payment.authorized payment.unknown payment.completed"s);
     }
 
+    void aPendingCaptureIsNotOverruledByNotFound()
+    {
+        const auto hold = shop->hold();
+        const auto capture = shop->answer(shop->capture(hold), {"pending"});
+        shop->books.sql("update tekil.provider set not_found_final = true, inquiry_grace = '0', timeout_ms = 100;"
+                        "update tekil.provider_attempt set send_before = now() - interval '1 hour'");
+        shop->books.makeDue(capture->id);
+        QCOMPARE(shop->books.end(capture->id, shop->books.take(capture->id),
+                                 {.proof = "not_found", .reference = {}, .httpStatus = 404, .asked = true},
+                                 std::nullopt),
+                 "done Unknown"s);
+        QCOMPARE(shop->books.cases(), "report_contradicted"s);
+        shop->report(capture, {"captured"});
+        QCOMPARE(shop->status(hold) + shop->books.cases(), "Completed"s);
+    }
+
     void operatorsResolveEachUnknownStep_data()
     {
         QTest::addColumn<std::string>("step");

@@ -49,9 +49,19 @@ private Q_SLOTS:
         shop->books.importLines({{"CAP", capture->id.text(), 8'000},
                                  {"WAITS", waiting->id.text(), 10'000},
                                  SettlementBooks::lineOf(plain, "PLAIN")});
+        QCOMPARE(shop->books.sql("select jsonb_array_length(tekil.provider_evidence('" + capture->id.text() + "'))"),
+                 "1"s);
         QCOMPARE(shop->books.apply(), "2 charged, 1 wait"s);
         QCOMPARE(shop->repeat(capture) + " " + shop->status(waiting), "201 Completed Authorized"s);
         QCOMPARE(shop->spent(), "90/100"s);
+    }
+
+    void aLineCompletesAPageUnlessItOnlyAuthorizes()
+    {
+        const auto page = shop->page(), manual = shop->page(true);
+        shop->books.importLines({{"PAID", page->id.text(), 10'000}, {"HELD", manual->id.text(), 10'000}});
+        QCOMPARE(shop->books.apply(), "1 charged, 1 wait"s);
+        QCOMPARE(shop->status(page) + " " + shop->status(manual) + shop->books.cases(), "Completed AwaitingCustomer"s);
     }
 
     void aLineForACanceledPaymentIsACase()

@@ -24,6 +24,10 @@ begin
                            array_fill('settlement'::text, array[times]), array_fill(null::int, array[times]),
                            array_fill(null::text, array[times]), instance, array_fill(false, array[times])) b
                  where b.result = 'done');
+        elsif times = 1 and (select p.stage from tekil.payment p where p.operation_id = payment_ids[1]) = 'AwaitingCustomer' then
+            perform tekil.finish_operations(payment_ids, '{0}', '{null}', '{captured}', references_, '{settlement}', '{null}', '{null}',
+                instance, '{false}');
+            return array(select p.operation_id from tekil.payment p where p.operation_id = payment_ids[1] and p.status = 'Completed');
         elsif times = 1 then -- it may have no open operation, so it ends like one that operators resolve
             perform tekil.set_reference(p, references_[1]) from tekil.payment p where p.operation_id = payment_ids[1] and p.stage = 'Unknown';
             return case tekil.end_unknown_payment(payment_ids[1], 'charged', null, 'settlement', 'engine ' || instance, clock_timestamp())

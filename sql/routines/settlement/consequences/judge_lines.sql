@@ -104,6 +104,9 @@ as $$
           when s.taken is not null then case when (l.currency, s.taken) is distinct from (p.currency, s.money) then 'amount_mismatch'
                                              when p.status = 'Completed' then 'settled' when 'Unknown' in (p.status, p.stage) then 'charged' else 'wait' end
           when m.line_id is not null then case coalesce(p.stage, p.status) when 'Completed' then case when s.is_other_sum then 'amount_mismatch' else 'settled' end when 'Unknown' then case when s.needs_held then 'wait' when s.is_other_sum then 'amount_mismatch' else 'charged' end
+                                                       when 'AwaitingCustomer' then case when s.needs_held or s.is_other_sum
+                                                           or (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id)
+                                                           then 'wait' else 'charged' end
                                                        else 'wait' end
           when s.is_told_otherwise then 'settled'
           when s.is_wrong_part then 'amount_mismatch'
