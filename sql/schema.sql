@@ -1662,7 +1662,6 @@ CREATE TABLE provider (
     CONSTRAINT provider_breaker_open_check CHECK (breaker_open > '00:00:00'::interval),
     CONSTRAINT provider_breaker_percent_check CHECK (breaker_percent >= 1 AND breaker_percent <= 100),
     CONSTRAINT provider_breaker_window_check CHECK (breaker_window > '00:00:00'::interval),
-    CONSTRAINT provider_checkout CHECK (can_inquiry OR NOT ('checkout'::text = ANY (features))),
     CONSTRAINT provider_features CHECK (features <@ '{authorize,checkout,withdraw}'::text[]),
     CONSTRAINT provider_inquiry_grace_check CHECK (inquiry_grace >= '00:00:00'::interval),
     CONSTRAINT provider_internal CHECK (kind <> 'internal'::text OR settlement_profile IS NULL),

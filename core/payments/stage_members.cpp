@@ -4,7 +4,6 @@
 #include "core/url/url.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace tekil::payments {
 
@@ -30,7 +29,8 @@ Result<std::string> readReturnUrl(const JsonValue& value)
     if (std::ranges::any_of(*text, [](unsigned char c) { return c <= ' ' || c > '~' || c == '\\'; }))
         return wrong(kName, "must be percent-encoded ASCII, without spaces or backslashes");
     std::string lower = *text;
-    std::ranges::transform(lower, lower.begin(), [](unsigned char c) { return std::tolower(c); });
+    std::ranges::transform(lower, lower.begin(),
+                           [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
     const bool isSecure = lower.starts_with("https://");
     const auto url = url::parse(lower, url::Mode::Request);
     if (!url || lower.find(":///") == lower.find(':')

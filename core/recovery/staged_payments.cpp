@@ -54,6 +54,8 @@ Result<void> followStages(operations::Pipeline& pipeline, db::Connection& connec
         return due.error();
     for (int row = 0; row < due->count(); ++row)
         resume(context, pipeline, inquiryAt(*due, row), operations::Stage::Inquire);
+    if (context.halted()) // a hold's capture may be among the lost commits
+        return {};
     const auto ended = connection.run(sql::stages::endOverdue,
                                       db::Params().add(kOverdueAtATime).add(context.options.instance));
     return ended ? Result<void>() : ended.error();

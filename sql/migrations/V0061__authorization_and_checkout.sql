@@ -4,8 +4,7 @@ alter table tekil.provider
     add column features text[] not null default '{}'
         constraint provider_features check (features <@ '{authorize,checkout,withdraw}'),
     add column public_url text
-        constraint provider_public_url check (public_url ~ '^https?://[^/?#@[:space:]]+(/[^?#[:space:]]*)?$'),
-    add constraint provider_checkout check (can_inquiry or not 'checkout' = any (features));
+        constraint provider_public_url check (public_url ~ '^https?://[^/?#@[:space:]]+(/[^?#[:space:]]*)?$');
 comment on column tekil.provider.features is 'The optional calls of a generic provider. Other kinds imply theirs.';
 comment on column tekil.provider.public_url is 'Where customers reach this engine, if the provider returns them by POST.';
 

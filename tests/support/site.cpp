@@ -174,9 +174,7 @@ Site::Site(const Banks& banks, const SiteOptions& options)
             + ", 'UTF8')), a.id, (select max(provider_id) from tekil.provider) from a returning merchant_id, "
               "default_account_id) insert into tekil.merchant_account (merchant_id, account_id) select * from m");
     }
-    sql("update tekil.provider set features = case when can_inquiry then '{authorize,checkout}' else '{authorize}' "
-        "end::text[] "
-        "where kind = 'generic'");
+    sql("update tekil.provider set features = '{authorize,checkout}' where kind = 'generic'");
 }
 
 Site::~Site()

@@ -5,10 +5,11 @@ with due as (
                select x.operation_id from tekil.idempotency_record x
                 where x.operation_id = any (array(select o.operation_id from tekil.operation o where o.payment_id = $1))
                   and x.status = 'Unknown' and x.lease_holder is null
-                order by x.merchant_id, x.idempotency_key for no key update))),
+                order by x.merchant_id, x.idempotency_key for no key update))
+    returning 1),
 late as (
     insert into tekil.late_inquiry (operation_id, provider_id, due_at)
     select p.operation_id, p.provider_id, clock_timestamp() from tekil.payment p
      where p.operation_id = $1 and p.status = 'Failed' and p.stage is null
     on conflict (operation_id) do update set due_at = excluded.due_at)
-select tekil.prompt_inquiry($1)
+select tekil.prompt_inquiry($1) from (select count(*) from due) d -- after the records are locked

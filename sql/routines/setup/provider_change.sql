@@ -30,8 +30,6 @@ begin
         when (fields ->> 'to')::date < (fields ->> 'from')::date then tekil.setup_problem('to', 'fetch_period')
         when kind.kind <> 'internal' and merged ->> 'url' is null then tekil.setup_problem('url', 'required')
         when kind.kind <> 'internal' and merged ->> 'capability' is null then tekil.setup_problem('capability', 'required')
-        when merged ->> 'features' like '%checkout%' and merged ->> 'capability' not like '%inquiry%'
-            then tekil.setup_problem('features', 'needs_inquiry')
         when kind.needs_secret and change in ('add', 'set') and merged ->> 'apiSecret' is null then tekil.setup_problem('apiSecret', 'required')
         when (merged ->> 'cutOff' is null) <> (merged ->> 'zone' is null)
             then tekil.setup_problem(case when merged ->> 'zone' is null then 'zone' else 'cutOff' end, 'required')

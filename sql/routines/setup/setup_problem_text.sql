@@ -14,7 +14,6 @@ select * from (values
     ('proxy', 'use http://host:port, without credentials or a path'),
     ('not_for_kind', 'a provider of this kind does not have this setting'),
     ('features', 'list authorize, checkout or withdraw, separated by commas'),
-    ('needs_inquiry', 'checkout needs the capability inquiry, because only the provider can say that a page has expired'),
     ('webhook_url', 'use an http:// or https:// URL of at most 2000 ASCII characters, without credentials'),
     ('private_address', 'this is a private address; allow private addresses if that is intended'),
     ('statuses', 'list HTTP statuses from 400 to 499, except 408, 409, 425 and 429'),

@@ -18,7 +18,7 @@ declare
     routine uuid[];
 begin
     for provider in
-        select v.provider_id, v.inquiry_grace,
+        select v.provider_id, v.inquiry_grace, v.can_inquiry,
                60.0 / least(k.inquiries_per_minute, v.rate_per_minute / 2.0, v.rate_per_second * 30.0) * interval '1 second' as pause
           from tekil.provider v join tekil.provider_kind k on k.kind = v.kind
          where v.provider_id <> all (closed)
@@ -55,7 +55,7 @@ begin
                (select p.invoice_id from tekil.payment p where p.operation_id = t.payment_id), t.is_manual,
                (t.page_expires_at + 10 * provider.inquiry_grace < moment) is true
           from taken t cross join lateral (select * from tekil.payment_step x where x.operation_id = t.payment_id offset 0) o
-         where o.completed_at is not null;
+         where o.completed_at is not null and provider.can_inquiry; -- without inquiries, a page still becomes overdue
     end loop;
 end
 $$;

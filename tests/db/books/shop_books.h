@@ -197,7 +197,7 @@ private:
     {
         const Sha256 hash = sha256(body);
         must(engine.run(sql::events::store,
-                        db::Params().add(provider).add(std::span<const std::uint8_t>(hash)).add(body)));
+                        db::Params().add(provider).add(std::span<const std::uint8_t>(hash)).add(body).addNull()));
         return sql("select max(event_id) from tekil.provider_event");
     }
 

@@ -167,7 +167,7 @@ private Q_SLOTS:
         for (int row = 0; row < taken->count(); ++row) {
             std::string text;
             for (const int column : {8, 1, 2, 13, 14, 15, 22, 24,
-                                     29}) // amount, epoch, state, open attempt, body, sends, kind, charge, is new
+                                     30}) // amount, epoch, state, open attempt, body, sends, kind, charge, is new
                 text += std::string(taken->optionalText(row, column).value_or("-")) + " ";
             found.insert(text);
         }

@@ -101,15 +101,23 @@ private Q_SLOTS:
         QCOMPARE(shop->status(abandoned) + " " + shop->books.cases(), "Failed late_capture"s);
     }
 
+    void aPageThatNobodyExplainsBecomesUnknown_data()
+    {
+        QTest::addColumn<bool>("canInquire");
+        QTest::newRow("failing inquiries") << true;
+        QTest::newRow("no inquiries") << false;
+    }
     void aPageThatNobodyExplainsBecomesUnknown()
     {
+        QFETCH(bool, canInquire);
+        shop->books.sql("update tekil.provider set can_inquiry = "s + (canInquire ? "true" : "false"));
         const auto page = shop->page();
         for (int i = 0; i < 6; ++i) {
             QCOMPARE(shop->status(page), "AwaitingCustomer"s);
             shop->books.sql(
                 "update tekil.staged_payment set page_expires_at = now() - interval '2 hours', inquiry_at = now();"
                 "delete from tekil.inquiry_allowance");
-            QCOMPARE(take(), 1);
+            QCOMPARE(take(), canInquire ? 1 : 0);
             shop->books.sql("select tekil.end_overdue_stages(10, null)");
         }
         QCOMPARE(shop->of(page, "stage || ' ' || unknown_reason"), "Unknown page_overdue"s);

@@ -120,8 +120,7 @@ struct Scenario {
     }
 };
 
-// Only a new payment has an attempt that commits with its accept. Of those, a checkout is not prepared, and needs
-// inquiries.
+// Only a new payment has an attempt that commits with its accept. Of those, a checkout is not prepared.
 std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
 {
     std::vector<Scenario> all = charges;
@@ -129,9 +128,8 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
         for (Scenario scenario : charges) {
             scenario.kind = kind;
             const bool isPrepared = scenario.behaviour == kStuck || scenario.place() == "prepare.after";
-            if (kind.pathBelowPayment != nullptr
-                    ? !scenario.isWarm && !isPrepared
-                    : kind.name != "checkout" || (!isPrepared && providerClass(scenario.provider).canInquiry))
+            if (kind.pathBelowPayment != nullptr ? !scenario.isWarm && !isPrepared
+                                                 : kind.name != "checkout" || !isPrepared)
                 all.push_back(scenario);
         }
     return all;

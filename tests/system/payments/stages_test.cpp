@@ -54,10 +54,6 @@ private Q_SLOTS:
                      reply.body.c_str());
         }
         QCOMPARE(m_lab->post(payment("1.00"), "unused").status, 201);
-        std::string errors;
-        QVERIFY(m_lab->tekild({"admin", "provider", "set", "--name", "plain", "--capability", "none"}, &errors).exitCode
-                != 0);
-        QVERIFY2(errors.find("needs the capability inquiry") != std::string::npos, errors.c_str());
     }
 
     void withoutEventsAnInquiryFindsThePaymentAndTheExpiry()
