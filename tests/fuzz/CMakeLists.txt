@@ -8,6 +8,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Core)
 find_package(ZLIB REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(LIBZIP REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
 
 set(fuzz_sources
   core/base/check.cpp core/base/currency.cpp core/base/digest.cpp core/base/error_code.cpp core/base/json.cpp
@@ -15,7 +16,8 @@ set(fuzz_sources
   core/http/message.cpp core/http/problem.cpp core/http/request_reader.cpp
   core/http/content_type.cpp core/api/idempotency_key.cpp core/api/prefer.cpp core/payments/request.cpp
   core/providers/answer_rules.cpp core/providers/backoff_rules.cpp core/providers/adapters.cpp
-  core/providers/error_rules.cpp core/providers/event_signature.cpp core/payments/request_members.cpp)
+  core/providers/error_rules.cpp core/providers/event_signature.cpp core/payments/request_members.cpp
+  core/payments/stage_members.cpp core/url/url.cpp)
 file(GLOB adapter_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/core/providers/*/*.cpp")
 file(GLOB_RECURSE settlement_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}"
   "${CMAKE_SOURCE_DIR}/core/reconciliation/*.cpp")
@@ -30,7 +32,8 @@ target_include_directories(tekil_fuzz PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_BINA
 target_compile_options(tekil_fuzz PUBLIC -O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link,address,undefined
   -fno-sanitize-recover=all -Werror=switch)
 target_compile_definitions(tekil_fuzz PUBLIC _GLIBCXX_ASSERTIONS QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS)
-target_link_libraries(tekil_fuzz PUBLIC Boost::boost Boost::json OpenSSL::Crypto Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP)
+target_link_libraries(tekil_fuzz PUBLIC Boost::boost Boost::json OpenSSL::Crypto Qt6::Core ZLIB::ZLIB PkgConfig::LIBZIP
+  PkgConfig::CURL)
 
 # tekil_fuzz_target(<name> <runs>): CI tries a fixed number of inputs, which takes a few seconds.
 function(tekil_fuzz_target name runs)

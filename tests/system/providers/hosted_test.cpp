@@ -1,4 +1,5 @@
 // Checkouts and authorizations at Stripe and iyzico, against tekil-bank's dialects and its payment page.
+#include "core/base/uuid.h"
 #include "tests/system/providers/provider_lab.h"
 
 using namespace tekil;
@@ -224,6 +225,22 @@ private Q_SLOTS:
             "ch_cs_"s);
     }
 
+    void iyzicosHostedEventPromptsAnInquiry()
+    {
+        const Reply page = checkout("iyzico", "4.00");
+        const std::string id = page.member("operationId");
+        m_lab->owner("update tekil.staged_payment set inquiry_at = null where payment_id = '" + id + "'");
+        press(page, "approve");
+        JsonWriter event;
+        event.member("iyziEventType", "CHECKOUT_FORM_AUTH").number("iyziPaymentId", 77).member("token", tokenOf(page));
+        event.member("paymentConversationId", id).member("status", "SUCCESS");
+        const std::string text = "secret-keyCHECKOUT_FORM_AUTH77" + tokenOf(page) + id + "SUCCESS";
+        QCOMPARE(
+            m_lab->event("iyzico", "X-IYZ-SIGNATURE-V3: " + hex(hmacSha256("secret-key", text)), event.take()).status,
+            200);
+        QVERIFY(reaches(page, "Completed"));
+    }
+
     void theReturnRouteOnlyRedirectsAndPrompts()
     {
         const Reply page = checkout("iyzico", "4.00");
@@ -264,8 +281,13 @@ private Q_SLOTS:
     }
 
     // Last, so that the reports have every payment above.
-    void reportsMatchWhatWasCaptured()
+    void fetchedAndUploadedReportsMatchWhatWasCaptured()
     {
+        for (const std::string& provider : kProviders)
+            m_lab->admin({"provider", "set", "--name", provider, "--fetch-from", m_since.substr(0, 10)}, "providerId");
+        QVERIFY(m_lab->becomes("select count(succeeded_at) from tekil.settlement_fetch", "2"));
+        const std::string reversals = "select count(*) from tekil.settlement_line where kind = 'capture_reversal'";
+        QCOMPARE(m_lab->sql(reversals), "4"s);
         for (const std::string& provider : kProviders) {
             const std::string target = "/settlement/" + provider + "?from=" + m_since + "&to=" + rfc3339(wallClockUs());
             const std::string file = m_lab->file(provider + ".csv",
