@@ -50,6 +50,9 @@ Result<void> resultOf(std::string_view outcome, Uuid id, const std::string& acco
     if (outcome == "reserved")
         return Error{ErrorCode::Refused,
                      "account " + accounts + " has reserved funds: wait until its payments are final"};
+    if (outcome == "open_stages")
+        return Error{ErrorCode::Refused, "an open authorization or checkout will credit account " + accounts
+                                             + ": capture or cancel it first"};
     if (outcome == "open_refund")
         return Error{ErrorCode::Refused, "account " + accounts + " has an open refund: wait until it is final"};
     TEKIL_CHECK(!"a database function returned an unexpected outcome");

@@ -70,6 +70,12 @@ groups:
         annotations:
           summary: The evidence of a dispute is due within three days.
           next_step: Open the Disputes page, and submit the evidence at the provider.
+      - alert: TekilAuthorizationExpiring
+        expr: job:alarm_firing:max{alarm="authorization_expiring"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An authorization expires soon, and will then be canceled.
+          next_step: Filter Payments by state:expiring, and ask the merchant to capture or cancel.
       - alert: TekilWebhookFailing
         expr: job:alarm_firing:max{alarm="webhook_failing"} == 1
         labels: {severity: warning}

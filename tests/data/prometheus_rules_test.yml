@@ -99,6 +99,20 @@ tests:
               summary: The evidence of a dispute is due within three days.
               next_step: Open the Disputes page, and submit the evidence at the provider.
       - {eval_time: 1m, alertname: TekilDisputeDeadline}
+  - name: an expiring authorization raises its alert
+    interval: 1m
+    input_series:
+      - {series: 'tekil_alarm_firing{job="tekil", instance="a", alarm="authorization_expiring"}', values: 1 0}
+      - {series: 'tekil_last_sample_timestamp_seconds{job="tekil", instance="a"}', values: 0 60}
+    alert_rule_test:
+      - eval_time: 0m
+        alertname: TekilAuthorizationExpiring
+        exp_alerts:
+          - exp_labels: {job: tekil, alarm: authorization_expiring, severity: warning}
+            exp_annotations:
+              summary: An authorization expires soon, and will then be canceled.
+              next_step: Filter Payments by state:expiring, and ask the merchant to capture or cancel.
+      - {eval_time: 1m, alertname: TekilAuthorizationExpiring}
   - name: a disabled webhook raises its alert
     interval: 1m
     input_series:

@@ -13,6 +13,10 @@ union all
 select m.series, m.definition, 'table', z.table_name, z.index_bytes, 1
   from tekil.metric m cross join tekil.table_size z where m.metric = 'index_size'
 union all
+select g.series, g.help, null, null, (select coalesce(sum(c.payments), 0)::bigint from tekil.counted_payments c where c.status = g.status), 1
+  from (values ('tekil_open_checkouts', 'Payments in the AwaitingCustomer status.', 'AwaitingCustomer'),
+               ('tekil_open_authorizations', 'Payments in the Authorized status.', 'Authorized')) g (series, help, status)
+union all
 select 'tekil_books_problems', 'Problems found by the ledger integrity check.', null, null, count(*), 1 from tekil.books_problem
 union all
 select 'tekil_alarms_active', 'Active alarms by priority, acknowledged and shelved ones included.', 'priority', p::text,
@@ -28,7 +32,8 @@ select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
                                       'dispute_deadline', 'refund', 'restore', 'override', 'parked_messages', 'outbox_overdue',
                                       'webhook_failing', 'mixed_brokers', 'long_transaction', 'holidays_ending',
                                       'fetch_failing', 'fetch_rejected',
-                                      'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key'])) n (name)
+                                      'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key',
+                                      'authorization_expiring'])) n (name)
 union all
 select 'tekil_last_sample_timestamp_seconds', 'When the database-wide gauges were last sampled.', null, null,
        extract(epoch from t.ran_at)::bigint, 1

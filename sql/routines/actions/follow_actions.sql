@@ -1,6 +1,6 @@
--- needs: actions/follow_request actions/look_at_action evidence/provider_evidence
--- Brings requests to where they are: refunds under way to their end, what nobody decided in time to expired. Returns how
--- many still wait for a refund.
+-- needs: actions/follow_request actions/look_at_action evidence/provider_evidence stages/open_step
+-- Brings requests to where they are: operations under way to their end, what nobody decided in time to expired. Returns how
+-- many still wait for an operation.
 create or replace function tekil.follow_actions(most int) returns int
     language plpgsql security definer
     set search_path = pg_catalog
@@ -13,8 +13,8 @@ begin
     for held in
         select r.* from tekil.action_request r
          where r.state in ('executing', 'unknown')
-           and exists (select from tekil.refund f where f.refund_id = r.refund_id
-                          and (f.status in ('Completed', 'Failed') or f.status = 'Unknown' and r.state = 'executing'))
+           and exists (select from tekil.request_operation(r) f
+                        where f.status in ('Completed', 'Failed') or f.status = 'Unknown' and r.state = 'executing')
          order by r.updated_at limit most for no key update of r skip locked
     loop
         perform tekil.follow_request(held);
@@ -25,11 +25,14 @@ begin
     loop
         perform tekil.follow_request(held);
     end loop;
-    -- Evidence that arrived after the request must not wait for an approver to find it.
+    -- Evidence that arrived after the request must not wait for an approver to find it, and neither must a hold that has ended.
     for held in
         select * from tekil.action_request r
-         where r.state = 'pending' and r.kind in ('resolve_not_charged', 'resolve_not_refunded')
-           and tekil.provider_evidence(tekil.uuid_of(r.object_id)) <> coalesce(r.effect -> 'providerEvidence', '[]')
+         where r.state = 'pending'
+           and case when r.kind in ('resolve_not_charged', 'resolve_not_refunded')
+                    then tekil.provider_evidence(tekil.open_step(tekil.uuid_of(r.object_id))) <> coalesce(r.effect -> 'providerEvidence', '[]')
+                    when r.kind in ('capture_payment', 'cancel_payment')
+                    then r.object_version <> (select p.version from tekil.payment p where p.operation_id = r.operation_id) end
          order by r.updated_at limit most for no key update skip locked
     loop
         look := tekil.look_at_action(held.kind, held.object_id, held.amount_minor, held.evidence);

@@ -1,12 +1,12 @@
--- needs: actions/move_request
--- Brings a request, which the caller has locked, to where it is: past its time and undecided it has expired; a reversal
--- under way has the end of its refund. Returns its state.
+-- needs: actions/move_request actions/request_operation
+-- Brings a request, which the caller has locked, to where it is: past its time and undecided it has expired; one that is
+-- under way has the end of its operation. Returns its state.
 create or replace function tekil.follow_request(held tekil.action_request) returns text
     language plpgsql
     set search_path = pg_catalog
 as $$
 declare
-    sent tekil.refund;
+    sent record;
     becomes text;
 begin
     if held.state = 'pending' and held.expires_at <= clock_timestamp() then
@@ -16,18 +16,18 @@ begin
     if held.state not in ('executing', 'unknown') then
         return held.state;
     end if;
-    select * into sent from tekil.refund f where f.refund_id = held.refund_id;
+    select * into sent from tekil.request_operation(held);
     becomes := case sent.status when 'Completed' then 'executed' when 'Failed' then 'failed' when 'Unknown' then 'unknown' end;
     if becomes is null or becomes = held.state then
         return held.state;
     end if;
-    perform tekil.move_request(held.request_id, becomes, 'refund',
+    perform tekil.move_request(held.request_id, becomes, sent.kind,
         case becomes when 'failed' then 'declined' end,
         jsonb_strip_nulls(jsonb_build_object('declineCode', sent.decline_code, 'failureCode', sent.failure_code,
             'unknownReason', case becomes when 'unknown' then sent.unknown_reason end,
             'providerReference', sent.provider_reference)));
     perform tekil.write_audit('engine', null, 'engine', 'action.' || becomes, 'request ' || held.request_id, null,
-        jsonb_build_object('kind', held.kind, 'object', held.object_id, 'refundId', held.refund_id));
+        jsonb_strip_nulls(jsonb_build_object('kind', held.kind, 'object', held.object_id, 'refundId', held.refund_id)));
     return becomes;
 end
 $$;

@@ -1,4 +1,4 @@
--- needs: actions/payouts_about setup/lock_setup
+-- needs: actions/payouts_about setup/lock_setup stages/open_step
 -- Locks what a request is about, in the order that all keep: a payment's record and the payment, a limit, a person,
 -- payouts, a case, a settlement file.
 create or replace function tekil.lock_object(held tekil.action_request) returns void
@@ -8,7 +8,8 @@ as $$
 declare
     object_kind text := (select k.object from tekil.action_kind k where k.kind = held.kind);
 begin
-    perform from tekil.idempotency_record r where r.operation_id in (held.operation_id, tekil.uuid_of(held.object_id))
+    perform from tekil.idempotency_record r
+      where r.operation_id in (held.operation_id, tekil.uuid_of(held.object_id), tekil.open_step(held.operation_id))
       order by r.merchant_id, r.idempotency_key for no key update;
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
     perform tekil.lock_setup(held.kind, held.object_id);

@@ -36,7 +36,7 @@ begin
     look.code := case when found.state <> 'open' and tekil.owed_warning(found, 'due') = '[]'
                            or look_at_closing.kind not in (select unnest(k.ends_by) from tekil.case_kind k where k.kind = found.kind)
                            or look_at_closing.kind = 'close_case' and exists (
-                               select from tekil.payment p where p.operation_id = found.operation_id and p.status = 'Unknown')
+                               select from tekil.payment p where p.operation_id = found.operation_id and coalesce(p.stage, p.status) = 'Unknown')
                            or look_at_closing.kind = 'close_case' and exists (select from tekil.write_off_effect(found.case_id))
                       then 'object_state'
                       when look_at_closing.amount_minor <> look.amount_minor then 'amount_invalid' end;

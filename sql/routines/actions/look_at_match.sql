@@ -1,4 +1,4 @@
--- needs: actions/effect_json ledger/resolution_effect people/uuid_of operations/may_be_under_way
+-- needs: actions/effect_json ledger/resolution_effect people/uuid_of operations/may_be_under_way stages/open_step
 -- What matching a case's settlement line to a payment by hand would do. The payment stands in the evidence:
 -- {"payment":"…"} beside what proves it. The money must be the same: of other money an unknown payment is resolved as charged
 -- with its amount.
@@ -31,18 +31,18 @@ begin
     look.object_version := paid.version;
     look.amount_minor := line.amount_minor;
     look.currency := line.currency;
-    look.facts := jsonb_build_object('operationId', paid.operation_id, 'status', paid.status, 'physicalLine', line.physical_line,
+    look.facts := jsonb_build_object('operationId', paid.operation_id, 'status', coalesce(paid.stage, paid.status), 'physicalLine', line.physical_line,
         'providerReference', line.provider_ref);
-    look.code := case when paid.status not in ('Unknown', 'Completed')
+    look.code := case when coalesce(paid.stage, paid.status) not in ('Unknown', 'Completed')
                            or exists (select from tekil.settlement_match m where m.line_id = line.line_id or m.leg_id = paid.operation_id)
                       then 'object_state'
                       when (paid.currency, coalesce(paid.captured_minor, paid.amount_minor))
                            is distinct from (line.currency, line.amount_minor) then 'amount_invalid' end;
     if look.code is null then
         look.effect := tekil.effect_json(array(select e from tekil.resolution_effect(paid.operation_id, 'charged', null) e))
-            || jsonb_build_object('before', jsonb_build_object('status', paid.status, 'line', null),
+            || jsonb_build_object('before', jsonb_build_object('status', coalesce(paid.stage, paid.status), 'line', null),
                 'after', jsonb_build_object('status', 'Completed', 'line', look.facts - 'status'));
-        look.warnings := case when paid.status = 'Unknown' and tekil.may_be_under_way(paid.operation_id, false)
+        look.warnings := case when coalesce(paid.stage, paid.status) = 'Unknown' and tekil.may_be_under_way(tekil.open_step(paid.operation_id), false)
                               then '["send_under_way"]' else '[]' end::jsonb;
     end if;
     return look;

@@ -9,7 +9,7 @@ declare
     remains bigint := (tekil.payment_cost(paid)).refundable_minor;
     free bigint;
 begin
-    look.facts := jsonb_build_object('status', paid.status, 'leftMinor', remains);
+    look.facts := jsonb_build_object('status', coalesce(paid.stage, paid.status), 'leftMinor', remains);
     look.amount_minor := coalesce(amount_minor, remains);
     look.code := case when paid.status <> 'Completed' then 'object_state'
                       when amount_minor <= 0 then 'amount_invalid'

@@ -4,6 +4,6 @@ create or replace function tekil.money_at_stake(amount_minor bigint, effect json
     language sql immutable
     set search_path = pg_catalog
 as $$
-    select greatest(amount_minor, (effect #>> '{reservation,releasedMinor}')::bigint)
+    select greatest(amount_minor, (effect #>> '{reservation,releasedMinor}')::bigint, (effect ->> 'releasedMinor')::bigint)
 $$;
 revoke all on function tekil.money_at_stake(bigint, jsonb) from public;

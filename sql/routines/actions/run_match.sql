@@ -12,7 +12,7 @@ begin
     if held.operation_id is null then
         return tekil.run_arrival(held);
     end if;
-    if (select p.status from tekil.payment p where p.operation_id = held.operation_id) = 'Unknown' then
+    if (select coalesce(p.stage, p.status) from tekil.payment p where p.operation_id = held.operation_id) = 'Unknown' then
         outcome := tekil.end_unknown_payment(held.operation_id, 'charged', null, 'request ' || held.request_id, posted_by, moment);
     end if;
     if outcome <> 'done' then

@@ -29,7 +29,17 @@ as $$
     select 'request ' || r.request_id, 'is executed, its payment ' || p.status
       from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id
      where r.state = 'executed' and (r.kind = 'resolve_charged' and p.status <> 'Completed'
-                                     or r.kind = 'resolve_not_charged' and p.status <> 'Failed')
+                                     or r.kind = 'resolve_not_charged' and p.status <> 'Failed'
+                                        and r.effect #>> '{after,status}' is distinct from 'Authorized'
+                                     or r.kind = 'capture_payment' and p.status <> 'Completed'
+                                     or r.kind = 'cancel_payment' and p.stage <> 'Canceled')
+    union all
+    select 'request ' || r.request_id, 'is ' || r.state || ', its step ' || coalesce(o.status, 'missing')
+      from tekil.action_request r left join tekil.payment_step o on o.operation_id = r.request_id
+     where r.kind in ('capture_payment', 'cancel_payment')
+       and case when o.operation_id is null then r.state in ('executing', 'unknown', 'executed')
+                else (o.payment_id, o.amount_minor) <> (r.operation_id, r.amount_minor)
+                     or r.state not in ('executing', 'unknown', 'executed', 'failed') end
     union all
     select 'request ' || r.request_id, 'is executed, and nothing is written off'
       from tekil.action_request r

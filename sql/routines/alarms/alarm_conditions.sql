@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers secrets/key_problems
+-- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -18,12 +18,9 @@ begin
     select 'books', 'books', 1, count(*), min(p.found_at), max(p.found_at), null::bigint
       from tekil.books_problem p having count(*) > 0
     union all
-    select 'unknown', 'oldest', 1, count(*), min(u.created_at), max(u.created_at) + make_interval(hours => l.value::int), l.value
+    select 'unknown', 'oldest', 1, count(*), min(u.since), max(u.since) + make_interval(hours => l.value::int), l.value
       from tekil.action_limit l
-     cross join lateral (select r.created_at from tekil.idempotency_record r
-                          where r.status = 'Unknown' and r.kind = 'payment'
-                            and r.created_at < moment - make_interval(hours => l.value::int)
-                          order by r.created_at limit 1000) u
+     cross join lateral tekil.oldest_unknown_payments(1000, moment - make_interval(hours => l.value::int)) u
      where l.limit_id = 'alarm_unknown_age' group by l.value
     union all
     -- Recovery gets five minutes for the refunds that it can resolve by itself.
@@ -54,6 +51,13 @@ begin
      cross join lateral (select greatest(d.evidence_due_at - interval '3 days', d.opened_at) as since) a
      where d.status = 'open' and not d.is_answered and d.evidence_due_at between moment and moment + interval '3 days'
      group by v.name
+    union all
+    -- Only the newest 10,000 are counted. One that is being captured or canceled needs nobody.
+    select 'authorization_expiring', m.name, 2, count(*), min(s.warn_at), max(s.warn_at), null
+      from (select x.payment_id, x.warn_at from tekil.staged_payment x where x.warn_at <= moment order by x.warn_at desc limit 10000) s
+     cross join lateral (select x.merchant_id, x.stage from tekil.payment x where x.operation_id = s.payment_id offset 0) p
+      join tekil.merchant m on m.merchant_id = p.merchant_id
+     where p.stage = 'Authorized' group by m.name
     union all
     select 'provider', v.name, 2, count(*), min(s.since), min(s.since), null
       from tekil.provider_state s join live using (instance_id) join tekil.provider v using (provider_id)

@@ -25,7 +25,7 @@ as $$
      where c.currency is distinct from p.currency
         -- A case that can be booked has its difference at risk, once its payment has an outcome.
         or c.at_risk_minor <> coalesce((c.facts ->> 'atRiskMinor')::bigint, p.amount_minor)
-           and (p.status = 'Unknown' or 'book_difference' <> all (k.ends_by))
+           and (coalesce(p.stage, p.status) = 'Unknown' or 'book_difference' <> all (k.ends_by))
     union all
     select 'case ' || c.case_id, 'has no fact'
       from tekil.reconciliation_case c

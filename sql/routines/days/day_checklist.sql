@@ -1,4 +1,4 @@
--- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item
+-- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item overview/oldest_unknown_payments
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, case, file
 -- or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
@@ -25,9 +25,8 @@ as $$
                               and (g.content_sha256 = f.content_sha256 or g.name = f.name and g.file_id > f.file_id))
         union all
         select 'payment/' || r.operation_id, 'unknown_payment', r.operation_id::text, r.provider_id, r.invoice_id, r.amount_minor, r.currency,
-               r.created_at
-          from tekil.idempotency_record r
-         where r.status = 'Unknown' and r.kind = 'payment' and r.created_at < (select p.ends_at from period p)
+               r.since
+          from tekil.oldest_unknown_payments(null, (select p.ends_at from period p)) r
         union all
         select 'refund/' || r.refund_id, 'unknown_refund', r.operation_id::text, r.provider_id,
                (select p.invoice_id from tekil.payment p where p.operation_id = r.operation_id), r.amount_minor, r.currency, r.created_at

@@ -20,7 +20,9 @@ begin
     -- Time without payments, such as a night with no engine, is passed at once.
     update tekil.provider_activity_span s
        set noted = tstzrange(coalesce(lower(span), since), least(settled, date_bin(quarter,
-               (select min(p.created_at) from tekil.payment p where p.created_at >= since + quarter), timestamptz 'epoch')))
+               least((select min(p.created_at) from tekil.payment p where p.created_at >= since + quarter),
+                     (select min(o.created_at) from tekil.payment_step o where o.kind = 'capture' and o.created_at >= since + quarter)),
+               timestamptz 'epoch')))
      where s.only_row;
     delete from tekil.provider_activity a where a.quarter < (select max(d.ends_at) from tekil.closed_day d);
 end

@@ -1,4 +1,4 @@
--- needs: people/answer people/tell_key people/uuid_of desk/works_on_desk actions/limit_of
+-- needs: people/answer people/tell_key people/uuid_of desk/works_on_desk actions/limit_of stages/open_step stages/prompt_inquiry
 -- Has the provider asked at once how an Unknown payment ended: it is due, and recovery takes it next. Not more often than
 -- the limits say. Payments that are asked for at the same moment are one act of a person and count once in their minute;
 -- no moment: now, once the payment's lock is had.
@@ -8,7 +8,8 @@ create or replace function tekil.ask_payment(me tekil.operator, object_id text, 
 as $$
 #variable_conflict use_column
 declare
-    known tekil.idempotency_record;
+    open_id constant uuid := tekil.open_step(tekil.uuid_of(object_id));
+    known tekil.payment;
     moment timestamptz;
 begin
     if not tekil.works_on_desk(me.role) then
@@ -16,12 +17,13 @@ begin
     end if;
     -- One of a person's calls at a time, so that the limit of a minute holds.
     perform from tekil.operator o where o.operator_id = me.operator_id for no key update;
-    select * into known from tekil.idempotency_record r where r.operation_id = tekil.uuid_of(ask_payment.object_id) for no key update;
+    perform from tekil.idempotency_record r where r.operation_id = open_id for no key update;
+    select * into known from tekil.payment p where p.operation_id = tekil.uuid_of(ask_payment.object_id);
     if not found then
         return tekil.answer('no_such_object');
     end if;
-    if known.status <> 'Unknown' then
-        return tekil.answer('object_state', jsonb_build_object('status', known.status));
+    if coalesce(known.stage, known.status) <> 'Unknown' then
+        return tekil.answer('object_state', jsonb_build_object('status', coalesce(known.stage, known.status)));
     end if;
     if not exists (select from tekil.provider v where v.provider_id = known.provider_id and v.can_inquiry) then
         return tekil.answer('cannot_be_asked');
@@ -36,7 +38,8 @@ begin
     end if;
     insert into tekil.ask_now (operation_id, operator_id, at) values (known.operation_id, me.operator_id, moment);
     update tekil.idempotency_record r set locked_until = moment
-     where r.operation_id = known.operation_id and r.lease_holder is null;
+     where r.operation_id = open_id and r.status = 'Unknown' and r.lease_holder is null;
+    perform tekil.prompt_inquiry(known.operation_id) where known.stage is not null; -- about its page or hold
     perform tekil.tell_key(known.operation_id, '{"act":"ask_now"}');
     return tekil.answer('done');
 end

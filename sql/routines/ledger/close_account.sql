@@ -1,8 +1,8 @@
--- needs: ledger/begin_command ledger/gather_account ledger/system_account audit/write_audit
+-- needs: ledger/begin_command ledger/gather_account ledger/system_account audit/write_audit ledger/has_open_stages
 -- Closes an account, once for each client id. It must be empty, with nothing reserved and no refund on its way; what is
 -- credited to it later goes to suspense, which exists from now on. A closed account pays nothing.
 -- Outcomes: done | repeated | other | no_account (unknown, or a system account) | closed (before) | not_empty | reserved |
--- open_refund | owes.
+-- open_refund | owes | open_stages.
 create or replace function tekil.close_account(command_id uuid, account bigint, made_by text) returns text
     language plpgsql
     set search_path = pg_catalog
@@ -30,7 +30,8 @@ begin
                         when exists (select from tekil.debt d where d.account_id = account) then 'owes'
                         when exists (select from tekil.refund r join tekil.payment p on p.operation_id = r.operation_id
                                       where r.status in ('Processing', 'Unknown') and account in (p.account_id, r.account_id))
-                        then 'open_refund' end;
+                        then 'open_refund'
+                        when tekil.has_open_stages(account) then 'open_stages' end;
         if problem is not null then
             raise exception using errcode = 'TK003', message = problem; -- takes the claim and the gathering back
         end if;

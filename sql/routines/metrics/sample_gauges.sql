@@ -1,4 +1,4 @@
--- needs: metrics/begin_gauge_sample overview/counted_payments
+-- needs: metrics/begin_gauge_sample overview/counted_payments overview/oldest_unknown_payments
 -- Samples the database-wide gauges. Totals come from counters. The breakdown of Unknown payments and the busiest account
 -- each read at most 5,000 rows by index, so the cost does not grow with the database.
 create or replace function tekil.sample_gauges(moment timestamptz) returns void
@@ -12,8 +12,7 @@ begin
         return;
     end if;
     with unreconciled (merchant_id, provider_id, payments, refunds, since) as (
-        (select r.merchant_id, r.provider_id, 1, 0, r.created_at from tekil.idempotency_record r
-          where r.status = 'Unknown' and r.kind = 'payment' order by r.created_at, r.operation_id limit 5000)
+        select u.merchant_id, u.provider_id, 1, 0, u.since from tekil.oldest_unknown_payments(5000) u
         union all
         select r.merchant_id, r.provider_id, 0, 1, r.created_at from tekil.refund r where r.status = 'Unknown'
         union all

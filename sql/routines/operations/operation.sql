@@ -9,7 +9,8 @@ select p.operation_id, 'payment' as kind, p.operation_id as payment_id, p.mercha
 union all
 select s.operation_id, s.kind, s.payment_id, s.merchant_id, coalesce(s.merchant_key, tekil.internal_key(s.operation_id)), s.provider_id,
        s.amount_minor, s.currency, s.status, s.decline_code, s.failure_code, s.provider_reference, s.payment_reference,
-       s.created_at, s.created_at, s.completed_at, false
+       s.created_at, least(s.created_at, (select q.created_at from tekil.action_request q where q.request_id = s.operation_id)),
+       s.completed_at, false
   from tekil.payment_step s
 union all
 select f.refund_id, 'refund', f.operation_id, f.merchant_id, coalesce(f.merchant_key, tekil.internal_key(f.refund_id)), f.provider_id,

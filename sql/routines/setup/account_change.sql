@@ -1,4 +1,4 @@
--- needs: setup/setup_problem ledger/account_balance
+-- needs: setup/setup_problem ledger/account_balance ledger/has_open_stages
 -- Checks a change of an account. Admins read the audit log but not customers' names, so those are masked in both states.
 create or replace function tekil.account_change(change text, fields jsonb, known tekil.account, out problem jsonb,
     out before jsonb, out after jsonb)
@@ -16,7 +16,8 @@ begin
         when change = 'close' and exists (select from tekil.account_balance b where b.account_id = known.account_id
                                              and (b.available_minor <> 0 or b.reserved_minor <> 0
                                                   or b.account_id in (select d.account_id from tekil.debt d)))
-            then tekil.setup_problem(null, 'not_empty') end;
+            then tekil.setup_problem(null, 'not_empty')
+        when change = 'close' and tekil.has_open_stages(known.account_id) then tekil.setup_problem(null, 'open_stages') end;
     before := case when change <> 'open' then jsonb_build_object('status', known.status,
         'owner', case when is_customer then '•••' || right(known.owner_name, 2) else known.owner_name end) end;
     after := case change when 'close' then '{"status":"closed"}' else fields end;

@@ -28,6 +28,7 @@ select * from (values
     ('default_account', 'this is the merchant''s default account; choose another default account first'),
     ('in_use', 'this is the default or collection account of an enabled merchant'),
     ('not_empty', 'the account still has a balance, a debt, a reservation or an open refund'),
+    ('open_stages', 'an open authorization or checkout will credit this account; capture or cancel it first'),
     ('no_provider', 'there is no provider with this name'),
     ('default_provider', 'this is the merchant''s default provider; choose another default provider first'),
     ('internal_provider', 'every merchant may use an internal provider, so it needs no grant'),

@@ -36,7 +36,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                               and w.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)) as may_decide,
        r.deciders_needed, r.approvals, r.code, r.facts, r.refund_id,
        p.invoice_id, n.name as merchant, v.name as provider, p.account_id, p.collection_account_id, p.amount_minor as payment_minor,
-       p.status as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,
+       coalesce(p.stage, p.status) as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us,
        -- Names the object for lists, where object_id alone says too little.
        case when r.kind = 'change_operator' and not r.effect ? 'setup'
@@ -46,6 +46,8 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                            'toUs', (extract(epoch from f.covers_to) * 1000000)::bigint)
                   from tekil.settlement_file f left join tekil.provider w on w.provider_id = f.provider_id
                  where f.file_id = case when r.kind in ('apply_settlement', 'void_settlement') then r.object_id::bigint end)
+            when r.kind = 'resolve_not_charged' and r.effect #>> '{after,status}' <> 'Failed'
+                then jsonb_build_object('becomes', r.effect #> '{after,status}')
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
             else r.effect -> 'setup' end as about
   from tekil.action_request r

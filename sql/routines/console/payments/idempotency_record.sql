@@ -10,8 +10,9 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
        r.lease_epoch, r.lease_holder, (extract(epoch from r.locked_until) * 1000000)::bigint as locked_until_us,
        r.response_status,
        -- A refund's answer repeats its reason.
-       case when r.response_body is null and r.response_status is not null then console.derived_body(r.operation_id, 'response')
-            when console.reads_customers() or r.kind = 'payment' then r.response_body
+       case when r.response_body is null and r.response_status is not null then console.derived_body(
+                     case when r.kind in ('capture', 'cancellation') then r.payment_id else r.operation_id end, 'response')
+            when console.reads_customers() or r.kind not in ('refund', 'account') then r.response_body
             else (r.response_body::jsonb - 'reason')::text end as response_body,
        (extract(epoch from r.created_at) * 1000000)::bigint as created_us,
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us

@@ -21,7 +21,8 @@ begin
     select e.kind, e.facts, (extract(epoch from e.at) * 1000000)::bigint, e.event_id, e.operation_id, e.instance_id,
            e.idempotency_key collate "default", m.name
       from (select k.kind, k.facts, k.at, k.event_id, k.operation_id, k.instance_id, k.idempotency_key, k.merchant_id from own k
-             where k.kind <> 'refused' or k.facts ->> 'code' not in ('exceeds', 'not_completed') -- listed as refusals
+             where k.kind <> 'refused' or k.facts ->> 'code' not in ( -- listed as refusals
+                       'exceeds', 'not_completed', 'not_authorized', 'exceeds_authorized', 'not_cancelable', 'page_not_cancelable', 'step_open')
             union all
             select k.kind, k.facts, k.at, k.event_id, k.operation_id, k.instance_id, k.idempotency_key, k.merchant_id
               from (select distinct o.operation_id from own o) p

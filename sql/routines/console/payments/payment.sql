@@ -1,7 +1,9 @@
 -- needs: console/payments/payment_cost console/people/reads_customers
 -- The list of payments, newest first by (created_at, operation_id): plain, so that every sort keeps its index.
+-- `status` is what the merchant sees. Filters are faster on its two sources: `stage`, which is null for a plain charge, and
+-- `ledger_status`, which is Processing until the end and Failed for Canceled.
 create view console.payment as
-select p.operation_id, p.status, p.amount_minor, p.currency, c.exponent, p.created_at,
+select p.operation_id, coalesce(p.stage, p.status) as status, p.amount_minor, p.currency, c.exponent, p.created_at,
        (extract(epoch from p.created_at) * 1000000)::bigint as created_us,
        (extract(epoch from p.updated_at) * 1000000)::bigint as updated_us,
        (extract(epoch from p.completed_at) * 1000000)::bigint as completed_us,
@@ -16,7 +18,8 @@ select p.operation_id, p.status, p.amount_minor, p.currency, c.exponent, p.creat
        -- False: nothing has changed what it costs, so a long list need not call console.payment_cost.
        (p.refund_held_minor, p.refunded_minor, p.charged_back_minor) <> (0, 0, 0) or p.captured_minor is not null
            or (select count(*) from tekil.reconciliation_case k where k.operation_id = p.operation_id) > 0
-           or p.unknown_reason is not null as may_cost_otherwise
+           or p.unknown_reason is not null as may_cost_otherwise,
+       p.stage, p.status as ledger_status
   from tekil.payment p
   join tekil.currency c on c.code = p.currency
   join tekil.merchant m on m.merchant_id = p.merchant_id

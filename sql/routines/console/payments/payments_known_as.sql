@@ -1,6 +1,7 @@
 -- needs: console/version people/uuid_of
 -- The payments that others know by this name, and what the name is: a provider's reference of it (reference) or of a refund
--- of it, a refund's id (refund), or a key that was refused because this payment had paid the invoice (refused_key).
+-- of it, a refund's id (refund), the id or key of a capture or cancellation (step),
+-- or a key that was refused because this payment had paid the invoice (refused_key).
 create function console.payments_known_as(name text) returns table (operation_id uuid, known_as text)
     language sql stable security definer rows 2
     set search_path = pg_catalog
@@ -13,12 +14,20 @@ as $$
     -- An Unknown payment may be told its reference without a change of state.
     select p.operation_id, 'reference' from tekil.payment p
      where p.operation_id = any (array(select r.operation_id from tekil.idempotency_record r
-                                        where r.kind = 'payment' and r.status = 'Unknown'))
+                                        where r.kind in ('payment', 'authorization', 'checkout') and r.status = 'Unknown'))
        and p.provider_reference = payments_known_as.name
     union
     select f.operation_id, 'refund' from tekil.refund f where f.provider_reference = payments_known_as.name
     union
     select f.operation_id, 'refund' from tekil.refund f where f.refund_id = tekil.uuid_of(payments_known_as.name)
+    union
+    select o.payment_id, 'step' from tekil.payment_step o
+     where o.operation_id = tekil.uuid_of(payments_known_as.name) and o.operation_id <> o.payment_id
+    union
+    select r.payment_id, 'step' from tekil.merchant m
+     cross join lateral (select x.payment_id, x.kind from tekil.idempotency_record x
+                          where x.merchant_id = m.merchant_id and x.idempotency_key = payments_known_as.name offset 0) r
+     where r.kind in ('capture', 'cancellation')
     union
     select k.first, 'refused_key'
       from tekil.merchant m

@@ -1,5 +1,5 @@
 -- needs: console/people/reads_customers console/payments/derived_body
--- The charges sent to providers, and what came back.
+-- The charges and the steps of staged payments that were sent to providers, and what came back.
 create view console.provider_attempt as
 select a.operation_id, a.attempt, a.state, a.http_status, a.why, v.name as provider, a.instance_id,
        case when console.reads_customers() then coalesce(a.request_body, console.derived_body(a.operation_id, 'charge')) end as request_body,

@@ -3,7 +3,7 @@
 -- the day on which it is due are counted in business days, from the provider's own day on which it was opened.
 create view console.reconciliation_case as
 select c.case_id, c.kind, c.severity, k.meaning, c.state, c.operation_id, p.merchant_id, m.name as merchant, p.idempotency_key,
-       p.invoice_id, p.status as payment_status, p.account_id, v.name as provider, c.at_risk_minor, c.currency, r.exponent,
+       p.invoice_id, coalesce(p.stage, p.status) as payment_status, p.account_id, v.name as provider, c.at_risk_minor, c.currency, r.exponent,
        case when console.reads_customers() then c.facts else c.facts - 'answer' end as facts,
        (select count(*) from tekil.reconciliation_case_fact f where f.case_id = c.case_id) as truths,
        c.instance_id, c.opened_at, (extract(epoch from c.opened_at) * 1000000)::bigint as opened_us,

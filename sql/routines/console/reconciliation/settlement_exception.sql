@@ -12,7 +12,7 @@ select x.consequence_id, x.file_id, x.line_id, l.physical_line, l.kind, x.paymen
                                        else 0 end
             when x.outcome = 'corrected_line' then coalesce((x.facts ->> 'amountMinor')::bigint, 0) - l.amount_minor
             else l.amount_minor end as difference_minor,
-       coalesce(l.currency, p.currency) as currency, c.exponent, p.invoice_id, m.name as merchant, p.status as payment_status
+       coalesce(l.currency, p.currency) as currency, c.exponent, p.invoice_id, m.name as merchant, coalesce(p.stage, p.status) as payment_status
   from tekil.settlement_consequence x
   left join tekil.settlement_line l on l.line_id = x.line_id
   left join tekil.payment p on p.operation_id = coalesce(l.payment_id, x.payment_id)

@@ -4,7 +4,7 @@
 create view console.settlement_line as
 select l.line_id, l.file_id, l.record_no, l.physical_line, l.kind, l.provider_type, l.is_booked, l.amount_minor, l.currency,
        c.exponent, l.fee_minor, l.payment_id, l.refund_id, l.named_by, m.rule, p.invoice_id, n.name as merchant,
-       p.status as payment_status, p.amount_minor as payment_minor, p.currency as payment_currency,
+       coalesce(p.stage, p.status) as payment_status, p.amount_minor as payment_minor, p.currency as payment_currency,
        case when console.reads_customers() then l.provider_ref end as provider_reference,
        case when console.reads_customers() then l.merchant_ref end as merchant_reference,
        (extract(epoch from l.event_at) * 1000000)::bigint as event_us, l.booking_date::text as booked_on, l.value_date::text as value_on

@@ -6,7 +6,7 @@ create view console.settlement_proposal as
 select p.proposal_id, p.rule, u.meaning, p.line_id, l.file_id, f.name as file_name, l.physical_line,
        coalesce(l.provider_ref, l.other_refs ->> 'bank', l.merchant_ref) as line_reference, l.amount_minor, l.currency, r.exponent,
        coalesce(l.value_date, l.booking_date, (l.event_at at time zone coalesce(v.settlement_zone, 'Europe/Istanbul'))::date) as line_on,
-       v.name as provider, p.payment_id, y.invoice_id, m.name as merchant, y.status as payment_status,
+       v.name as provider, p.payment_id, y.invoice_id, m.name as merchant, coalesce(y.stage, y.status) as payment_status,
        (extract(epoch from y.created_at) * 1000000)::bigint as payment_created_us,
        (select jsonb_agg(jsonb_build_object('payoutId', o.payout_id, 'reference', o.names[1], 'merchantNo', o.merchant_no,
                    'cardScheme', o.card_scheme, 'amountMinor', o.amount_minor, 'paysOn', o.pays_on) order by o.payout_id)

@@ -1,0 +1,16 @@
+-- The refund, capture or cancellation that a request has started. A cancellation has succeeded if its payment is Canceled: the
+-- hold may lapse, or the customer may pay, while it is under way.
+create or replace function tekil.request_operation(held tekil.action_request)
+    returns table (kind text, status text, decline_code text, failure_code text, unknown_reason text, provider_reference text)
+    language sql stable rows 1
+    set search_path = pg_catalog
+as $$
+    select 'refund', f.status, f.decline_code, f.failure_code, f.unknown_reason, f.provider_reference
+      from tekil.refund f where f.refund_id = held.refund_id
+    union all
+    select o.kind, case when o.kind = 'capture' or o.completed_at is null then o.status
+                        when p.stage = 'Canceled' then 'Completed' else 'Failed' end,
+           o.decline_code, o.failure_code, o.unknown_reason, o.provider_reference
+      from tekil.payment_step o join tekil.payment p on p.operation_id = o.payment_id where o.operation_id = held.request_id
+$$;
+revoke all on function tekil.request_operation from public;
