@@ -4,6 +4,7 @@
 #include "core/jobs/periodic_task.h"
 #include "core/sandbox/demo_history.h"
 #include "core/sandbox/settlement_feed.h"
+#include "core/sandbox/staged_traffic.h"
 #include "core/sandbox/traffic.h"
 #include "core/sandbox/webhook_receiver.h"
 #include "sql_queries.h"
@@ -67,7 +68,9 @@ struct Demo::Impl {
           reversal({.name = "demo reversal", .period = 3s}, [this] { return requestReversal(); }),
           settlement({.name = "demo settlement", .period = options.settlementPeriod},
                      [this] { return deliverFiles(); }),
-          salaries({.name = "demo salaries", .period = 15s}, [this] { return refillAccounts(); })
+          salaries({.name = "demo salaries", .period = 15s}, [this] { return refillAccounts(); }),
+          stages({.name = "demo stages", .period = 30s, .startsAtOnce = true},
+                 [this] { return stagedTraffic->playRound(); })
     {
     }
 
@@ -91,11 +94,12 @@ struct Demo::Impl {
     std::unique_ptr<Bank> oldBank;
     std::unique_ptr<http::Server> webhooks;
     std::unique_ptr<Traffic> traffic;
+    std::unique_ptr<StagedTraffic> stagedTraffic;
     std::vector<SettlementFeed> feeds;
     std::optional<std::string> requesterDsn; // until a reversal waits for approval
     std::array<std::atomic<std::chrono::nanoseconds>, 4> ends{};
     bool inOutage = false;
-    jobs::PeriodicTask scenarios, reversal, settlement, salaries;
+    jobs::PeriodicTask scenarios, reversal, settlement, salaries, stages;
 };
 
 Result<void> Demo::Impl::seed()
@@ -228,11 +232,16 @@ Result<void> Demo::startTraffic(const std::string& engineUrl)
 {
     if (m_impl->traffic)
         return {};
+    auto staged = StagedTraffic::create(m_impl->loop, engineUrl, m_impl->world, m_impl->options.ownerDsn);
+    if (!staged)
+        return staged.error();
+    m_impl->stagedTraffic = *std::move(staged);
     auto traffic = Traffic::start(m_impl->loop, engineUrl, m_impl->world, m_impl->options.gap);
     if (!traffic)
         return traffic.error();
     m_impl->traffic = *std::move(traffic);
-    for (jobs::PeriodicTask* task : {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries})
+    for (jobs::PeriodicTask* task :
+         {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries, &m_impl->stages})
         task->start();
     return {};
 }
@@ -242,6 +251,11 @@ std::string Demo::bankUrl() const
     return m_impl->bank->url();
 }
 
+std::string Demo::apiKey() const
+{
+    return m_impl->world.merchants.front().apiKey;
+}
+
 void Demo::play(DemoScenario scenario)
 {
     m_impl->endOf(scenario) = bootTime() + kDemoScenarioDuration;
@@ -249,7 +263,10 @@ void Demo::play(DemoScenario scenario)
 
 void Demo::stopTraffic()
 {
-    for (jobs::PeriodicTask* task : {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries})
+    if (m_impl->stagedTraffic)
+        m_impl->stagedTraffic->stop();
+    for (jobs::PeriodicTask* task :
+         {&m_impl->scenarios, &m_impl->reversal, &m_impl->settlement, &m_impl->salaries, &m_impl->stages})
         task->stop();
     if (m_impl->traffic)
         m_impl->traffic->stop();
@@ -267,6 +284,7 @@ void Demo::stop()
         m_impl->webhooks->drain(1s);
     m_impl->loop.stop();
     m_impl->traffic.reset();
+    m_impl->stagedTraffic.reset();
     m_impl->webhooks.reset();
     m_impl->bank.reset();
     m_impl->oldBank.reset();

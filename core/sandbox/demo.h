@@ -31,6 +31,7 @@ public:
     Result<void> startTraffic(const std::string& engineUrl); // to the merchant API; a second call does nothing
 
     std::string bankUrl() const;
+    std::string apiKey() const; // of a merchant whose bank has authorizations and checkouts
     // Plays an incident for kDemoScenarioDuration, through real requests and bank faults. From any thread.
     // For RelayStopped it adds only the traffic; the caller pauses its engine's relay.
     void play(DemoScenario scenario);

@@ -5,6 +5,7 @@
 #include "core/payments/merchant_store.h"
 #include "core/people/operators.h"
 #include "core/providers/provider_store.h"
+#include "sql_demo.h"
 #include "sql_queries.h"
 
 #include <fcntl.h>
@@ -143,6 +144,9 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
         return bank.error();
     if (const auto bank = seedBank(owner, kOldBank, banks.at(kOldBank)->url(), false); !bank)
         return bank.error();
+    if (const auto enabled = owner.run(sql::demo::stages::enable, db::Params().add(std::string_view(kModernBank)));
+        !enabled)
+        return enabled.error();
     auto customers = seedCustomers(owner);
     if (!customers)
         return customers.error();

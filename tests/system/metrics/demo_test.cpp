@@ -38,6 +38,11 @@ private Q_SLOTS:
                         "t", 60s));
         QVERIFY(lab.becomes("select string_agg(kind, ',') from tekil.reconciliation_case where state = 'open'",
                             "duplicate_charge", 60s));
+        QVERIFY(lab.becomes(
+            "select bool_or(stage = 'AwaitingCustomer') and bool_or(stage = 'Completed' and not is_manual)"
+            " and bool_or(stage = 'Completed' and captured_minor < amount_minor) and bool_or(warn_at <= now())"
+            " from tekil.payment join tekil.staged_payment on payment_id = operation_id",
+            "t", 90s));
     }
 
     void aFailedWebhookIsDeliveredByARetry()
