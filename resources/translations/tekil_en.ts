@@ -81,6 +81,14 @@
             <numerusform>%n cases to review</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n authorizations of %1 expire soon</source>
+        <comment>a merchant</comment>
+        <translation>
+            <numerusform>%n authorization of %1 expires soon</numerusform>
+            <numerusform>%n authorizations of %1 expire soon</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>DeskStanding</name>

@@ -1307,6 +1307,56 @@
         <source>A closed day cannot be changed or reopened. Later corrections fall in the open day.</source>
         <translation>Kapatılan gün değiştirilemez ve yeniden açılamaz. Sonraki düzeltmeler açık güne yazılır.</translation>
     </message>
+    <message>
+        <source>Mark the capture of invoice %1 as not made by %2. The payment of %3 is Authorized again.</source>
+        <translation>%1 faturasının provizyon kapaması, %2 tarafından yapılmadı olarak işaretlenecek. %3 tutarlı ödeme yeniden Provizyonda olacak.</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as not charged by %2. The payment of %3 is Canceled, and any reservation is released.</source>
+        <translation>%1 faturası, %2 tarafından tahsil edilmedi olarak işaretlenecek. %3 tutarlı ödeme iptal edilecek ve varsa blokesi kaldırılacak.</translation>
+    </message>
+    <message>
+        <source>Capture</source>
+        <translation>Provizyon kapama</translation>
+    </message>
+    <message>
+        <source>Capture %1 of invoice %2 through %3, for %4. Any rest of the authorization is released.</source>
+        <translation>%4 için %2 faturasının %1 tutarı %3 üzerinden tahsil edilecek. Provizyonun kalanı serbest bırakılacak.</translation>
+    </message>
+    <message>
+        <source>capture of %1, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 provizyon kapama, %2</translation>
+    </message>
+    <message>
+        <source>Request capture</source>
+        <translation>Provizyon kapama talep et</translation>
+    </message>
+    <message>
+        <source>Request capture of %1</source>
+        <translation>%1 için kapama talep et</translation>
+    </message>
+    <message>
+        <source>Cancellation</source>
+        <translation>İptal</translation>
+    </message>
+    <message>
+        <source>Cancel the %1 payment of invoice %2 at %3, for %4. The customer is not charged.</source>
+        <translation>%4 için %2 faturasının %1 tutarlı ödemesi %3 üzerinden iptal edilecek. Müşteriden tahsilat yapılmayacak.</translation>
+    </message>
+    <message>
+        <source>cancellation of %1, %2</source>
+        <comment>an amount, an invoice</comment>
+        <translation>%1 iptali, %2</translation>
+    </message>
+    <message>
+        <source>Request cancellation</source>
+        <translation>İptal talep et</translation>
+    </message>
+    <message>
+        <source>Request cancellation of %1</source>
+        <translation>%1 için iptal talep et</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -1832,6 +1882,18 @@
         <source>Payouts of other files are matched again afterwards, and posted if their deposits still fit.</source>
         <translation>Diğer dosyaların hakedişleri ardından yeniden eşleştirilir; hesap girişleri hâlâ uyuyorsa muhasebeleştirilir.</translation>
     </message>
+    <message>
+        <source>The provider did not carry it out. Open the payment to see its status and the reason.</source>
+        <translation>Sağlayıcı işlemi gerçekleştirmedi. Durumunu ve nedenini görmek için ödemeyi açın.</translation>
+    </message>
+    <message>
+        <source>Order fulfilled</source>
+        <translation>Sipariş teslim edildi</translation>
+    </message>
+    <message>
+        <source>Order canceled</source>
+        <translation>Sipariş iptal edildi</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2178,6 +2240,17 @@
     <message>
         <source>Submit the evidence at the provider. A dispute without it is lost.</source>
         <translation>Kanıtı sağlayıcıya gönderin. Kanıtsız itiraz kaybedilir.</translation>
+    </message>
+    <message>
+        <source>Ask the merchant to capture or cancel them. Otherwise they are canceled when they expire.</source>
+        <translation>İşyerinden kapatmasını veya iptal etmesini isteyin. Aksi halde süreleri dolunca iptal edilirler.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n authorizations of %1 expire soon</source>
+        <comment>a merchant</comment>
+        <translation>
+            <numerusform>%1 işyerinin %n provizyonunun süresi dolmak üzere</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3037,6 +3110,82 @@
         <source>Do not repeat it. If the provider has the refund, import its settlement file and post the refund first. Closing the case lets the merchant retry.</source>
         <translation>İadeyi tekrarlamayın. İade sağlayıcıda görünüyorsa önce mutabakat dosyasını içe aktarın ve iadeyi kaydedin. Vaka kapanınca işyeri yeniden deneyebilir.</translation>
     </message>
+    <message>
+        <source>Capture amount mismatch</source>
+        <translation>Kapama tutarı farklı</translation>
+    </message>
+    <message>
+        <source>The provider captured a different amount than requested.</source>
+        <translation>Sağlayıcı, provizyonu istenenden farklı bir tutarla kapattı.</translation>
+    </message>
+    <message>
+        <source>Capture outcome mismatch</source>
+        <translation>Kapama sonucu farklı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s capture outcome contradicts the ledger.</source>
+        <translation>Sağlayıcının provizyon kapama sonucu defterle çelişiyor.</translation>
+    </message>
+    <message>
+        <source>Capture in doubt</source>
+        <translation>Şüpheli kapama</translation>
+    </message>
+    <message>
+        <source>A capture may have been made before a restore, and cannot be accepted now.</source>
+        <translation>Geri yüklemeden önce bir provizyon kapatılmış olabilir ve şimdi kabul edilemiyor.</translation>
+    </message>
+    <message>
+        <source>Check the payment at the provider, and import its settlement file. Closing the case lets the merchant retry.</source>
+        <translation>Ödemeyi sağlayıcıda kontrol edin ve mutabakat dosyasını içe aktarın. Vaka kapatılınca işyeri yeniden deneyebilir.</translation>
+    </message>
+    <message>
+        <source>Cancellation amount mismatch</source>
+        <translation>İptal tutarı farklı</translation>
+    </message>
+    <message>
+        <source>The provider canceled a different amount than was authorized.</source>
+        <translation>Sağlayıcı, provizyondan farklı bir tutarı iptal etti.</translation>
+    </message>
+    <message>
+        <source>Ask the provider whether it still holds or has charged any money. Resolve the payment if it is Unknown.</source>
+        <translation>Sağlayıcıya provizyonda kalan veya tahsil edilen tutar olup olmadığını sorun. Ödeme belirsizse sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>Cancellation outcome mismatch</source>
+        <translation>İptal sonucu farklı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s cancellation outcome contradicts the payment&apos;s status.</source>
+        <translation>Sağlayıcının iptal sonucu ödemenin durumuyla çelişiyor.</translation>
+    </message>
+    <message>
+        <source>Confirm with the provider. If a completed payment was not charged, post the difference.</source>
+        <translation>Sağlayıcıdan teyit alın. Tamamlanan ödeme tahsil edilmediyse farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Cancellation in doubt</source>
+        <translation>Şüpheli iptal</translation>
+    </message>
+    <message>
+        <source>A cancellation may have been made before a restore, and cannot be accepted now.</source>
+        <translation>Geri yüklemeden önce bir iptal yapılmış olabilir ve şimdi kabul edilemiyor.</translation>
+    </message>
+    <message>
+        <source>Check the payment at the provider. Closing the case lets the merchant retry.</source>
+        <translation>Ödemeyi sağlayıcıda kontrol edin. Vaka kapatılınca işyeri yeniden deneyebilir.</translation>
+    </message>
+    <message>
+        <source>Authorized after failure</source>
+        <translation>Başarısızken provizyon</translation>
+    </message>
+    <message>
+        <source>The provider holds money for a payment that failed in Tekil.</source>
+        <translation>Sağlayıcı, Tekil&apos;de başarısız olan bir ödeme için provizyon tutuyor.</translation>
+    </message>
+    <message>
+        <source>Cancel the authorization at the provider, then close the case.</source>
+        <translation>Provizyonu sağlayıcıda iptal edin, ardından vakayı kapatın.</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>
@@ -3320,6 +3469,18 @@
     <message>
         <source>A refund of %1 is being processed.</source>
         <translation>%1 tutarındaki iade işleniyor.</translation>
+    </message>
+    <message>
+        <source>We have not received your payment of %1 yet. You can finish it on the payment page.</source>
+        <translation>%1 tutarındaki ödemeniz henüz bize ulaşmadı. Ödeme sayfasından tamamlayabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>%1 is on hold for your order. You have not been charged yet.</source>
+        <translation>Siparişiniz için %1 tutarında provizyon alındı. Henüz tahsilat yapılmadı.</translation>
+    </message>
+    <message>
+        <source>Your payment of %1 was canceled, and you were not charged. Your bank may take a few days to release a hold.</source>
+        <translation>%1 tutarındaki ödemeniz iptal edildi ve tahsilat yapılmadı. Bankanızın provizyonu kaldırması birkaç gün sürebilir.</translation>
     </message>
 </context>
 <context>
@@ -4133,6 +4294,22 @@
     <message>
         <source>Evidence due</source>
         <translation>Kanıt son tarihi</translation>
+    </message>
+    <message>
+        <source>Captured</source>
+        <translation>Tahsil edilen</translation>
+    </message>
+    <message>
+        <source>Released to the customer</source>
+        <translation>Serbest bırakılan</translation>
+    </message>
+    <message>
+        <source>Only the capture fails. The payment can be captured or canceled again.</source>
+        <translation>Yalnızca kapama başarısız olur. Provizyon yeniden kapatılabilir veya iptal edilebilir.</translation>
+    </message>
+    <message>
+        <source>The provider is not called. Confirm that it no longer holds this money.</source>
+        <translation>Sağlayıcı çağrılmaz. Bu tutarı artık provizyonda tutmadığını teyit edin.</translation>
     </message>
 </context>
 <context>
@@ -5779,6 +5956,10 @@
         <source>Net paid</source>
         <translation>Net ödenen</translation>
     </message>
+    <message>
+        <source>Expires</source>
+        <translation>Süre sonu</translation>
+    </message>
 </context>
 <context>
     <name>PaymentStatus</name>
@@ -5842,6 +6023,10 @@
     <message>
         <source>returned by a chargeback</source>
         <translation>ters ibrazla geri döndü</translation>
+    </message>
+    <message>
+        <source>Canceled, but charged</source>
+        <translation>İptal, tahsilatlı</translation>
     </message>
 </context>
 <context>
@@ -6658,6 +6843,51 @@
     <message>
         <source>not executed</source>
         <translation>işlenmedi</translation>
+    </message>
+    <message>
+        <source>Response from %1</source>
+        <comment>the provider&apos;s name</comment>
+        <translation>%1 yanıt verdi</translation>
+    </message>
+    <message>
+        <source>Accepted, %1 not charged yet</source>
+        <translation>Kabul edildi, %1 henüz tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>The checkout page or the authorization expired</source>
+        <translation>Ödeme sayfasının veya provizyonun süresi doldu</translation>
+    </message>
+    <message>
+        <source>The checkout page expired, and the provider reports no outcome</source>
+        <translation>Ödeme sayfasının süresi doldu ve sağlayıcı sonuç bildirmiyor</translation>
+    </message>
+    <message>
+        <source>The authorization expired, and the provider refuses to cancel it</source>
+        <translation>Provizyonun süresi doldu ve sağlayıcı iptali reddediyor</translation>
+    </message>
+    <message>
+        <source>Checkout overdue</source>
+        <translation>Sayfa süresi aşıldı</translation>
+    </message>
+    <message>
+        <source>Authorization overdue</source>
+        <translation>Provizyon süresi aşıldı</translation>
+    </message>
+    <message>
+        <source>Authorized amount</source>
+        <translation>Provizyon tutarı</translation>
+    </message>
+    <message>
+        <source>Not captured</source>
+        <translation>Tahsil edilmeyen</translation>
+    </message>
+    <message>
+        <source>checkout, to top up account %1</source>
+        <translation>ödeme sayfası, %1 hesabına yükleme</translation>
+    </message>
+    <message>
+        <source>checkout</source>
+        <translation>ödeme sayfası</translation>
     </message>
 </context>
 <context>
@@ -8407,6 +8637,14 @@
         <source>Engine shutting down</source>
         <translation>Motor kapanıyor</translation>
     </message>
+    <message>
+        <source>Wrong payment status</source>
+        <translation>Ödeme durumu uygun değil</translation>
+    </message>
+    <message>
+        <source>Capture too large</source>
+        <translation>Kapama tutarı fazla</translation>
+    </message>
 </context>
 <context>
     <name>Report</name>
@@ -9756,6 +9994,30 @@
         <source>The account still has a balance, a debt, a reservation or an open refund.</source>
         <translation>Hesapta hâlâ bakiye, borç, bloke veya açık iade var.</translation>
     </message>
+    <message>
+        <source>Features</source>
+        <translation>Özellikler</translation>
+    </message>
+    <message>
+        <source>The optional calls that it supports, for example authorize,checkout</source>
+        <translation>Desteklediği isteğe bağlı çağrılar, örneğin authorize,checkout</translation>
+    </message>
+    <message>
+        <source>Public URL</source>
+        <translation>Dış erişim adresi</translation>
+    </message>
+    <message>
+        <source>Where customers reach this engine. iyzico&apos;s checkout returns them there.</source>
+        <translation>Müşterilerin bu motora eriştiği adres. iyzico&apos;nun ödeme sayfası onları buraya döndürür.</translation>
+    </message>
+    <message>
+        <source>List authorize, checkout or withdraw, separated by commas.</source>
+        <translation>authorize, checkout veya withdraw değerlerini virgülle ayırarak yazın.</translation>
+    </message>
+    <message>
+        <source>An open authorization or checkout will credit this account. Capture or cancel it first.</source>
+        <translation>Açık bir provizyon veya ödeme sayfası bu hesaba alacak kaydedecek. Önce onu kapatın veya iptal edin.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -10081,6 +10343,125 @@
     <message>
         <source>This period has no sealed entries. A running engine seals new entries within seconds.</source>
         <translation>Bu dönemde mühürlü kayıt yok. Çalışan bir motor yeni kayıtları birkaç saniye içinde mühürler.</translation>
+    </message>
+</context>
+<context>
+    <name>StageWords</name>
+    <message>
+        <source>%1 started, because the authorization expired</source>
+        <translation>Provizyonun süresi dolduğu için başlatıldı: %1</translation>
+    </message>
+    <message>
+        <source>%1 recreated after a restore</source>
+        <translation>%1, geri yüklemeden sonra yeniden oluşturuldu</translation>
+    </message>
+    <message>
+        <source>%1 started, with maker-checker approval</source>
+        <translation>%1, çift onayla başlatıldı</translation>
+    </message>
+    <message>
+        <source>%1 requested by the merchant</source>
+        <translation>%1, işyeri tarafından istendi</translation>
+    </message>
+    <message>
+        <source>Authorization</source>
+        <translation>Provizyon</translation>
+    </message>
+    <message>
+        <source>Checkout</source>
+        <translation>Ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>Capture</source>
+        <translation>Provizyon kapama</translation>
+    </message>
+    <message>
+        <source>Cancellation</source>
+        <translation>İptal</translation>
+    </message>
+    <message>
+        <source>%1 sent to %2, attempt %3</source>
+        <translation>%1, %2 sağlayıcısına gönderildi, deneme %3</translation>
+    </message>
+    <message>
+        <source>Capture of %1</source>
+        <translation>%1 provizyon kapama</translation>
+    </message>
+    <message>
+        <source>Checkout page created</source>
+        <translation>Ödeme sayfası oluşturuldu</translation>
+    </message>
+    <message>
+        <source>%1 succeeded</source>
+        <translation>%1 başarılı</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 başarısız</translation>
+    </message>
+    <message>
+        <source>%1 has no outcome</source>
+        <translation>%1 sonuçlanmadı</translation>
+    </message>
+    <message>
+        <source>Canceled</source>
+        <translation>İptal edildi</translation>
+    </message>
+    <message>
+        <source>the authorization expired</source>
+        <translation>provizyonun süresi doldu</translation>
+    </message>
+    <message>
+        <source>marked as not charged</source>
+        <translation>tahsil edilmedi olarak işaretlendi</translation>
+    </message>
+    <message>
+        <source>on request</source>
+        <translation>istek üzerine</translation>
+    </message>
+    <message>
+        <source>Page expires</source>
+        <translation>Sayfa süre sonu</translation>
+    </message>
+    <message>
+        <source>Checkout page</source>
+        <translation>Ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>Authorized until</source>
+        <translation>Provizyon sonu</translation>
+    </message>
+    <message>
+        <source>Expires soon</source>
+        <translation>Süresi doluyor</translation>
+    </message>
+    <message>
+        <source>On expiry</source>
+        <translation>Süre dolunca</translation>
+    </message>
+    <message>
+        <source>canceled automatically unless it is captured</source>
+        <translation>kapatılmazsa otomatik olarak iptal edilir</translation>
+    </message>
+    <message>
+        <source>manual</source>
+        <translation>manuel</translation>
+    </message>
+    <message>
+        <source>Card</source>
+        <translation>Kart</translation>
+    </message>
+    <message>
+        <source>saved for the merchant</source>
+        <translation>işyeri için kaydedildi</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>kaydedilmedi</translation>
+    </message>
+    <message>
+        <source>to be saved</source>
+        <translation>kaydedilecek</translation>
     </message>
 </context>
 <context>
@@ -10483,6 +10864,22 @@
     <message>
         <source>Scenarios last %1 seconds; the relay stops for %2</source>
         <translation>Senaryolar %1 saniye sürer; aktarıcı %2 saniye durur</translation>
+    </message>
+    <message>
+        <source>Try a payment…</source>
+        <translation>Ödeme dene…</translation>
+    </message>
+    <message>
+        <source>Try a payment</source>
+        <translation>Ödeme dene</translation>
+    </message>
+    <message>
+        <source>Sent as the merchant shop, to the simulated bank. No real money moves.</source>
+        <translation>shop işyeri adına simüle bankaya gönderilir. Gerçek para hareketi olmaz.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Kapat</translation>
     </message>
 </context>
 <context>
@@ -11083,6 +11480,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::ReturnPage</name>
+    <message>
+        <source>You can close this tab. The Tekil console shows the payment&apos;s outcome.</source>
+        <translation>Bu sekmeyi kapatabilirsiniz. Ödemenin sonucu Tekil konsolunda görünür.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::Session</name>
     <message>
         <source>no response for 8 s</source>
@@ -11197,6 +11601,18 @@
     <message>
         <source>Out of date</source>
         <translation>Güncel değil</translation>
+    </message>
+    <message>
+        <source>Awaiting customer</source>
+        <translation>Müşteri bekleniyor</translation>
+    </message>
+    <message>
+        <source>Authorized</source>
+        <translation>Provizyonda</translation>
+    </message>
+    <message>
+        <source>Canceled</source>
+        <translation>İptal edildi</translation>
     </message>
 </context>
 <context>
@@ -11558,6 +11974,10 @@
         <source>%1, entered at %2</source>
         <translation>%1, geçiş %2</translation>
     </message>
+    <message>
+        <source>%1, still possible</source>
+        <translation>%1, hâlâ mümkün</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::StatusLine</name>
@@ -11619,44 +12039,12 @@
 <context>
     <name>tekil::ui::TestPaymentStep</name>
     <message>
-        <source>The engine did not respond. Sending again is safe.</source>
-        <translation>Motor yanıt vermedi. Güvenle yeniden gönderebilirsiniz.</translation>
-    </message>
-    <message>
-        <source>Payment completed. Sign in to find it under Payments.</source>
-        <translation>Ödeme tamamlandı. Oturum açınca Ödemeler sayfasında görebilirsiniz.</translation>
-    </message>
-    <message>
-        <source>The outcome is not known yet. Sign in to follow it under Payments.</source>
-        <translation>Sonuç henüz belli değil. Oturum açıp Ödemeler sayfasından izleyin.</translation>
-    </message>
-    <message>
-        <source>The payment was declined.</source>
-        <translation>Ödeme reddedildi.</translation>
-    </message>
-    <message>
-        <source>The payment was refused with HTTP status %1.</source>
-        <translation>İstek HTTP %1 koduyla reddedildi.</translation>
-    </message>
-    <message>
         <source>Password of %1</source>
         <translation>%1 parolası</translation>
     </message>
     <message>
         <source>The merchant&apos;s API key</source>
         <translation>İşyerinin API anahtarı</translation>
-    </message>
-    <message>
-        <source>A test payment. Repeating it never charges twice.</source>
-        <translation>Deneme ödemesi. Tekrarlansa da mükerrer tahsilat olmaz.</translation>
-    </message>
-    <message>
-        <source>Send the test payment</source>
-        <translation>Deneme ödemesini gönder</translation>
-    </message>
-    <message>
-        <source>Charge 10 %1 through the provider</source>
-        <translation>Sağlayıcı üzerinden 10 %1 tahsil et</translation>
     </message>
 </context>
 <context>
@@ -11714,6 +12102,105 @@
     <message>
         <source>Resume</source>
         <translation>Sürdür</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::TryPayment</name>
+    <message>
+        <source>Payment completed: %1 %2 captured. Find it under Payments.</source>
+        <translation>Ödeme tamamlandı: %1 %2 tahsil edildi. Ödemeler sayfasında bulabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Payment completed. Find it under Payments.</source>
+        <translation>Ödeme tamamlandı. Ödemeler sayfasında bulabilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The checkout page is ready. Open it and pay as a customer would.</source>
+        <translation>Ödeme sayfası hazır. Açın ve bir müşteri gibi ödeyin.</translation>
+    </message>
+    <message>
+        <source>The amount is on hold. Capture or cancel it.</source>
+        <translation>Tutar provizyonda. Provizyonu kapatın veya iptal edin.</translation>
+    </message>
+    <message>
+        <source>The payment was canceled. Nothing was charged.</source>
+        <translation>Ödeme iptal edildi. Tahsilat yapılmadı.</translation>
+    </message>
+    <message>
+        <source>The checkout page expired.</source>
+        <translation>Ödeme sayfasının süresi doldu.</translation>
+    </message>
+    <message>
+        <source>The payment was declined.</source>
+        <translation>Ödeme reddedildi.</translation>
+    </message>
+    <message>
+        <source>The outcome is not known yet. Waiting for the provider…</source>
+        <translation>Sonuç henüz bilinmiyor. Sağlayıcı bekleniyor…</translation>
+    </message>
+    <message>
+        <source>Kind of test payment</source>
+        <translation>Deneme ödemesinin türü</translation>
+    </message>
+    <message>
+        <source>Charge at once</source>
+        <translation>Hemen tahsil et</translation>
+    </message>
+    <message>
+        <source>Authorize, then capture</source>
+        <translation>Provizyon al, sonra kapat</translation>
+    </message>
+    <message>
+        <source>Checkout page</source>
+        <translation>Ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>Checkout page, then capture</source>
+        <translation>Ödeme sayfası, sonra provizyon kapama</translation>
+    </message>
+    <message>
+        <source>Open the page</source>
+        <translation>Sayfayı aç</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>Bağlantıyı kopyala</translation>
+    </message>
+    <message>
+        <source>Capture all</source>
+        <translation>Tamamını tahsil et</translation>
+    </message>
+    <message>
+        <source>Capture 6 %1</source>
+        <translation>6 %1 tahsil et</translation>
+    </message>
+    <message>
+        <source>Cancel payment</source>
+        <translation>Ödemeyi iptal et</translation>
+    </message>
+    <message>
+        <source>A test payment. Repeating it never charges twice.</source>
+        <translation>Deneme ödemesi. Tekrarlansa da mükerrer tahsilat olmaz.</translation>
+    </message>
+    <message>
+        <source>Send the test payment</source>
+        <translation>Deneme ödemesini gönder</translation>
+    </message>
+    <message>
+        <source>Charge 10 %1 through the provider</source>
+        <translation>Sağlayıcı üzerinden 10 %1 tahsil et</translation>
+    </message>
+    <message>
+        <source>Send 10 %1 to the provider</source>
+        <translation>Sağlayıcıya 10 %1 gönder</translation>
+    </message>
+    <message>
+        <source>The engine did not respond. Sending again is safe.</source>
+        <translation>Motor yanıt vermedi. Güvenle yeniden gönderebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>The request was refused with HTTP status %1.</source>
+        <translation>İstek, HTTP %1 durum koduyla reddedildi.</translation>
     </message>
 </context>
 <context>
@@ -12265,6 +12752,14 @@
     <message>
         <source>Amount</source>
         <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Amount to capture</source>
+        <translation>Tahsil edilecek tutar</translation>
+    </message>
+    <message>
+        <source>At most %1 can be captured.</source>
+        <translation>En fazla %1 tahsil edilebilir.</translation>
     </message>
 </context>
 <context>
@@ -14094,6 +14589,18 @@
         <source>Record dispute…</source>
         <translation>İtiraz kaydet…</translation>
     </message>
+    <message>
+        <source>This provider cannot cancel an open checkout page. It expires by itself.</source>
+        <translation>Bu sağlayıcı açık bir ödeme sayfasını iptal edemez. Sayfanın süresi kendiliğinden dolar.</translation>
+    </message>
+    <message>
+        <source>Capture…</source>
+        <translation>Provizyonu kapat…</translation>
+    </message>
+    <message>
+        <source>Cancel payment…</source>
+        <translation>Ödemeyi iptal et…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentsPage</name>
@@ -14209,6 +14716,22 @@
         <translation>
             <numerusform>%n reddedilen istek</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Authorizations that expire soon</source>
+        <translation>Süresi dolmak üzere olan provizyonlar</translation>
+    </message>
+    <message>
+        <source>No authorization expires soon.</source>
+        <translation>Süresi dolmak üzere olan provizyon yok.</translation>
+    </message>
+    <message>
+        <source>One appears here a day before it expires, or halfway through a shorter hold.</source>
+        <translation>Provizyon, süresi dolmadan bir gün önce, daha kısaysa sürenin yarısında burada görünür.</translation>
+    </message>
+    <message>
+        <source>capture or cancellation</source>
+        <translation>provizyon kapama veya iptal</translation>
     </message>
 </context>
 <context>

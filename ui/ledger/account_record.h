@@ -1,8 +1,8 @@
 // One account with what is held on it and what its entries say, as read in one snapshot.
 #pragma once
 
-#include "core/base/payment_state.h"
 #include "ui/db/session.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <optional>
 
@@ -19,7 +19,7 @@ struct Hold {
     ReservationState state = ReservationState::Active;
     std::int64_t createdUs = 0, endedUs = 0; // endedUs is 0 while Active
     QString invoice;
-    PaymentState holder = PaymentState::Processing; // of what it is held for
+    Shape holder = Shape::Processing; // of what it is held for
     QString failure; // the decline's or the failure's code
     friend bool operator==(const Hold&, const Hold&) = default;
 };

@@ -165,17 +165,17 @@ QString holdsOf(const AccountRecord& record)
 
 QString outcomeOf(const Hold& hold, std::int64_t nowUs)
 {
-    const QString state = wordOf(shapeOf(hold.holder)), moment = momentText(hold.endedUs, nowUs);
+    const QString state = wordOf(hold.holder), moment = momentText(hold.endedUs, nowUs);
     switch (hold.state) {
     case ReservationState::Active:
         if (hold.isRefund)
             return Words::tr("refund %1").arg(state);
-        return hold.holder == PaymentState::Unknown ? Words::tr("awaiting outcome: payment %1").arg(state)
-                                                    : Words::tr("payment %1").arg(state);
+        return hold.holder == Shape::Unknown ? Words::tr("awaiting outcome: payment %1").arg(state)
+                                             : Words::tr("payment %1").arg(state);
     case ReservationState::Finalized:
         return hold.isRefund ? Words::tr("refunded %1").arg(moment) : Words::tr("completed %1").arg(moment);
     case ReservationState::Released:
-        return hold.failure.isEmpty()
+        return hold.failure.isEmpty() || hold.holder == Shape::Canceled
                    ? Words::tr("released %1").arg(moment)
                    : Words::tr("failed %1: %2", "when and why").arg(moment, payments::failureSentence(hold.failure));
     }

@@ -102,7 +102,12 @@ void ViewsButton::fill()
 {
     m_menu->clear();
     const QVector<SavedView> all = savedViews(m_page, m_person);
-    for (const SavedView& view : all)
+    QVector<SavedView> offered = all;
+    for (const auto preset : std::as_const(m_presets)) {
+        offered << preset();
+        offered.last().columns += m_shown().columns;
+    }
+    for (const SavedView& view : std::as_const(offered))
         connect(m_menu->addAction(QString(view.name).replace(u'&', u"&&"_s)), &QAction::triggered, this, [this, view] {
             Q_EMIT chosen(view);
             setChosen(view.name);

@@ -39,6 +39,8 @@ public:
                 QWidget* parent = nullptr);
     QMenu* viewsMenu() const { return m_menu; }
     QLineEdit* nameField() const { return m_name; } // null until the menu was opened
+    // A view that everybody has. Its columns are added to the shown ones. Called again for each language.
+    void addPreset(SavedView (*preset)()) { m_presets << preset; }
     void setChosen(const QString& name); // the view that is shown; empty: none
 
 Q_SIGNALS:
@@ -52,6 +54,7 @@ private:
 
     QString m_page, m_person, m_chosen;
     std::function<SavedView()> m_shown;
+    QVector<SavedView (*)()> m_presets;
     QMenu* m_menu;
     QLineEdit* m_name = nullptr;
 };

@@ -29,6 +29,7 @@ QStringList types()
     for (const QString& subject : {u"payment."_s, u"refund."_s})
         for (const QString& event : {u"requested"_s, u"completed"_s, u"failed"_s, u"unknown"_s})
             all << subject + event;
+    all << u"payment.authorized"_s << u"payment.canceled"_s;
     return all;
 }
 

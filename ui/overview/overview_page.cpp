@@ -5,6 +5,7 @@
 #include "ui/charts/payments_filter.h"
 #include "ui/overview/engine_list.h"
 #include "ui/records/overview/books_line.h"
+#include "ui/records/payments/payment_filter.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/text/format.h"
@@ -114,8 +115,8 @@ void OverviewPage::build()
     lower->addWidget(new Rule(Qt::Vertical));
     lower->addLayout(buildCharts(), 3);
     column->addLayout(lower, 1);
-    connect(m_flow, &FlowDiagram::stateActivated, this,
-            [this](PaymentState state) { Q_EMIT listWanted(u"payments"_s, filterOf(state)); });
+    connect(m_flow, &FlowDiagram::statusActivated, this,
+            [this](Shape status) { Q_EMIT listWanted(u"payments"_s, payments::statusFilter(status)); });
 }
 
 QLayout* OverviewPage::buildCharts()
@@ -259,6 +260,8 @@ QStringList OverviewPage::statusParts() const
     std::int64_t all = 0;
     for (const StateCount& one : m_reading->counts)
         all += one.payments;
+    for (const std::int64_t payments : m_reading->stages)
+        all += payments;
     return {tr("%1 payments").arg(formatter().count(all)),
             tr("%n engines running", nullptr, static_cast<int>(m_reading->running))};
 }

@@ -17,11 +17,6 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-std::optional<PaymentState> stateOf(const QString& name)
-{
-    return paymentStateFromName(name.toStdString());
-}
-
 QString cursorOf(const Row& row)
 {
     return QString::number(row.int64(5)) + u' ' + row.text(0);
@@ -29,12 +24,12 @@ QString cursorOf(const Row& row)
 
 RecordRow recordOf(const Row& row)
 {
-    const auto state = stateOf(row.text(1));
+    const auto state = statusFromName(row.text(1));
     const auto optional = [&](int column) { return row.isNull(column) ? QVariant() : QVariant(row.text(column)); };
     RecordRow record;
     record.id = row.text(0);
     record.cursor = cursorOf(row);
-    record.cells = {state ? QVariant::fromValue(shapeOf(*state)) : QVariant(),
+    record.cells = {state ? QVariant::fromValue(*state) : QVariant(),
                     row.text(0),
                     QVariant::fromValue(Amount{row.int64(2), static_cast<int>(row.int64(4)), row.text(3)}),
                     row.text(3),
@@ -46,20 +41,21 @@ RecordRow recordOf(const Row& row)
                     row.text(10),
                     QString::number(row.int64(11)),
                     row.text(12),
+                    row.isNull(15) ? QVariant() : QVariant(qint64(row.int64(15))),
                     QVariant(),
                     QVariant()};
     const auto money = [&](std::int64_t minor) {
         return QVariant::fromValue(Amount{minor, static_cast<int>(row.int64(4)), row.text(3)});
     };
-    if (state == PaymentState::Completed)
+    if (state == Shape::Completed)
         record.cells.back() = record.cells.at(2);
-    if (state && isEnd(*state) && !row.isNull(14)) {
+    if (state && isEnd(stateOfStatus(*state)) && !row.isNull(14)) {
         const PaymentCost cost = costOf(row.text(14));
-        if (const StateWord status = paymentStatus(*state, cost); status.word != wordOf(shapeOf(*state)))
+        if (const StateWord status = paymentStatus(*state, cost); status.word != wordOf(*state))
             record.cells.front() = QVariant::fromValue(status);
         if (cost.refundedMinor + cost.extraRefundedMinor != 0)
             record.cells[record.cells.size() - 2] = money(cost.refundedMinor + cost.extraRefundedMinor);
-        if (state == PaymentState::Completed || cost.extraCharges > 0)
+        if (state == Shape::Completed || cost.extraCharges > 0)
             record.cells.back() = money(cost.netMinor);
     }
     record.pending = row.boolean(13);
@@ -72,7 +68,7 @@ QVector<Column> paymentColumns()
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("PaymentColumns", text); };
     QVector<Column> columns{
-        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 152, true, false, false},
+        {u"state"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Status")), ColumnKind::State, 168, true, false, false},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Payment")), ColumnKind::Id, 86, true, false, false},
         {u"amount"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Amount")), ColumnKind::Money, 92, true, false, false},
         {u"currency"_s, {}, ColumnKind::Currency, 44, true, false, false},
@@ -84,6 +80,7 @@ QVector<Column> paymentColumns()
         {u"provider"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Provider")), ColumnKind::Text, 90},
         {u"account"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Account")), ColumnKind::Text, 80},
         {u"type"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Type")), ColumnKind::Text, 80},
+        {u"expires"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Expires")), ColumnKind::Time, 102},
         {u"refunded"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Refunded")), ColumnKind::Money, 92},
         {u"net"_s, word(QT_TRANSLATE_NOOP("PaymentColumns", "Net paid")), ColumnKind::Money, 92},
     };
@@ -93,6 +90,7 @@ QVector<Column> paymentColumns()
     columns[5].whole = true;
     columns[columns.size() - 2].dropOrder = 2;
     columns.back().dropOrder = 1;
+    columns[columns.size() - 3].dropOrder = 0; // shown only on request
     for (const int second : {6, 7, 9, 10, 11})
         columns[second].secondary = true;
     return columns;

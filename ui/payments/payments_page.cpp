@@ -20,6 +20,7 @@ namespace {
 constexpr int kOpenRows = 500; // open payments of a larger window that are followed one by one
 const QString kListHit = u"list "_s; // a hit that is a list: its filter follows
 const QString kKeyHit = u"key "_s;   // a hit that is a key's history: the key follows
+const QString kExpiring = u"state:expiring"_s;
 
 } // namespace
 
@@ -30,13 +31,24 @@ PaymentsPage::PaymentsPage(Session* session)
                          .detail = new PaymentInspector(session),
                          .sortColumn = u"created"_s,
                          .syntax = paymentSyntax<PaymentFilter::parse>(filterOffers),
-                         .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s},
+                         .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s, u"expires"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,
                          .followsPayments = true})
 {
     connect(static_cast<PaymentSource*>(spec().source), &PaymentSource::rowsRead, model(), &KeysetModel::updateRows);
+    views()->addPreset([] {
+        return SavedView{
+            tr("Authorizations that expire soon"), kExpiring, u"created"_s, Qt::DescendingOrder, {u"expires"_s}};
+    });
     start();
+}
+
+void PaymentsPage::showFiltered(const QString& filter)
+{
+    if (filter.startsWith(kExpiring))
+        table()->setColumnHidden(u"expires"_s, false);
+    ListPage::showFiltered(filter);
 }
 
 void PaymentsPage::open(const QString& recordId)
@@ -57,8 +69,8 @@ void PaymentsPage::refreshRows()
     QStringList open;
     const int state = model()->columnOf(u"state"_s);
     for (int row = 0; row < model()->rowCount() && open.size() < kOpenRows; ++row) {
-        const auto shape = model()->raw(row, state).value<Shape>();
-        if (shape == Shape::Processing || shape == Shape::Unknown)
+        const Shape shape = shapeIn(model()->raw(row, state));
+        if (shape != Shape::Warning && !isEnd(stateOfStatus(shape)))
             open << model()->recordId(row);
     }
     static_cast<PaymentSource*>(spec().source)->readAgain(open);
@@ -74,6 +86,9 @@ EmptyText PaymentsPage::emptyText() const
     if (filter().compare(u"state:unknown"_s, Qt::CaseInsensitive) == 0)
         return {EmptyText::Kind::AllDone, tr("No Unknown payments."), tr("Every payment has a known outcome."),
                 tr("Clear filter")};
+    if (filter() == kExpiring)
+        return {EmptyText::Kind::AllDone, tr("No authorization expires soon."),
+                tr("One appears here a day before it expires, or halfway through a shorter hold."), tr("Clear filter")};
     return {EmptyText::Kind::NothingMatches,
             tr("No payment matches %1.").arg(filterFor(filter(), formatter().language())),
             tr("Press Esc to clear the filter."), tr("Clear filter")};
@@ -98,10 +113,9 @@ QString PaymentsPage::countText(std::int64_t count, bool isExact) const
 
 FindHit PaymentsPage::hitOf(const Row& row, const QString& by)
 {
-    const std::optional<PaymentState> state = paymentStateFromName(row.text(1).toStdString());
     FindHit hit;
     hit.id = row.text(0);
-    hit.shape = state ? shapeOf(*state) : Shape::Processing;
+    hit.shape = statusFromName(row.text(1)).value_or(Shape::Processing);
     hit.title = tr("Invoice %1").arg(row.text(6));
     hit.amount = formatter().money(row.int64(2), static_cast<int>(row.int64(4)), row.text(3));
     hit.detail = row.text(8) + u" · "_s + row.text(7) + u" · "_s + formatter().full(row.int64(5));
@@ -124,6 +138,7 @@ FindHit PaymentsPage::refusalHit(const QString& key, const Row& row)
 QString PaymentsPage::knownAs(const QString& code)
 {
     return code == u"refund"_s        ? tr("refund")
+           : code == u"step"_s        ? tr("capture or cancellation")
            : code == u"refused_key"_s ? tr("already paid this key's invoice")
                                       : tr("provider reference");
 }

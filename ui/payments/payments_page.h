@@ -15,6 +15,7 @@ public:
     bool finds() const override { return true; }
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
     void open(const QString& recordId) override;
+    void showFiltered(const QString& filter) override;
 
 private:
     EmptyText emptyText() const override;

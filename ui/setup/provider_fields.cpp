@@ -52,8 +52,10 @@ void ProviderFields::showFieldsOfKind()
     };
     for (const QString& id : {u"url"_s, u"givenApiSecret"_s})
         show(id, name != u"internal"_s);
-    for (const QString& id : {u"capability"_s, u"keyWindowMs"_s, u"inquiryGraceMs"_s, u"notFoundFinal"_s})
+    for (const QString& id :
+         {u"capability"_s, u"features"_s, u"keyWindowMs"_s, u"inquiryGraceMs"_s, u"notFoundFinal"_s})
         show(id, kind.statesCapability);
+    show(u"publicUrl"_s, name == u"iyzico"_s);
     show(u"timeoutMs"_s, kind.statesCapability || !isNew);
     for (const Credential& credential : credentials())
         show(credential.removal,

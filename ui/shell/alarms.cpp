@@ -209,6 +209,9 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Outbox overdue by %1", "a duration").arg(age);
     if (alarm.kind == u"dispute_deadline"_s)
         return Words::tr("Dispute evidence is due soon at %1").arg(alarm.subject);
+    if (alarm.kind == u"authorization_expiring"_s)
+        return Words::tr("%n authorizations of %1 expire soon", "a merchant", static_cast<int>(items))
+            .arg(alarm.subject);
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Webhooks to %1 are failing").arg(alarm.subject);
     if (alarm.kind == u"webhook_disabled"_s)
@@ -280,6 +283,8 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Check that an engine with the relay role runs and can reach the broker.");
     if (alarm.kind == u"dispute_deadline"_s)
         return Words::tr("Submit the evidence at the provider. A dispute without it is lost.");
+    if (alarm.kind == u"authorization_expiring"_s)
+        return Words::tr("Ask the merchant to capture or cancel them. Otherwise they are canceled when they expire.");
     if (alarm.kind == u"webhook_failing"_s)
         return Words::tr("Read the last error on the Messages page, and contact the merchant.");
     if (alarm.kind == u"webhook_disabled"_s)
@@ -331,6 +336,8 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"messages"_s, u"tab:waiting stage:outbox"_s};
     if (alarm.kind == u"dispute_deadline"_s)
         return {u"disputes"_s, u"open"_s};
+    if (alarm.kind == u"authorization_expiring"_s)
+        return {u"payments"_s, u"state:expiring merchant:"_s + alarm.subject};
     if (alarm.kind == u"webhook_failing"_s || alarm.kind == u"webhook_disabled"_s)
         return {u"messages"_s, u"tab:waiting stage:webhook merchant:"_s + alarm.subject};
     if (alarm.kind == u"engine"_s || alarm.kind == u"mixed_brokers"_s || alarm.kind == u"long_transaction"_s

@@ -1,5 +1,9 @@
 #include "ui/shell/demo_menu.h"
 
+#include "ui/shell/setup/try_payment.h"
+#include "ui/widgets/inputs/form_dialog.h"
+
+#include <QBoxLayout>
 #include <QEvent>
 #include <QMenu>
 
@@ -38,6 +42,24 @@ void DemoMenu::fill()
                                        .arg(kDemoRelayPause.count())
                                  : tr("This console is not running the demo's engine");
     menu()->addAction(note)->setEnabled(false);
+    menu()->addSeparator();
+    menu()->addAction(tr("Try a payment…"), this, &DemoMenu::tryPayment)->setEnabled(running);
+}
+
+void DemoMenu::tryPayment()
+{
+    auto* dialog = new FormDialog(this, 720);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setHeading(tr("Try a payment"),
+                       tr("Sent as the merchant shop, to the simulated bank. No real money moves."));
+    auto* payment = new TryPayment(m_engine, m_engine->demoApiKey(), u"TRY"_s, true);
+    dialog->body()->addWidget(payment);
+    dialog->body()->addStretch(1);
+    dialog->setSteadyHeight(460);
+    dialog->actButton()->hide();
+    dialog->cancelButton()->setText(tr("Close"));
+    connect(payment, &TryPayment::grown, dialog, &FormDialog::grow);
+    dialog->open();
 }
 
 void DemoMenu::changeEvent(QEvent* event)

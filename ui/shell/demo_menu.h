@@ -19,6 +19,7 @@ protected:
 
 private:
     void fill();
+    void tryPayment();
 
     EmbeddedEngine* m_engine;
 };

@@ -47,6 +47,11 @@ struct EngineStatus {
     std::uint64_t requestsLastMinute = 0;
 };
 
+struct MerchantRequest {
+    QString apiKey, idempotencyKey, path;
+    QString body; // empty: a GET
+};
+
 class EmbeddedEngine : public QObject {
     Q_OBJECT
 public:
@@ -64,13 +69,14 @@ public:
     virtual bool applySettings(const WorkspaceSettings& /*settings*/) { return false; }
     // Calls tekil.first_setup as the workspace's owner; setupAnswered follows.
     virtual void firstSetup(const QJsonArray& /*changes*/, bool /*onlyCheck*/) {}
-    // Sends one request to the merchant API; paymentAnswered follows.
-    virtual void sendPayment(const QString& /*apiKey*/, const QString& /*idempotencyKey*/, const QString& /*body*/) {}
+    // Sends one request to the merchant API; responded follows.
+    virtual void sendRequest(const MerchantRequest& /*request*/) {}
+    virtual QString demoApiKey() const { return {}; } // of a merchant of the running demo
 
 Q_SIGNALS:
     void changed();
     void setupAnswered(const QJsonObject& answer); // only "message" if the database could not be asked
-    void paymentAnswered(int status, const QString& body); // status 0: no response
+    void responded(const QString& idempotencyKey, int status, const QString& body); // status 0: no response
 };
 
 } // namespace tekil::ui

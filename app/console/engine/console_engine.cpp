@@ -152,18 +152,26 @@ void ConsoleEngine::firstSetup(const QJsonArray& changes, bool onlyCheck)
     });
 }
 
-void ConsoleEngine::sendPayment(const QString& apiKey, const QString& idempotencyKey, const QString& body)
+void ConsoleEngine::sendRequest(const ui::MerchantRequest& request)
 {
     if (m_draining)
         return;
-    const TestPayment payment{status().httpUrl.toStdString(), apiKey.toStdString(), idempotencyKey.toStdString(),
-                              body.toStdString()};
-    runOnThread([this, payment] {
+    const TestPayment payment{status().httpUrl.toStdString(), request.apiKey.toStdString(),
+                              request.idempotencyKey.toStdString(), request.path.toStdString(),
+                              request.body.toStdString()};
+    runOnThread([this, payment, key = request.idempotencyKey] {
         const std::pair<int, std::string> response = sendTestPayment(payment);
         QMetaObject::invokeMethod(
-            this, [this, response] { Q_EMIT paymentAnswered(response.first, QString::fromStdString(response.second)); },
+            this,
+            [this, key, response] { Q_EMIT responded(key, response.first, QString::fromStdString(response.second)); },
             Qt::QueuedConnection);
     });
+}
+
+QString ConsoleEngine::demoApiKey() const
+{
+    const bool isRunning = !m_draining && status().phase == ui::EngineStatus::Phase::Running && m_demonstration;
+    return isRunning ? QString::fromStdString(m_demonstration->apiKey()) : QString();
 }
 
 // Reads whether the guided setup is still needed, and starts the simulated bank if a provider uses it.

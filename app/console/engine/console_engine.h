@@ -39,7 +39,8 @@ public:
     void drain() override;
     bool applySettings(const ui::WorkspaceSettings& settings) override;
     void firstSetup(const QJsonArray& changes, bool onlyCheck) override;
-    void sendPayment(const QString& apiKey, const QString& idempotencyKey, const QString& body) override;
+    void sendRequest(const ui::MerchantRequest& request) override;
+    QString demoApiKey() const override;
 
 private:
     void runOnThread(std::function<void()> work);

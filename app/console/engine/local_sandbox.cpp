@@ -27,7 +27,8 @@ std::pair<int, std::string> sendTestPayment(const TestPayment& payment)
     const auto client = http::Client::create(loop, {.baseUrl = payment.engineUrl, .timeout = std::chrono::seconds(20)});
     if (!client)
         return {0, client.error().detail};
-    http::OutRequest request{.path = "/payments", .body = payment.body};
+    http::OutRequest request{
+        .method = payment.body.empty() ? "GET" : "POST", .path = payment.path, .body = payment.body};
     request.headers.add("Authorization", "Bearer " + payment.apiKey);
     request.headers.add("Content-Type", "application/json");
     request.headers.add("Idempotency-Key", payment.idempotencyKey);

@@ -17,7 +17,8 @@ private:
 };
 
 struct TestPayment {
-    std::string engineUrl, apiKey, idempotencyKey, body;
+    std::string engineUrl, apiKey, idempotencyKey, path;
+    std::string body; // empty: a GET
 };
 // Sends it once and waits. The status and body of the response; or 0, and why there is none.
 std::pair<int, std::string> sendTestPayment(const TestPayment& payment);

@@ -2,7 +2,9 @@
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
        exists (select from console.action_request r where r.is_open and r.operation_id = p.operation_id),
-       case when p.may_cost_otherwise then to_jsonb(console.payment_cost(p.operation_id))::text end
+       case when p.may_cost_otherwise then to_jsonb(console.payment_cost(p.operation_id))::text end,
+       case when p.stage in ('AwaitingCustomer', 'Authorized') then (
+           select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end
   from console.payment p
  where true
 {{where}}
@@ -13,7 +15,12 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
    and p.status = :state
    and p.operation_id = any (array(select o.operation_id from console.open_operation o where o.status = :state))
 --@ where state
-   and p.status = :state
+   and p.ledger_status = :state and p.stage is distinct from 'Canceled'
+--@ where stage
+   and p.stage = :state
+--@ where expiring
+   and p.stage = 'Authorized'
+   and p.operation_id = any (array(select s.operation_id from console.staged_payment s where s.warn_at <= statement_timestamp()))
 --@ where refunded
    and p.refunded_minor > 0 and p.refunded_minor >= p.charged_minor
 --@ where partly_refunded

@@ -9,7 +9,7 @@ fact as (
     select p.completed_us as at_us, p.provider, p.currency, p.exponent, p.charged_minor, m.amount_minor as matched_minor,
            null::bigint as case_id, null::bigint as at_risk_minor
       from console.payment p left join matched m on m.payment_id = p.operation_id
-     where p.status = 'Completed' and p.completed_us >= :from_us::bigint and p.completed_us < :until_us::bigint
+     where p.ledger_status = 'Completed' and p.completed_us >= :from_us::bigint and p.completed_us < :until_us::bigint
     union all
     select c.opened_us, c.provider, c.currency, c.exponent, null, null, c.case_id, c.at_risk_minor
       from console.reconciliation_case c

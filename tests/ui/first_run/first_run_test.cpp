@@ -11,6 +11,7 @@
 #include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/setup/secrets.h"
 
+#include <QClipboard>
 #include <QPlainTextEdit>
 #include <QProcess>
 #include <QTemporaryDir>
@@ -45,13 +46,13 @@ class FirstRunTest : public QObject {
         click(m_window->signInPage()->signInButton());
         QTRY_VERIFY2_WITH_TIMEOUT(m_window->session(), qPrintable(m_window->signInPage()->message()), kWait);
     }
-    ListPage* firstRowOf(const QString& pageId) const
+    ListPage* oldestRowOf(const QString& pageId, int rows) const
     {
         m_window->showPage(pageId);
         auto* page = static_cast<ListPage*>(m_window->page());
         [&] {
-            QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), 1, kWait);
-            page->open(page->model()->recordId(0));
+            QTRY_COMPARE_WITH_TIMEOUT(page->model()->rowCount(), rows, kWait);
+            page->open(page->model()->recordId(rows - 1));
         }();
         return page;
     }
@@ -75,6 +76,26 @@ class FirstRunTest : public QObject {
     std::unique_ptr<console::ConsoleEngine> m_engine;
     std::unique_ptr<MainWindow> m_window;
     QString m_financePassword;
+
+    static void payByCheckoutAndCapture(QWidget* page)
+    {
+        const auto press = [page](const QString& id) {
+            auto* button = page->findChild<Button*>(id);
+            QTRY_VERIFY2_WITH_TIMEOUT(button->isVisible() && button->isEnabled(), qPrintable(textsUnder(page)), kWait);
+            button->click();
+        };
+        pick(page->findChild<QComboBox*>(u"paymentKind"_s), u"checkout manual"_s);
+        press(u"send"_s);
+        press(u"copyLink"_s);
+        QProcess customer;
+        customer.start(u"curl"_s, {u"-sL"_s, u"--noproxy"_s, u"*"_s, u"-d"_s, u"action=approve"_s,
+                                   QGuiApplication::clipboard()->text()});
+        QTRY_COMPARE_WITH_TIMEOUT(customer.state(), QProcess::NotRunning, kWait);
+        QVERIFY(customer.readAllStandardOutput().startsWith("You can close this tab."));
+        press(u"capturePart"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(textsUnder(page).contains(u"Payment completed: 6.00"_s), qPrintable(textsUnder(page)),
+                                  kWait);
+    }
 
 private Q_SLOTS:
     void initTestCase()
@@ -125,6 +146,7 @@ private Q_SLOTS:
         curl.start(u"sh"_s, {u"-c"_s, u"no_proxy=127.0.0.1 "_s + shown.at(3)->text()});
         QVERIFY(curl.waitForFinished(kWait));
         QVERIFY(curl.readAllStandardOutput().contains("Idempotent-Replayed: true"));
+        payByCheckoutAndCapture(page);
         click(page->nextButton());
         QVERIFY(m_window->signInPage()->isVisible());
         QVERIFY(m_window->windowTitle().startsWith(u"PROD"_s));
@@ -133,7 +155,7 @@ private Q_SLOTS:
     void anOperatorRequestsARefundAndChangesThePassword()
     {
         signIn(u"desk.one"_s, m_chosen);
-        auto* inspector = static_cast<payments::PaymentInspector*>(firstRowOf(u"payments"_s)->inspector());
+        auto* inspector = static_cast<payments::PaymentInspector*>(oldestRowOf(u"payments"_s, 2)->inspector());
         click(inspector->acts()->button(u"reverse_payment"_s));
         auto* request = openDialog<actions::RequestDialog>();
         pick(request->reasonCodeField(), u"customer_request"_s);
@@ -161,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(!m_window->findChild<FirstRunPage*>());
         signIn(u"finance.one"_s, m_financePassword);
         QVERIFY(m_window->windowTitle().startsWith(u"PROD"_s));
-        actions::RequestDetail* detail = static_cast<actions::ApprovalsPage*>(firstRowOf(u"approvals"_s))->detail();
+        actions::RequestDetail* detail = static_cast<actions::ApprovalsPage*>(oldestRowOf(u"approvals"_s, 1))->detail();
         QTRY_VERIFY_WITH_TIMEOUT(detail->record(), kWait);
         const QString id = detail->record()->head.id;
         click(detail->approveButton());

@@ -23,8 +23,8 @@ struct Words {
 
 QString stateWord(const QString& name)
 {
-    const std::optional<PaymentState> state = paymentStateFromName(name.toStdString());
-    return state ? wordOf(shapeOf(*state)) : name;
+    const std::optional<Shape> status = statusFromName(name);
+    return status ? wordOf(*status) : name;
 }
 
 QString moneyOf(const Amount& amount)

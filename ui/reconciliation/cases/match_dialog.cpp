@@ -41,10 +41,10 @@ QVector<Column> candidateColumns(MatchKind kind)
 
 Candidate paymentIn(const Row& row)
 {
-    const std::optional<PaymentState> state = paymentStateFromName(row.text(1).toStdString());
+    const std::optional<Shape> state = statusFromName(row.text(1));
     TEKIL_CHECK(state.has_value());
     const Amount amount{row.int64(2), static_cast<int>(row.int64(4)), row.text(3)};
-    return {row.text(0), row.text(6), row.text(7), amount, shapeOf(*state), row.int64(5), {}};
+    return {row.text(0), row.text(6), row.text(7), amount, *state, row.int64(5), {}};
 }
 
 Candidate depositIn(const Row& row)

@@ -67,12 +67,24 @@ ActionText resolveCharged(const ActionFacts& f)
             .formButton = Text::tr("Request to mark %1 as charged").arg(f.money)};
 }
 
+QString notChargedEffect(const ActionFacts& f)
+{
+    if (f.becomes == u"Authorized"_s)
+        return Text::tr("Mark the capture of invoice %1 as not made by %2. The payment of %3 is Authorized again.")
+            .arg(f.invoice, f.provider, f.money);
+    if (f.becomes == u"Canceled"_s)
+        return Text::
+            tr("Mark invoice %1 as not charged by %2. The payment of %3 is Canceled, and any reservation is released.")
+                .arg(f.invoice, f.provider, f.money);
+    return Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
+                    "account %4 is released.")
+        .arg(f.invoice, f.provider, f.money, f.payer);
+}
+
 ActionText resolveNotCharged(const ActionFacts& f)
 {
     return {.name = Text::tr("Mark as not charged"),
-            .effect = Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
-                               "account %4 is released.")
-                          .arg(f.invoice, f.provider, f.money, f.payer),
+            .effect = notChargedEffect(f),
             .summary = Text::tr("marking %1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
             .caseButton = Text::tr("Mark as not charged…"),
             .formTitle = Text::tr("Mark as not charged"),
@@ -88,6 +100,27 @@ ActionText reversePayment(const ActionFacts& f)
             .caseButton = Text::tr("Request refund…"),
             .formTitle = Text::tr("Request refund"),
             .formButton = Text::tr("Request refund of %1").arg(f.money)};
+}
+
+ActionText capturePayment(const ActionFacts& f)
+{
+    return {
+        .name = Text::tr("Capture"),
+        .effect = Text::tr("Capture %1 of invoice %2 through %3, for %4. Any rest of the authorization is released.")
+                      .arg(f.money, f.invoice, f.provider, f.merchant),
+        .summary = Text::tr("capture of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+        .formTitle = Text::tr("Request capture"),
+        .formButton = Text::tr("Request capture of %1").arg(f.money)};
+}
+
+ActionText cancelPayment(const ActionFacts& f)
+{
+    return {.name = Text::tr("Cancellation"),
+            .effect = Text::tr("Cancel the %1 payment of invoice %2 at %3, for %4. The customer is not charged.")
+                          .arg(f.money, f.invoice, f.provider, f.merchant),
+            .summary = Text::tr("cancellation of %1, %2", "an amount, an invoice").arg(f.money, f.object),
+            .formTitle = Text::tr("Request cancellation"),
+            .formButton = Text::tr("Request cancellation of %1").arg(f.money)};
 }
 
 ActionText refundResolution(const ActionFacts& f, const QString& name, const QString& effect)
@@ -289,6 +322,8 @@ const QVector<ActionKind>& actionKinds()
         {u"resolve_charged"_s, Payment, true, resolveCharged},
         {u"resolve_not_charged"_s, Payment, true, resolveNotCharged},
         {u"reverse_payment"_s, Payment, false, reversePayment},
+        {u"capture_payment"_s, Payment, false, capturePayment},
+        {u"cancel_payment"_s, Payment, false, cancelPayment},
         {u"resolve_refunded"_s, Refund, true, resolveRefunded},
         {u"resolve_not_refunded"_s, Refund, true, resolveNotRefunded},
         {u"book_difference"_s, Case, false, bookDifference},

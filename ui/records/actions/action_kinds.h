@@ -14,6 +14,7 @@ struct ActionFacts {
     QString objectId = {}, object = {}; // the object in words: "invoice 45733"
     QString caseKind = {};
     QString change = {}; // of the setup, in words
+    QString becomes = {}; // Authorized or Canceled, if a resolution leads there
 };
 
 struct ActionText {

@@ -66,7 +66,7 @@ struct RequestRecord {
     bool engineExecutes = true;  // an engine runs that executes requests
     QVector<RequestHead> others; // for the same payment, the newest first
     payments::PaymentCost cost;  // of its payment, now
-    std::optional<PaymentState> paymentState;
+    std::optional<Shape> paymentStatus;
     std::int64_t approvedUs() const; // when it was approved last; 0 where nobody has
     friend bool operator==(const RequestRecord&, const RequestRecord&) = default;
 };

@@ -81,7 +81,8 @@ ActionFacts factsOf(const RequestHead& head)
             .collection = QString::number(head.collectionAccountId),
             .objectId = head.objectId,
             .object = invoiceOr(head),
-            .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString())};
+            .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString()),
+            .becomes = head.about[u"becomes"_s].toString()};
 }
 
 } // namespace
@@ -221,6 +222,8 @@ QString stateSentence(const RequestRecord& record)
     case RequestState::Expired:
         return Words::tr("This request has expired. No money was moved. Submit a new request if needed.");
     case RequestState::Failed:
+        if (head.kind == u"capture_payment"_s || head.kind == u"cancel_payment"_s)
+            return Words::tr("The provider did not carry it out. Open the payment to see its status and the reason.");
         return record.code.isEmpty()
                    ? Words::tr("Execution failed. Any reserved funds were released.")
                    : refusalWords(record.code, {}).sentence + u' ' + Words::tr("Any reserved funds were released.");
@@ -249,6 +252,10 @@ QString reasonWord(const QString& code)
         return Words::tr("Requested by customer");
     if (code == u"merchant_request"_s)
         return Words::tr("Requested by merchant");
+    if (code == u"order_fulfilled"_s)
+        return Words::tr("Order fulfilled");
+    if (code == u"order_canceled"_s)
+        return Words::tr("Order canceled");
     if (code == u"duplicate"_s)
         return Words::tr("Duplicate payment");
     if (code == u"wrong_amount"_s)
@@ -432,7 +439,7 @@ QVector<Mark> marksOf(const RequestRecord& record)
     const RequestHead& head = record.head;
     if (head.decidersNeeded > 1)
         marks << Mark{true, Words::tr("%1 of %2 approvals").arg(head.decidersSoFar).arg(head.decidersNeeded)};
-    if (head.amount && record.paymentState) {
+    if (head.amount && record.paymentStatus) {
         const auto money = [&head](std::int64_t minor) {
             return moneyOf({minor, head.amount->exponent, head.amount->currency});
         };
@@ -443,8 +450,8 @@ QVector<Mark> marksOf(const RequestRecord& record)
         else
             marks << Mark{false, head.amount->minor == whole ? Words::tr("Full amount")
                                                              : Words::tr("Partial, of %1").arg(money(whole))};
-        if (const StateWord status = payments::paymentStatus(*record.paymentState, record.cost);
-            status.word != wordOf(ui::shapeOf(*record.paymentState)))
+        if (const StateWord status = payments::paymentStatus(*record.paymentStatus, record.cost);
+            status.word != wordOf(*record.paymentStatus))
             marks << Mark{
                 status.shape == Shape::Warning,
                 Words::tr("%1, net paid %2", "a status, an amount").arg(status.word, money(record.cost.netMinor))};

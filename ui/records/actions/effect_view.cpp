@@ -67,6 +67,8 @@ public:
             extraChargeRows(call);
         else if (m_head.kind == u"reverse_payment"_s)
             reversalRows();
+        else if (isStep())
+            stepRows();
         else if (m_head.kind.startsWith(u"resolve_"_s))
             resolutionRows();
         else if (m_head.kind == u"void_settlement"_s)
@@ -92,6 +94,8 @@ public:
     }
 
 private:
+    bool isStep() const { return m_head.kind == u"capture_payment"_s || m_head.kind == u"cancel_payment"_s; }
+
     QString money(std::int64_t minor) const { return formatter().amount(minor, m_exponent); }
 
     // A booking may have entries in a second currency.
@@ -154,8 +158,8 @@ private:
 
     static QString stateWordOf(const QString& name)
     {
-        const std::optional<PaymentState> state = paymentStateFromName(name.toStdString());
-        return state ? wordOf(tekil::ui::shapeOf(*state)) : name;
+        const std::optional<Shape> status = statusFromName(name);
+        return status ? wordOf(*status) : name;
     }
 
     static QString heldWordOf(const QString& name)
@@ -174,8 +178,7 @@ private:
                            refunded = int64Of(before.value(u"refundedMinor"_s));
         const std::int64_t charged = refunded + held + int64Of(before.value(u"leftMinor"_s));
         const auto status = [charged](std::int64_t refundedMinor) {
-            return payments::paymentStatus(PaymentState::Completed,
-                                           {.chargedMinor = charged, .refundedMinor = refundedMinor})
+            return payments::paymentStatus(Shape::Completed, {.chargedMinor = charged, .refundedMinor = refundedMinor})
                 .word;
         };
         m_view.changes << ChangeRow{Words::tr("Payment"),
@@ -198,6 +201,23 @@ private:
                                     {money(0), money(0), money(int64Of(call.value(u"amountMinor"_s)))}};
     }
 
+    void stepRows()
+    {
+        const QJsonObject before = m_effect.value(u"before"_s).toObject(),
+                          after = m_effect.value(u"after"_s).toObject();
+        const auto add = [this](const QString& label, QStringList values) {
+            if (!m_inTwoSteps)
+                values.removeAt(1);
+            m_view.changes << ChangeRow{label, values};
+        };
+        add(Words::tr("Payment"), {stateWordOf(before.value(u"status"_s).toString()), wordOf(Shape::Processing),
+                                   stateWordOf(after.value(u"status"_s).toString())});
+        if (const std::int64_t captured = int64Of(after.value(u"capturedMinor"_s)); captured > 0)
+            add(Words::tr("Captured"), {money(0), money(0), money(captured)});
+        if (const std::int64_t released = int64Of(m_effect.value(u"releasedMinor"_s)); released > 0)
+            add(Words::tr("Released to the customer"), {money(0), money(0), money(released)});
+    }
+
     void resolutionRows()
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
@@ -205,6 +225,10 @@ private:
         m_view.changes << ChangeRow{
             m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
             {stateWordOf(before.value(u"status"_s).toString()), stateWordOf(after.value(u"status"_s).toString())}};
+        if (after.value(u"status"_s) == u"Authorized"_s)
+            m_view.warnings << Words::tr("Only the capture fails. The payment can be captured or canceled again.");
+        if (after.value(u"status"_s) == u"Canceled"_s)
+            m_view.warnings << Words::tr("The provider is not called. Confirm that it no longer holds this money.");
         if (before.value(u"reservation"_s).isNull()) // a token payment has none
             return;
         m_view.changes << ChangeRow{Words::tr("Reservation"),
@@ -394,12 +418,11 @@ private:
             m_view.changes << ChangeRow{QString::number(id) + u' ' + name, {}, true};
             // Each step as posted and reserved; what is available is their difference.
             QVector<std::pair<std::int64_t, std::int64_t>> steps{{available + reserved, reserved}};
-            if (m_inTwoSteps) {
-                steps << std::pair(available + reserved, reserved + account.reservedMinor);
-                steps << std::pair(available + reserved + account.postedMinor, reserved);
-            } else {
-                steps << std::pair(available + reserved + account.postedMinor, reserved - account.reservedMinor);
-            }
+            // A refund reserves its money on approval. Everything else ends a reservation that exists already.
+            const std::int64_t pending = m_inTwoSteps && !isStep() ? reserved + account.reservedMinor : reserved;
+            if (m_inTwoSteps)
+                steps << std::pair(available + reserved, pending);
+            steps << std::pair(available + reserved + account.postedMinor, pending - account.reservedMinor);
             QStringList posted, held, free;
             for (const auto& [all, kept] : steps) {
                 posted << money(all);

@@ -97,7 +97,8 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
 
 bool RequestDialog::hasAmount() const
 {
-    return m_subject.fields ? !m_subject.hasFixedAmount : !m_subject.words && m_kind != u"resolve_not_charged"_s;
+    return m_subject.fields ? !m_subject.hasFixedAmount
+                            : !m_subject.words && m_kind != u"resolve_not_charged"_s && m_kind != u"cancel_payment"_s;
 }
 
 void RequestDialog::build()
@@ -150,7 +151,10 @@ void RequestDialog::retranslate()
                 : tr("Invoice %1 from %2, %3 through %4.")
                       .arg(m_subject.invoice, m_subject.merchant, money, m_subject.provider));
     if (m_amountRow)
-        m_amountRow->setLabel(reverses ? tr("Refund amount") : m_fields ? tr("Amount") : tr("Charged amount"));
+        m_amountRow->setLabel(reverses                         ? tr("Refund amount")
+                              : m_kind == u"capture_payment"_s ? tr("Amount to capture")
+                              : m_fields                       ? tr("Amount")
+                                                               : tr("Charged amount"));
     if (m_fields)
         m_fields->updateTexts();
     m_reasonCodeRow->setLabel(tr("Reason"));
@@ -255,6 +259,9 @@ void RequestDialog::onAmount()
         if (m_kind == u"reverse_payment"_s && m_reading.minor > m_subject.leftMinor)
             wrong(tr("At most %1 can be refunded.")
                       .arg(formatter().money(m_subject.leftMinor, exponent, m_subject.amount.currency)));
+        else if (m_kind == u"capture_payment"_s && m_reading.minor > m_subject.amount.minor)
+            wrong(tr("At most %1 can be captured.")
+                      .arg(formatter().money(m_subject.amount.minor, exponent, m_subject.amount.currency)));
         else
             m_amountRow->setNote(
                 FieldNote::Kind::Understood,

@@ -137,7 +137,7 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
     record.code = row.text(29);
     record.facts = objectOf(row.text(32));
     record.cost = payments::costOf(row.text(33));
-    record.paymentState = paymentStateFromName(row.text(34).toStdString());
+    record.paymentStatus = statusFromName(row.text(34));
     record.askedInADay = static_cast<int>(row.int64(30));
     record.engineExecutes = row.boolean(31);
     for (const Row& event : answer.rows.at(1))

@@ -17,7 +17,7 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 31> kKinds{{
+constexpr std::array<Kind, 38> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
      QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
@@ -136,6 +136,33 @@ constexpr std::array<Kind, 31> kKinds{{
      QT_TRANSLATE_NOOP(
          "CaseWords",
          "Import the corrected file, which opens a case if the money moved after all. Then close this case.")},
+    {"capture_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Capture amount mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider captured a different amount than requested."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "If the payment is Unknown, resolve it with the charged amount. If it is Completed, post the difference.")},
+    {"capture_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Capture outcome mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's capture outcome contradicts the ledger."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then post the difference.")},
+    {"capture_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Capture in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A capture may have been made before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP("CaseWords", "Check the payment at the provider, and import its settlement file. Closing the "
+                                    "case lets the merchant retry.")},
+    {"cancellation_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Cancellation amount mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider canceled a different amount than was authorized."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Ask the provider whether it still holds or has charged any money. Resolve the payment if it is Unknown.")},
+    {"cancellation_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Cancellation outcome mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's cancellation outcome contradicts the payment's status."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Confirm with the provider. If a completed payment was not charged, post the difference.")},
+    {"cancellation_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Cancellation in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A cancellation may have been made before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP("CaseWords", "Check the payment at the provider. Closing the case lets the merchant retry.")},
+    {"late_authorization", QT_TRANSLATE_NOOP("CaseWords", "Authorized after failure"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider holds money for a payment that failed in Tekil."),
+     QT_TRANSLATE_NOOP("CaseWords", "Cancel the authorization at the provider, then close the case.")},
 }};
 
 QString translated(const char* text)

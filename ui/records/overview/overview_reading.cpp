@@ -25,6 +25,8 @@ void readCounts(const Rows& rows, Reading& reading)
         if (const auto state = paymentStateFromName(row.text(0).toStdString()))
             reading.counts.append(
                 {*state, row.text(1), static_cast<int>(row.int64(2)), row.int64(3), row.int64Or(4, 0)});
+        else
+            reading.stages[row.text(0)] += row.int64(3);
 }
 
 void readNow(const Rows& rows, Reading& reading)

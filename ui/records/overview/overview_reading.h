@@ -4,6 +4,7 @@
 #include "core/base/payment_state.h"
 #include "ui/db/worker.h"
 
+#include <QHash>
 #include <QStringList>
 
 #include <optional>
@@ -61,6 +62,7 @@ struct BooksProblem {
 
 struct Reading {
     QVector<StateCount> counts;
+    QHash<QString, std::int64_t> stages; // payments by the name of a status that is none of the four states
     std::optional<OpenPayment> oldestProcessing, oldestUnknown;
     std::int64_t recovering = 0, running = 0, draining = 0;
     std::int64_t lastBeatUs = 0; // of any engine; 0: none was ever started

@@ -203,6 +203,9 @@ FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs)
     face.nodes.insert(
         PaymentState::Failed,
         {count(PaymentState::Failed), {OverviewWords::tr("nothing posted")}, OverviewWords::tr("total"), false});
+    if (!reading.stages.isEmpty())
+        for (const Shape status : {Shape::AwaitingCustomer, Shape::Authorized, Shape::Canceled})
+            face.stages.append({status, formatter().count(reading.stages.value(statusName(status)))});
     for (const PaymentTransition& row : kPaymentTransitions) {
         const Sum sum = minute([&row](const FlowSecond& second) { return second.of(row); });
         face.ways.append({row.from, row.to, sum.payments, rateOf(sum.payments, sum.seconds).text()});

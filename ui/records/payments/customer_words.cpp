@@ -13,6 +13,13 @@ namespace {
 
 constexpr const char* kProcessing = QT_TRANSLATE_NOOP(
     "CustomerWords", "Your payment of %1 is being processed. Please do not pay again.");
+constexpr const char* kAwaiting = QT_TRANSLATE_NOOP(
+    "CustomerWords", "We have not received your payment of %1 yet. You can finish it on the payment page.");
+constexpr const char* kHeld = QT_TRANSLATE_NOOP("CustomerWords",
+                                                "%1 is on hold for your order. You have not been charged yet.");
+constexpr const char* kCanceled = QT_TRANSLATE_NOOP(
+    "CustomerWords",
+    "Your payment of %1 was canceled, and you were not charged. Your bank may take a few days to release a hold.");
 constexpr const char* kChecked = QT_TRANSLATE_NOOP(
     "CustomerWords",
     "We are confirming your payment of %1 with the bank. Please do not pay again; we will let you know the result.");
@@ -91,6 +98,10 @@ QStringList outcomeSentences(const PaymentRecord& record, const Formatter& words
                    && std::ranges::count(record.extraCharges, one.id, &ExtraCharge::caseId) == 0;
         }))
         return {with(kChecked, record.amountMinor)};
+    if (record.status() == Shape::AwaitingCustomer || record.status() == Shape::Authorized)
+        return {with(record.status() == Shape::Authorized ? kHeld : kAwaiting, record.amountMinor)};
+    if (record.status() == Shape::Canceled && cost.extraCharges == 0)
+        return {with(kCanceled, record.amountMinor)};
     if (!isEnd(record.state))
         return {with(record.state == PaymentState::Unknown ? kUnknown : kProcessing, record.amountMinor)};
     if (record.state == PaymentState::Failed && cost.extraCharges > 0)

@@ -24,8 +24,9 @@ struct Words {
 
 QString proofSoFar(const PaymentRecord& record)
 {
-    const auto sent = std::count_if(record.attempts.begin(), record.attempts.end(),
-                                    [](const Attempt& attempt) { return attempt.state != u"not_sent"_s; });
+    const auto sent = std::count_if(record.attempts.begin(), record.attempts.end(), [&record](const Attempt& attempt) {
+        return attempt.state != u"not_sent"_s && attempt.step == record.attempts.back().step;
+    });
     const QString sends = Words::tr("%n attempts", nullptr, static_cast<int>(sent));
     return record.standing->asked > 0
                ? Words::tr("%1, %2", "how often sent, how often asked")

@@ -70,29 +70,30 @@ QString extraChargeText(const ExtraCharge& charge)
              charge.reference.isEmpty() ? u"–"_s : charge.reference, statusText(charge.status));
 }
 
-StateWord paymentStatus(PaymentState state, const PaymentCost& cost)
+StateWord paymentStatus(Shape status, const PaymentCost& cost)
 {
-    const Shape shape = shapeOf(state);
-    if (cost.hasUnrefundedExtra() && state == PaymentState::Failed)
+    if (cost.hasUnrefundedExtra() && status == Shape::Canceled)
+        return {Shape::Warning, CostText::tr("Canceled, but charged"), u"CanceledButCharged"_s};
+    if (cost.hasUnrefundedExtra() && status == Shape::Failed)
         return {Shape::Warning, CostText::tr("Failed, but charged"), u"FailedButCharged"_s};
     if (cost.hasUnrefundedExtra())
         return {Shape::Warning,
                 cost.extraCharges == 1 ? CostText::tr("Charged twice")
                                        : CostText::tr("Charged %1 times").arg(cost.extraCharges + 1),
                 u"ChargedTwice"_s};
-    if (state == PaymentState::Completed) {
+    if (status == Shape::Completed) {
         if (cost.chargedBackMinor > 0)
-            return {shape, CostText::tr("Charged back"), u"ChargedBack"_s};
+            return {status, CostText::tr("Charged back"), u"ChargedBack"_s};
         if (cost.refundedMinor > 0 && cost.refundedMinor < cost.chargedMinor)
-            return {shape, CostText::tr("Partly refunded"), u"PartlyRefunded"_s};
+            return {status, CostText::tr("Partly refunded"), u"PartlyRefunded"_s};
         if (cost.refundedMinor > 0)
-            return {shape, CostText::tr("Refunded"), u"Refunded"_s};
+            return {status, CostText::tr("Refunded"), u"Refunded"_s};
         if (cost.adjustedMinor != 0)
-            return {shape, CostText::tr("Amount adjusted"), u"Adjusted"_s};
+            return {status, CostText::tr("Amount adjusted"), u"Adjusted"_s};
         if (cost.extraCharges > 0)
-            return {shape, CostText::tr("Duplicate refunded"), u"DuplicateRefunded"_s};
+            return {status, CostText::tr("Duplicate refunded"), u"DuplicateRefunded"_s};
     }
-    return {shape, wordOf(shape), QString::fromStdString(std::string(nameOf(state)))};
+    return {status, wordOf(status), statusName(status)};
 }
 
 } // namespace tekil::ui::payments

@@ -31,6 +31,6 @@ QVector<ExtraCharge> extraChargesOf(const Rows& rows);
 QString extraChargeText(const ExtraCharge& charge); // "531.30 TRY, reference BNK-7: refund due"
 
 // "Charged twice", "Refunded" and the like; the state's own word if nothing has changed the cost.
-StateWord paymentStatus(PaymentState state, const PaymentCost& cost);
+StateWord paymentStatus(Shape status, const PaymentCost& cost);
 
 } // namespace tekil::ui::payments

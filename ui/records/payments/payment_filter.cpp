@@ -5,7 +5,6 @@
 #include "core/base/uuid.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/day.h"
-#include "ui/widgets/theme/state_shape.h"
 
 #include <QDate>
 #include <QDateTime>
@@ -60,10 +59,15 @@ QString nearest(const QString& word, const QStringList& known)
     return best;
 }
 
-QString englishWord(PaymentState state)
+QString statusCode(Shape status)
 {
-    const std::string_view name = nameOf(state);
-    return QString::fromLatin1(name.data(), static_cast<qsizetype>(name.size()));
+    return status == Shape::AwaitingCustomer ? u"awaiting_customer"_s : statusName(status).toLower();
+}
+
+// Values of state: that are no status. Each has its own fragment.
+QStringList derivedStates()
+{
+    return {u"refunded"_s, u"partly_refunded"_s, u"expiring"_s};
 }
 
 // Unicode's own small İ is two characters, and nobody types them.
@@ -75,14 +79,19 @@ QString lowered(QString word)
 // The four letters i of Turkish are one here: no state is told from another by its dot.
 QString folded(const QString& word)
 {
-    return lowered(word).replace(u'ı', u'i');
+    return lowered(word).replace(u'ı', u'i').remove(u'_').remove(u' ');
 }
 
-std::optional<PaymentState> stateOf(const QString& word)
+QString typedWord(Shape status)
 {
-    for (const PaymentState state : kPaymentStates)
-        if (folded(word) == folded(englishWord(state)) || folded(word) == folded(wordOf(shapeOf(state))))
-            return state;
+    return lowered(wordOf(status)).replace(u' ', u'_');
+}
+
+std::optional<Shape> statusOf(const QString& word)
+{
+    for (const Shape status : kPaymentStatuses)
+        if (folded(word) == folded(statusName(status)) || folded(word) == folded(wordOf(status)))
+            return status;
     return std::nullopt;
 }
 
@@ -195,20 +204,24 @@ private:
 
     void readState(const QString& value, int at)
     {
-        if (const QString code = value.toLower(); code == u"refunded"_s || code == u"partly_refunded"_s) {
+        if (const QString code = value.toLower(); derivedStates().contains(code)) {
             m_term = u"state:"_s + code;
             return add(code, {});
         }
-        const std::optional<PaymentState> state = stateOf(value);
-        if (!state) {
-            QStringList known{u"refunded"_s, u"partly_refunded"_s};
-            for (const PaymentState one : kPaymentStates)
-                known << englishWord(one).toLower() << lowered(wordOf(shapeOf(one)));
+        const std::optional<Shape> status = statusOf(value);
+        if (!status) {
+            QStringList known = derivedStates();
+            for (const Shape one : kPaymentStatuses)
+                known << statusCode(one) << typedWord(one);
             return fail(FilterProblem::Kind::NotAState, value, nearest(lowered(value), known), at);
         }
-        m_term = u"state:"_s + englishWord(*state).toLower();
-        // What has not ended is found by its own small index; what has ended is met by the list's own order.
-        add(isEnd(*state) ? u"state"_s : u"open"_s, {{u":state"_s, englishWord(*state)}});
+        m_term = statusFilter(*status);
+        // Open states and stages are found by their own indexes; what has ended is met by the list's own order.
+        const PaymentState state = stateOfStatus(*status);
+        add(shapeOf(state) != *status ? u"stage"_s
+            : isEnd(state)            ? u"state"_s
+                                      : u"open"_s,
+            {{u":state"_s, statusName(*status)}});
     }
 
     void readAmount(const QString& sign, const QString& value, int at)
@@ -285,7 +298,8 @@ private:
 
     static bool isState(const QString& fragment)
     {
-        return fragment == u"state"_s || fragment == u"open"_s || fragment.endsWith(u"refunded"_s);
+        return fragment == u"state"_s || fragment == u"open"_s || fragment == u"stage"_s
+               || derivedStates().contains(fragment);
     }
 
     void fail(FilterProblem::Kind kind, const QString& word, const QString& suggestion, int offset)
@@ -321,15 +335,21 @@ QString filterFor(const QString& text, Language language)
     return written;
 }
 
+QString statusFilter(Shape status)
+{
+    return u"state:"_s + statusCode(status);
+}
+
 QStringList filterOffers()
 {
     QStringList offers;
     for (const QString& field : fields())
         if (field != u"beside"_s && field != u"customerof"_s) // only the inspector writes these
             offers << field + u':';
-    for (const PaymentState state : kPaymentStates)
-        offers << u"state:"_s + lowered(wordOf(shapeOf(state)));
-    offers << u"state:refunded"_s << u"state:partly_refunded"_s;
+    for (const Shape status : kPaymentStatuses)
+        offers << u"state:"_s + typedWord(status);
+    for (const QString& code : derivedStates())
+        offers << u"state:"_s + code;
     offers << u"created:today"_s << u"created:yesterday"_s << u"case:open"_s << u"case:critical"_s;
     return offers;
 }

@@ -4,6 +4,7 @@
 
 #include "ui/db/list_query.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QTimeZone>
 
@@ -58,6 +59,7 @@ private:
 // A PaymentFilter's text() as this reader would write it.
 QString filterFor(const QString& text, Language language);
 // "state:", "state:unknown", "created:today": what a filter may be made of, for completion.
+QString statusFilter(Shape status); // "state:awaiting_customer"
 QStringList filterOffers();
 // The filter for what somebody knows who knows no id: an amount, perhaps its currency and its day. Empty: it is none.
 QString filterOfAmount(const QString& words, const FilterClock& clock);

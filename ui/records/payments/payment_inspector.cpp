@@ -9,6 +9,7 @@
 #include "ui/records/payments/payment_timeline.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/reservation_block.h"
+#include "ui/records/payments/stage_words.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/diagrams/state_diagram.h"
 #include "ui/widgets/diagrams/timeline.h"
@@ -115,6 +116,21 @@ QString customerFilter(const PaymentRecord& record)
         if (std::ranges::any_of(term, [](QChar c) { return c.isSpace(); }))
             term = u'"' + term + u'"';
     return terms.join(u' ');
+}
+
+StateWay wayOf(const PaymentRecord& record)
+{
+    StateWay way;
+    way.steps << StateStep{PaymentState::Processing, formatter().timeOfDay(record.createdUs), {}};
+    std::int64_t before = record.createdUs;
+    for (const StateChange& change : record.changes) {
+        way.steps << StateStep{stateOfStatus(change.to), formatter().timeOfDay(change.atUs),
+                               formatter().duration(change.atUs - before)};
+        before = change.atUs;
+    }
+    way.proofs.insert(PaymentState::Completed, PaymentInspector::tr("if charged"));
+    way.proofs.insert(PaymentState::Failed, PaymentInspector::tr("if not charged"));
+    return way;
 }
 
 Label* blockTitle(const QString& text)
@@ -253,8 +269,8 @@ void PaymentInspector::build()
     historyColumn->addStretch(1);
     m_pages->addWidget(scrolled(history));
     column->addWidget(m_pages, 1);
-    for (const QString& act : {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s, u"customer"_s,
-                               u"copy"_s, u"record_dispute"_s})
+    for (const QString& act : {u"capture_payment"_s, u"cancel_payment"_s, u"reverse_payment"_s, u"resolve_charged"_s,
+                               u"resolve_not_charged"_s, u"customer"_s, u"copy"_s, u"record_dispute"_s})
         m_acts->add(act, {});
     column->addWidget(m_acts);
 }
@@ -379,11 +395,12 @@ void PaymentInspector::showRecord(const PaymentRecord& record)
 {
     showBody();
     InspectorHead head;
-    const StateWord status = paymentStatus(record.state, record.cost);
+    const StateWord status = paymentStatus(record.status(), record.cost);
     head.shape = status.shape;
     head.status = status.word;
     head.age = ageText();
-    head.amount = {record.cost.chargedMinor, record.exponent, record.currency};
+    head.amount = {isEnd(record.state) ? record.cost.chargedMinor : record.amountMinor, record.exponent,
+                   record.currency};
     head.id = record.operationId;
     head.title = tr("Invoice %1").arg(record.invoice);
     head.pending = record.request.has_value();
@@ -432,17 +449,10 @@ void PaymentInspector::showCase(const PaymentRecord& record)
 
 void PaymentInspector::showSummary(const PaymentRecord& record)
 {
-    StateWay way;
-    way.steps << StateStep{PaymentState::Processing, formatter().timeOfDay(record.createdUs), {}};
-    std::int64_t before = record.createdUs;
-    for (const StateChange& change : record.changes) {
-        way.steps << StateStep{change.to, formatter().timeOfDay(change.atUs),
-                               formatter().duration(change.atUs - before)};
-        before = change.atUs;
-    }
-    way.proofs.insert(PaymentState::Completed, tr("if charged"));
-    way.proofs.insert(PaymentState::Failed, tr("if not charged"));
-    m_diagram->setWay(way);
+    if (record.stages)
+        m_diagram->setChain(statusChainOf(record));
+    else
+        m_diagram->setWay(wayOf(record));
     const std::int64_t now = m_session->serverNowUs();
     m_facts->setFacts(factsOf(record, now));
     m_notes->setNotes(record.notes);
@@ -478,7 +488,9 @@ void PaymentInspector::showAttempts(const PaymentRecord& record)
         m_attemptsColumn->addWidget(
             new Label(tr("No request has been sent to a provider."), Face::Second, QFont::Normal, Ink::Second));
     for (const Attempt& attempt : record.attempts) {
-        m_attemptsColumn->addWidget(blockTitle(tr("Attempt %1 · %2").arg(attempt.number).arg(attemptOutcome(attempt))));
+        const QString step = attempt.step.isEmpty() ? QString() : stepName(attempt.step) + u" · "_s;
+        m_attemptsColumn->addWidget(
+            blockTitle(step + tr("Attempt %1 · %2").arg(attempt.number).arg(attemptOutcome(attempt))));
         auto* facts = new FactsList;
         QVector<Fact> lines{{tr("Provider"), attempt.provider}, {tr("Started"), formatter().full(attempt.startedUs)}};
         if (attempt.endedUs > 0)
@@ -516,6 +528,10 @@ void PaymentInspector::showActs()
         return;
     const bool completed = m_record->state == PaymentState::Completed,
                unknown = m_record->state == PaymentState::Unknown;
+    const bool isHeld = m_record->status() == Shape::Authorized,
+               isAwaited = m_record->status() == Shape::AwaitingCustomer;
+    m_acts->setOffered(u"capture_payment"_s, isHeld);
+    m_acts->setOffered(u"cancel_payment"_s, isHeld || isAwaited);
     m_acts->setOffered(u"customer"_s, !m_record->customer.isEmpty());
     m_acts->setOffered(u"reverse_payment"_s, completed);
     m_acts->setOffered(u"resolve_charged"_s, unknown);
@@ -531,9 +547,12 @@ void PaymentInspector::showActs()
         why = m_record->cost.refundedMinor >= m_record->cost.chargedMinor && m_record->cost.refundedMinor > 0
                   ? tr("The payment is fully refunded.")
                   : tr("Nothing is left to refund.");
-    for (const QString& act : {u"reverse_payment"_s, u"resolve_charged"_s, u"resolve_not_charged"_s})
+    if (why.isEmpty() && isAwaited && m_record->stages && !m_record->stages->isPageCancelable)
+        why = tr("This provider cannot cancel an open checkout page. It expires by itself.");
+    for (const QString& act : {u"capture_payment"_s, u"cancel_payment"_s, u"reverse_payment"_s, u"resolve_charged"_s,
+                               u"resolve_not_charged"_s})
         m_acts->setAllowed(act, why.isEmpty());
-    m_acts->setReason(completed || unknown ? why : QString());
+    m_acts->setReason(completed || unknown || isHeld || isAwaited ? why : QString());
 }
 
 void PaymentInspector::act(const QString& id)
@@ -580,6 +599,8 @@ void PaymentInspector::retranslate()
     m_acts->button(u"copy"_s)->setText(tr("Copy summary"));
     m_acts->button(u"customer"_s)->setText(tr("Customer's payments"));
     m_customer->retranslate();
+    m_acts->button(u"capture_payment"_s)->setText(tr("Capture…"));
+    m_acts->button(u"cancel_payment"_s)->setText(tr("Cancel payment…"));
     m_acts->button(u"reverse_payment"_s)->setText(tr("Request refund…"));
     m_acts->button(u"resolve_charged"_s)->setText(tr("Mark as charged…"));
     m_acts->button(u"resolve_not_charged"_s)->setText(tr("Mark as not charged…"));

@@ -13,11 +13,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-PaymentState stateOf(const QString& name)
+Shape statusOf(const QString& name)
 {
-    const std::optional<PaymentState> state = paymentStateFromName(name.toStdString());
-    TEKIL_CHECK(state.has_value());
-    return *state;
+    const std::optional<Shape> status = statusFromName(name);
+    TEKIL_CHECK(status.has_value());
+    return *status;
 }
 
 int intOf(const Row& row, int column)
@@ -34,7 +34,7 @@ PaymentRecord headOf(const Row& row)
 {
     PaymentRecord head{};
     head.operationId = row.text(0);
-    head.state = stateOf(row.text(1));
+    head.state = stateOfStatus(statusOf(row.text(1)));
     head.amountMinor = row.int64(2);
     head.currency = row.text(3);
     head.exponent = intOf(row, 4);
@@ -61,8 +61,8 @@ PaymentRecord headOf(const Row& row)
 
 Attempt attemptOf(const Row& row)
 {
-    return {intOf(row, 0), row.text(1), optionalInt(row, 2), row.text(3),       row.text(4),
-            row.text(5),   row.text(6), row.int64(7),        row.int64Or(8, 0), row.int64(9)};
+    return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4), row.text(5),
+            row.text(6),   row.int64(7), row.int64Or(8, 0),   row.int64(9), row.text(10)};
 }
 
 LedgerLine lineOf(const Row& row)
@@ -89,6 +89,19 @@ std::optional<StoredKey> storedOf(const Rows& rows)
                      row.text(5),   row.int64(6), row.int64(7), row.boolean(8)};
 }
 
+std::optional<Stages> stagesOf(const Rows& rows)
+{
+    if (rows.isEmpty())
+        return std::nullopt;
+    const Row& first = rows.front();
+    Stages stages{statusOf(first.text(0)), first.boolean(1),   first.boolean(2), first.boolean(3),
+                  first.boolean(4),        first.boolean(5),   first.boolean(6), first.text(7),
+                  first.int64Or(8, 0),     first.int64Or(9, 0)};
+    for (const Row& row : rows)
+        stages.steps << PaymentStep{row.text(10), stateOfStatus(statusOf(row.text(11))), row.int64(12), row.text(13)};
+    return stages;
+}
+
 } // namespace
 
 QVector<KeyEvent> keyEventsOf(const Rows& rows)
@@ -113,17 +126,18 @@ QVector<Query> recordQueries(const QString& operationId)
     queries << actions::openRequestQuery(operationId);
     queries += deskQueries(operationId);
     queries << statement(sqlPayments::extraCharges, {{u":operation_id"_s, operationId}});
+    queries << statement(sqlPayments::steps, {{u":operation_id"_s, operationId}});
     return kept(queries);
 }
 
 std::optional<PaymentRecord> recordOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 13);
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 14);
     if (answer.rows.at(0).isEmpty())
         return std::nullopt;
     PaymentRecord record = headOf(answer.rows.at(0).front());
     for (const Row& row : answer.rows.at(1))
-        record.changes << StateChange{stateOf(row.text(0)), stateOf(row.text(1)), row.text(2), row.int64(3)};
+        record.changes << StateChange{statusOf(row.text(0)), statusOf(row.text(1)), row.text(2), row.int64(3)};
     for (const Row& row : answer.rows.at(2))
         record.attempts << attemptOf(row);
     record.events = keyEventsOf(answer.rows.at(3));
@@ -144,6 +158,7 @@ std::optional<PaymentRecord> recordOf(const Answer& answer)
     record.standing = deskStandingOf(answer.rows.at(10));
     record.notes = deskNotesOf(answer.rows.at(11));
     record.extraCharges = extraChargesOf(answer.rows.at(12));
+    record.stages = stagesOf(answer.rows.at(13));
     return record;
 }
 

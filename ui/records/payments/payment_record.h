@@ -13,7 +13,7 @@
 namespace tekil::ui::payments {
 
 struct StateChange {
-    PaymentState from, to;
+    Shape from, to;
     QString cause;
     std::int64_t atUs;
     friend bool operator==(const StateChange&, const StateChange&) = default;
@@ -25,6 +25,7 @@ struct Attempt {
     std::optional<int> httpStatus;
     QString why, provider, requestBody, answerBody; // the bodies are empty where the role does not read them
     std::int64_t startedUs, endedUs, sendBeforeUs;   // endedUs is 0 while it is open
+    QString step = {}; // capture or cancellation; empty for the payment's first operation
     friend bool operator==(const Attempt&, const Attempt&) = default;
 };
 
@@ -77,6 +78,25 @@ struct Case {
     friend bool operator==(const Case&, const Case&) = default;
 };
 
+// An operation of an authorization or a checkout.
+struct PaymentStep {
+    QString kind; // authorization, checkout, capture or cancellation
+    PaymentState state;
+    std::int64_t amountMinor;
+    QString code; // why it failed
+    friend bool operator==(const PaymentStep&, const PaymentStep&) = default;
+};
+
+// The page and the hold of a payment that asked for a checkout or a manual capture. A time is 0 until it is known.
+struct Stages {
+    Shape status;
+    bool isManual, isCheckout, savesMethod, hasSavedMethod, isPageCancelable, expiresSoon;
+    QString pageUrl; // while the page is open
+    std::int64_t pageExpiresUs, authorizedUntilUs;
+    QVector<PaymentStep> steps = {};
+    friend bool operator==(const Stages&, const Stages&) = default;
+};
+
 struct PaymentRecord {
     QString operationId;
     PaymentState state;
@@ -103,7 +123,9 @@ struct PaymentRecord {
     std::optional<actions::RequestHead> request; // the one that is open
     std::optional<DeskStanding> standing;        // only while it is unknown
     QVector<DeskNote> notes;                     // the newest first
+    std::optional<Stages> stages;
 
+    Shape status() const { return stages ? stages->status : shapeOf(state); } // what the merchant sees
     std::int64_t stateSinceUs() const { return changes.isEmpty() ? createdUs : changes.back().atUs; }
     friend bool operator==(const PaymentRecord&, const PaymentRecord&) = default;
 };

@@ -4,6 +4,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/records/payments/stage_words.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 #include "ui/widgets/text/refusal_text.h"
@@ -27,7 +28,7 @@ const Attempt* attemptIn(const PaymentRecord& record, const QJsonObject& facts)
 {
     const int number = facts.value(u"attempt"_s).toInt();
     for (const Attempt& attempt : record.attempts)
-        if (attempt.number == number)
+        if (attempt.number == number && attempt.step.isEmpty())
             return &attempt;
     return nullptr;
 }
@@ -38,6 +39,8 @@ QString answerSentence(const PaymentRecord& record, const KeyEvent& event)
     const QString code = event.facts.value(u"code"_s).toString();
     if (proof == u"captured"_s)
         return Words::tr("Charged by %1", "the provider's name").arg(record.provider);
+    if (proof == u"authorized"_s || proof == u"awaiting"_s || proof == u"lapsed"_s)
+        return Words::tr("Response from %1", "the provider's name").arg(record.provider);
     if (proof == u"declined"_s)
         return Words::tr("Declined by %1", "the provider's name").arg(record.provider);
     const QString why = codeSentence(code);
@@ -181,6 +184,12 @@ void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineE
     if (event.kind == u"refund"_s) {
         out.text = refundSentence(record, event);
         out.group = u"refunds"_s;
+    } else if (event.kind == u"step"_s) {
+        out.text = stepSentence(record, event.facts);
+        if (event.facts.contains(u"attempt"_s)) {
+            out.icon = Icon::ArrowRight;
+            out.group = u"attempts"_s;
+        }
     } else if (event.kind == u"event"_s) {
         out.text = eventSentence(record, event);
         out.group = u"inquiries"_s;
@@ -220,8 +229,9 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
         out.text = Words::tr("Request received by %1", "an engine's name").arg(engineOr(event, Words::tr("an engine")));
         out.note = Words::tr("key %1").arg(record.key);
     } else if (kind == u"accepted"_s) {
-        out.text = (record.isByToken() ? Words::tr("Accepted, %1 to be charged to the token")
-                                       : Words::tr("Accepted, %1 reserved"))
+        out.text = (record.isByToken() && record.stages ? Words::tr("Accepted, %1 not charged yet")
+                    : record.isByToken()                ? Words::tr("Accepted, %1 to be charged to the token")
+                                                        : Words::tr("Accepted, %1 reserved"))
                        .arg(formatter().money(record.amountMinor, record.exponent, record.currency));
     } else if (kind == u"declined"_s) {
         out.text = Words::tr("Declined: %1").arg(failureSentence(event.facts.value(u"code"_s).toString()));
@@ -364,17 +374,17 @@ void markStates(const PaymentRecord& record, QVector<TimelineEvent>& events)
         const auto cause = std::find_if(events.rbegin(), events.rend(), [&](const TimelineEvent& event) {
             return event.atUs == change.atUs && event.icon == Icon::None;
         });
-        const QString word = wordOf(shapeOf(change.to));
+        const QString word = wordOf(change.to);
         if (cause == events.rend()) {
             TimelineEvent own;
             own.atUs = change.atUs;
             own.text = word;
-            own.state = shapeOf(change.to);
+            own.state = change.to;
             events << own;
             continue;
         }
         cause->text = Words::tr("%1: %2", "what happened: the state it led to").arg(cause->text, word);
-        cause->state = shapeOf(change.to);
+        cause->state = change.to;
         cause->idle = false;
     }
     std::stable_sort(events.begin(), events.end(),
@@ -418,8 +428,9 @@ QVector<TimelineEvent> timelineOf(const PaymentRecord& record, TimelineKind kind
             if (event.kind == u"claimed"_s)
                 words.note.clear();
         }
-        // Webhooks and refunds number their own attempts, which are not the charge's.
-        const Attempt* attempt = event.kind == u"webhook"_s || event.facts.contains(u"refundId"_s)
+        // Webhooks, steps and refunds number their own attempts, which are not the charge's.
+        const Attempt* attempt = event.kind == u"webhook"_s || event.kind == u"step"_s
+                                         || event.facts.contains(u"refundId"_s)
                                      ? nullptr
                                      : attemptIn(record, event.facts);
         if (kind == TimelineKind::Summary && attempt && event.kind != u"attempt"_s && attempt->endedUs > 0)

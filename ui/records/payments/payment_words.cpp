@@ -2,6 +2,7 @@
 #include "ui/records/payments/payment_words.h"
 
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/payments/stage_words.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/format.h"
 
@@ -73,6 +74,12 @@ QString sentence(const QString& code)
         return Words::tr("It may have been sent before the database was restored");
     if (code == u"not_found"_s)
         return Words::tr("Not found at the provider");
+    if (code == u"expired"_s)
+        return Words::tr("The checkout page or the authorization expired");
+    if (code == u"page_overdue"_s)
+        return Words::tr("The checkout page expired, and the provider reports no outcome");
+    if (code == u"hold_overdue"_s)
+        return Words::tr("The authorization expired, and the provider refuses to cancel it");
     if (code == u"cannot_be_booked"_s)
         return Words::tr("The request could not be accepted after a restore");
     return {};
@@ -145,6 +152,10 @@ QString reasonInShort(const QString& code)
         return Words::tr("Pending at provider");
     if (code == u"sender_lost"_s)
         return Words::tr("Engine stopped");
+    if (code == u"page_overdue"_s)
+        return Words::tr("Checkout overdue");
+    if (code == u"hold_overdue"_s)
+        return Words::tr("Authorization overdue");
     if (code == u"posting_failed"_s)
         return Words::tr("Posting failed");
     return reasonWords(code);
@@ -203,8 +214,11 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
             facts << Fact{label, money(minor), true};
     };
     if (record.state == PaymentState::Completed && cost.chargedMinor != record.amountMinor) {
-        add(Words::tr("Requested"), record.amountMinor);
-        add(Words::tr("Adjustment"), cost.chargedMinor - record.amountMinor);
+        const bool isHold = record.stages && record.stages->isManual;
+        const std::int64_t released = isHold ? record.amountMinor - (cost.chargedMinor - cost.adjustedMinor) : 0;
+        add(isHold ? Words::tr("Authorized amount") : Words::tr("Requested"), record.amountMinor);
+        add(Words::tr("Not captured"), released);
+        add(Words::tr("Adjustment"), cost.chargedMinor - record.amountMinor + released);
         facts << Fact{Words::tr("Charged"), money(cost.chargedMinor), true};
     }
     for (const ExtraCharge& charge : record.extraCharges)
@@ -222,6 +236,10 @@ QVector<Fact> costFactsOf(const PaymentRecord& record)
 
 QString sourceText(const PaymentRecord& record)
 {
+    if (record.stages && record.stages->isCheckout)
+        return record.source == u"top_up"_s
+                   ? Words::tr("checkout, to top up account %1").arg(record.collectionAccountId)
+                   : Words::tr("checkout");
     return record.source == u"token"_s    ? Words::tr("token")
            : record.source == u"top_up"_s ? Words::tr("token, to top up account %1").arg(record.collectionAccountId)
            : record.source == u"wallet"_s ? Words::tr("wallet %1").arg(record.accountId)
@@ -242,7 +260,8 @@ QVector<Fact> factsOf(const PaymentRecord& record, std::int64_t nowUs)
         facts << Fact{Words::tr("Resolved by"),
                       Words::tr("provider response, settlement file or maker-checker approval")};
     }
-    if (record.state == PaymentState::Failed) {
+    facts += stageFactsOf(record);
+    if (record.status() == Shape::Failed) {
         facts << Fact{Words::tr("Failure reason"), whyFailed(record), true};
         if (!record.declineCode.isEmpty())
             facts << Fact{Words::tr("Decline code"), record.declineCode, false, true};
@@ -290,10 +309,10 @@ QVector<Fact> requestFactsOf(const PaymentRecord& record)
 
 QString ticketSummaryOf(const PaymentRecord& record)
 {
-    const StateWord status = paymentStatus(record.state, record.cost);
+    const StateWord status = paymentStatus(record.status(), record.cost);
     QStringList lines{
         Words::tr("Payment %1").arg(record.operationId),
-        status.word == wordOf(shapeOf(record.state))
+        status.word == wordOf(record.status())
             ? Words::tr("Status: %1, since %2").arg(status.word, formatter().full(record.stateSinceUs()))
             : Words::tr("Status: %1").arg(status.word),
         Words::tr("Amount: %1").arg(moneyOf(record)),
@@ -310,7 +329,7 @@ QString ticketSummaryOf(const PaymentRecord& record)
         lines << caseTitle(found);
     if (record.state == PaymentState::Unknown)
         lines << Words::tr("Cause: %1").arg(whyUnknown(record));
-    if (record.state == PaymentState::Failed)
+    if (record.status() == Shape::Failed)
         lines << Words::tr("Failure reason: %1").arg(whyFailed(record));
     if (record.reservation)
         lines << Words::tr("Reservation: %1").arg(wordOf(shapeOf(record.reservation->state)));

@@ -205,8 +205,10 @@ bool FirstRunPage::readProvider()
     const QString name = change->take(u"name"_s).toString();
     m_result.isSimulated = change->take(u"bank"_s) == u"simulated"_s;
     if (m_result.isSimulated) // the bank adds its port when it starts
-        change = {
-            {u"simulated"_s, true}, {u"url"_s, u"http://127.0.0.1:1"_s}, {u"capability"_s, u"idempotent,inquiry"_s}};
+        change = {{u"simulated"_s, true},
+                  {u"url"_s, u"http://127.0.0.1:1"_s},
+                  {u"capability"_s, u"idempotent,inquiry"_s},
+                  {u"features"_s, u"authorize,checkout"_s}};
     change->insert(u"change"_s, u"add"_s);
     m_changes << Change{changeOf(u"change_provider"_s, name, *change), Provider, m_provider, u"name"_s};
     return true;

@@ -5,8 +5,6 @@
 
 #include <QWidget>
 
-class QVBoxLayout;
-
 namespace tekil::ui {
 
 struct FirstRunResult {
@@ -20,11 +18,6 @@ class TestPaymentStep : public QWidget {
     Q_OBJECT
 public:
     TestPaymentStep(EmbeddedEngine* engine, const FirstRunResult& result);
-
-private:
-    void addPayment(EmbeddedEngine* engine, const FirstRunResult& result);
-
-    QVBoxLayout* m_column;
 };
 
 } // namespace tekil::ui

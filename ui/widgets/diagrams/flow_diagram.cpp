@@ -3,7 +3,6 @@
 
 #include "ui/widgets/text/figures.h"
 #include "ui/widgets/theme/icons.h"
-#include "ui/widgets/theme/state_shape.h"
 
 #include <QAbstractButton>
 #include <QEvent>
@@ -136,14 +135,61 @@ private:
     FlowNodeFace m_face;
 };
 
+// A status of authorizations and checkouts, in one line. Its text is the status and its count.
+class StageNode : public QAbstractButton {
+public:
+    StageNode(Shape status, FlowDiagram* diagram) : QAbstractButton(diagram), m_status(status)
+    {
+        setFocusPolicy(Qt::StrongFocus);
+        setAttribute(Qt::WA_Hover);
+    }
+    QSize sizeHint() const override { return {px(46) + QFontMetrics(textFont()).horizontalAdvance(text()), px(28)}; }
+
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        const Tokens& t = tokensFor(this);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(t.control);
+        painter.setBrush(isDown() ? t.lineStrong : underMouse() ? t.hover : t.base);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), px(6), px(6));
+        if (hasFocus())
+            drawRing(painter, rect(), px(2), px(6), t.focus);
+        drawShape(painter, QRect(px(10), (height() - px(16)) / 2, px(16), px(16)), m_status, Strength::List, t);
+        painter.setFont(textFont());
+        painter.setPen(t.ink);
+        painter.drawText(QPoint(px(34), baselineOf(rect())), text());
+    }
+
+    void keyPressEvent(QKeyEvent* event) override
+    {
+        if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+            return click();
+        QAbstractButton::keyPressEvent(event);
+    }
+
+private:
+    static QFont textFont() { return faceFont(Face::Body, QFont::Medium); }
+
+    Shape m_status;
+};
+
 FlowDiagram::FlowDiagram(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     setAccessibleName(tr("Payment flow"));
     for (const PaymentState state : kOrder) {
         auto* node = new FlowNode(state, this);
-        connect(node, &QAbstractButton::clicked, this, [this, state] { Q_EMIT stateActivated(state); });
+        connect(node, &QAbstractButton::clicked, this, [this, state] { Q_EMIT statusActivated(shapeOf(state)); });
         m_nodes.insert(state, node);
+    }
+    for (const Shape status : {Shape::AwaitingCustomer, Shape::Authorized, Shape::Canceled}) {
+        auto* button = new StageNode(status, this);
+        button->setObjectName(statusName(status));
+        button->hide();
+        connect(button, &QAbstractButton::clicked, this, [this, status] { Q_EMIT statusActivated(status); });
+        m_stages << button;
     }
 }
 
@@ -178,10 +224,31 @@ void FlowDiagram::setFace(const FlowFace& face)
     update();
 }
 
+void FlowDiagram::showStages()
+{
+    int left = px(80);
+    for (qsizetype i = 0; i < m_stages.size(); ++i) {
+        StageNode* button = m_stages.at(i);
+        button->setVisible(i < m_face.stages.size());
+        if (i >= m_face.stages.size())
+            continue;
+        const auto& [status, count] = m_face.stages.at(i);
+        button->setText(wordOf(status) + QStringLiteral("  ") + count);
+        const QSize size = button->sizeHint();
+        button->setGeometry(left, height() - size.height() - px(4), size.width(), size.height());
+        left += size.width() + px(8);
+    }
+}
+
+int FlowDiagram::graphHeight() const
+{
+    return height() - (m_face.stages.isEmpty() ? 0 : px(30));
+}
+
 // How far the final states stand above and below the middle.
 int FlowDiagram::endOffset() const
 {
-    return std::clamp(height() / 2 - px(46), px(52), px(148));
+    return std::clamp(graphHeight() / 2 - px(46), px(52), px(148));
 }
 
 int FlowDiagram::sumLines() const
@@ -195,11 +262,11 @@ QRect FlowDiagram::nodeRect(PaymentState state) const
 {
     const int entry = px(80), endWidth = px(188), right = width() - endWidth - px(8);
     if (isEnd(state))
-        return {right, (height() - px(kEndHeight)) / 2 + (state == PaymentState::Completed ? -1 : 1) * endOffset(),
+        return {right, (graphHeight() - px(kEndHeight)) / 2 + (state == PaymentState::Completed ? -1 : 1) * endOffset(),
                 endWidth, px(kEndHeight)};
     const int wide = std::clamp((right - entry - 2 * px(44)) / 2, px(132), px(200));
     const int high = px(kEndHeight) + (sumLines() - 1) * px(kSumLine), gap = (right - entry - 2 * wide) / 2;
-    return {state == PaymentState::Processing ? entry : entry + wide + gap, (height() - high) / 2, wide, high};
+    return {state == PaymentState::Processing ? entry : entry + wide + gap, (graphHeight() - high) / 2, wide, high};
 }
 
 void FlowDiagram::arrange()
@@ -208,6 +275,7 @@ void FlowDiagram::arrange()
         const int ring = px(4);
         m_nodes.value(state)->setGeometry(nodeRect(state).adjusted(-ring, -ring, ring, ring));
     }
+    showStages();
 }
 
 FlowDiagram::Line FlowDiagram::lineOf(const PaymentTransition& row) const

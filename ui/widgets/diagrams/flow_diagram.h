@@ -2,7 +2,7 @@
 // are those of the transition table, so that nothing can be drawn which the table lacks.
 #pragma once
 
-#include "core/base/payment_state.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QHash>
 #include <QVector>
@@ -29,9 +29,12 @@ struct FlowFace {
     std::int64_t cameAMinute = 0;
     QString came; // "412.7 /s"
     int currencies = 1; // the open states have a line for each, used or not, so that no box moves
+    QVector<std::pair<Shape, QString>>
+        stages; // AwaitingCustomer, Authorized and Canceled with their counts, once any is used
 };
 
 class FlowNode;
+class StageNode;
 
 class FlowDiagram : public QWidget {
     Q_OBJECT
@@ -45,7 +48,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void stateActivated(tekil::PaymentState state);
+    void statusActivated(tekil::ui::Shape status);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -58,6 +61,8 @@ private:
         QPointF label; // where its rate begins
     };
     void arrange();
+    void showStages();
+    int graphHeight() const; // without the row of stages
     int endOffset() const;
     int sumLines() const;
     QRect nodeRect(PaymentState state) const;
@@ -66,6 +71,7 @@ private:
 
     FlowFace m_face;
     QHash<PaymentState, FlowNode*> m_nodes;
+    QVector<StageNode*> m_stages;
 };
 
 } // namespace tekil::ui

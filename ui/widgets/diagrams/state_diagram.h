@@ -2,7 +2,7 @@
 // Edges are made from the transition table, so that nothing can be drawn which the table lacks.
 #pragma once
 
-#include "core/base/payment_state.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QGraphicsView>
 #include <QHash>
@@ -22,11 +22,18 @@ struct StateWay {
     QHash<PaymentState, QString> proofs;    // "proof: charged", for states that can still be reached
 };
 
+// An authorization or a checkout can return to a status, so its history is drawn as a chain.
+struct StatusChain {
+    QVector<std::pair<Shape, QString>> taken; // with their times; the last one is the current status
+    QVector<Shape> next;                      // what it can become
+};
+
 class StateDiagram : public QGraphicsView {
     Q_OBJECT
 public:
     explicit StateDiagram(QWidget* parent = nullptr);
     void setWay(const StateWay& way);
+    void setChain(const StatusChain& chain); // instead of a way
 
     enum class Edge : std::uint8_t { Taken, Possible, Closed };
     Edge edgeOf(const PaymentTransition& row) const; // for each row of the transition table
@@ -43,6 +50,7 @@ protected:
 
 private:
     void build();
+    void buildChain();
     QRectF nodeRect(PaymentState state) const;
     qreal ringOf(PaymentState state) const; // around the current state
     void addNode(PaymentState state);
@@ -50,6 +58,8 @@ private:
     const StateStep* stepOf(PaymentState state) const;
 
     StateWay m_way;
+    StatusChain m_chain;
+    int m_chainHeight = 0;
 };
 
 } // namespace tekil::ui

@@ -40,9 +40,8 @@ QString tsvCell(QString text)
 // The word that machines know a state by, whatever language the window speaks.
 QString machineWord(Shape shape)
 {
-    for (const PaymentState state : kPaymentStates)
-        if (shapeOf(state) == shape)
-            return QString::fromUtf8(nameOf(state).data(), static_cast<qsizetype>(nameOf(state).size()));
+    if (QString name = statusName(shape); !name.isEmpty())
+        return name;
     for (const ReservationState state :
          {ReservationState::Active, ReservationState::Finalized, ReservationState::Released})
         if (shapeOf(state) == shape)

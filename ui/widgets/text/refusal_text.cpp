@@ -33,7 +33,9 @@ constexpr std::array kCauses{Cause{u"provider-unavailable", QT_TRANSLATE_NOOP("R
                              Cause{u"not-refundable", QT_TRANSLATE_NOOP("RefusalCause", "Not refundable")},
                              Cause{u"refund-exceeds", QT_TRANSLATE_NOOP("RefusalCause", "Refund too large")},
                              Cause{u"internal", QT_TRANSLATE_NOOP("RefusalCause", "Internal error")},
-                             Cause{u"draining", QT_TRANSLATE_NOOP("RefusalCause", "Engine shutting down")}};
+                             Cause{u"draining", QT_TRANSLATE_NOOP("RefusalCause", "Engine shutting down")},
+                             Cause{u"wrong-status", QT_TRANSLATE_NOOP("RefusalCause", "Wrong payment status")},
+                             Cause{u"capture-exceeds", QT_TRANSLATE_NOOP("RefusalCause", "Capture too large")}};
 
 } // namespace
 

@@ -106,6 +106,23 @@ void drawUnknown(const Pencil& pencil)
     pencil.painter.drawEllipse(QPointF(8, 11.6), 0.95, 0.95);
 }
 
+void drawCustomer(const Pencil& pencil)
+{
+    QPainterPath person;
+    person.addEllipse(QPointF(8, 5), 2.8, 2.8);
+    person.moveTo(2.6, 13.8);
+    person.cubicTo(2.6, 9, 13.4, 9, 13.4, 13.8);
+    pencil.outline(person);
+}
+
+void drawAuthorized(const Pencil& pencil)
+{
+    QPainterPath paused = circle(6);
+    paused.addPath(line({{6.4, 5.8}, {6.4, 10.2}}));
+    paused.addPath(line({{9.6, 5.8}, {9.6, 10.2}}));
+    pencil.outline(paused);
+}
+
 void drawLock(const Pencil& pencil)
 {
     QPainterPath body;
@@ -155,6 +172,9 @@ void drawOn16(const Pencil& pencil, Shape shape)
     case Shape::Completed: pencil.outline(circle(6)); return pencil.outline(line({{5.2, 8.2}, {7.2, 10.2}, {10.9, 6}}));
     case Shape::Failed: return drawFailed(pencil);
     case Shape::Unknown: return drawUnknown(pencil);
+    case Shape::AwaitingCustomer: return drawCustomer(pencil);
+    case Shape::Authorized: return drawAuthorized(pencil);
+    case Shape::Canceled: pencil.outline(circle(6)); return pencil.outline(line({{3.9, 12.1}, {12.1, 3.9}}));
     case Shape::Active: return drawLock(pencil);
     case Shape::Finalized: return pencil.outline(line({{3.2, 8.6}, {6.4, 11.8}, {12.8, 4.6}}), 1.8);
     case Shape::Released: return drawReleased(pencil);
@@ -171,12 +191,17 @@ void drawOn16(const Pencil& pencil, Shape shape)
     }
 }
 
+bool isSettled(Shape shape)
+{
+    return shape == Shape::Completed || shape == Shape::Finalized || shape == Shape::Released
+           || shape == Shape::Canceled;
+}
+
 QColor shapeColorOf(Shape shape, Strength strength, const Tokens& tokens)
 {
     if (strength == Strength::Lit)
         return tokens.base;
-    const bool settled = shape == Shape::Completed || shape == Shape::Finalized || shape == Shape::Released;
-    if (strength == Strength::List && settled)
+    if (strength == Strength::List && isSettled(shape))
         return tokens.ink3;
     return hueOf(shape, tokens);
 }
@@ -204,6 +229,33 @@ Shape shapeOf(ReservationState state)
     return Shape::Active;
 }
 
+QString statusName(Shape status)
+{
+    for (const PaymentState state : kPaymentStates)
+        if (shapeOf(state) == status)
+            return QString::fromStdString(std::string(nameOf(state)));
+    return status == Shape::AwaitingCustomer ? u"AwaitingCustomer"_s
+           : status == Shape::Authorized     ? u"Authorized"_s
+           : status == Shape::Canceled       ? u"Canceled"_s
+                                             : QString();
+}
+
+std::optional<Shape> statusFromName(const QString& name)
+{
+    for (const Shape status : kPaymentStatuses)
+        if (statusName(status) == name)
+            return status;
+    return std::nullopt;
+}
+
+PaymentState stateOfStatus(Shape status)
+{
+    for (const PaymentState state : kPaymentStates)
+        if (shapeOf(state) == status)
+            return state;
+    return status == Shape::Canceled ? PaymentState::Failed : PaymentState::Processing;
+}
+
 QString wordOf(Shape shape)
 {
     const auto word = [](const char* text) { return QCoreApplication::translate("tekil::ui::Shape", text); };
@@ -212,6 +264,9 @@ QString wordOf(Shape shape)
     case Shape::Completed: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Completed"));
     case Shape::Failed: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Failed"));
     case Shape::Unknown: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Unknown"));
+    case Shape::AwaitingCustomer: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Awaiting customer"));
+    case Shape::Authorized: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Authorized"));
+    case Shape::Canceled: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Canceled"));
     case Shape::Active: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Active"));
     case Shape::Finalized: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Finalized"));
     case Shape::Released: return word(QT_TRANSLATE_NOOP("tekil::ui::Shape", "Released"));
@@ -230,6 +285,8 @@ QColor hueOf(Shape shape, const Tokens& tokens)
 {
     switch (shape) {
     case Shape::Processing:
+    case Shape::AwaitingCustomer:
+    case Shape::Authorized:
     case Shape::Active: return tokens.processing;
     case Shape::Completed:
     case Shape::Finalized: return tokens.completed;
@@ -240,6 +297,7 @@ QColor hueOf(Shape shape, const Tokens& tokens)
     case Shape::Alarm2:
     case Shape::Warning:
     case Shape::Waiting: return tokens.warning;
+    case Shape::Canceled:
     case Shape::Released:
     case Shape::Alarm3:
     case Shape::NotCurrent: return tokens.quiet;
@@ -249,10 +307,8 @@ QColor hueOf(Shape shape, const Tokens& tokens)
 
 QColor wordColorOf(Shape shape, Strength strength, const Tokens& tokens)
 {
-    if (strength == Strength::List && shape != Shape::Unknown) {
-        const bool settled = shape == Shape::Completed || shape == Shape::Finalized || shape == Shape::Released;
-        return settled ? tokens.ink3 : tokens.ink;
-    }
+    if (strength == Strength::List && shape != Shape::Unknown)
+        return isSettled(shape) ? tokens.ink3 : tokens.ink;
     return strength == Strength::Lit ? tokens.base : hueOf(shape, tokens);
 }
 

@@ -15,6 +15,9 @@ enum class Shape : std::uint8_t {
     Completed,
     Failed,
     Unknown,
+    AwaitingCustomer,
+    Authorized,
+    Canceled,
     Active,
     Finalized,
     Released,
@@ -32,6 +35,13 @@ enum class Strength : std::uint8_t { List, Subject, Lit };
 
 Shape shapeOf(PaymentState state);
 Shape shapeOf(ReservationState state);
+
+// The statuses that a merchant sees: the four states, and three more for authorizations and checkouts.
+inline constexpr std::array kPaymentStatuses{Shape::Processing,       Shape::Completed,  Shape::Failed,  Shape::Unknown,
+                                             Shape::AwaitingCustomer, Shape::Authorized, Shape::Canceled};
+QString statusName(Shape status); // as in the API and the database; empty if it is no payment status
+std::optional<Shape> statusFromName(const QString& name);
+PaymentState stateOfStatus(Shape status); // Processing while it is open, Failed for Canceled
 
 QString wordOf(Shape shape); // "Unknown", translated
 QColor hueOf(Shape shape, const Tokens& tokens);
