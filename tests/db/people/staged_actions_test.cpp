@@ -30,7 +30,7 @@ class StagedActionsTest : public QObject {
 private Q_SLOTS:
     void waitingPaymentsAreNeitherOpenNorAlarming()
     {
-        ActionDesk desk("waiting");
+        ActionDesk desk("staged_waiting");
         const StagedSeed seed(desk.database);
         const std::string hold = seed.hold("h");
         seed.checkout("c");
@@ -49,7 +49,7 @@ private Q_SLOTS:
 
     void eachUnknownPaymentCountsOnceAndCanBeAskedAbout()
     {
-        ActionDesk desk("counted");
+        ActionDesk desk("staged_counted");
         const StagedSeed seed(desk.database);
         const std::string hold = seed.hold("h"), page = seed.checkout("c");
         desk.sql("update tekil.payment set created_at = created_at - interval '3 days'");
@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void aPartialCapturePostsWhatItsPreviewShowed()
     {
-        ActionDesk desk("captured");
+        ActionDesk desk("staged_captured");
         const StagedSeed seed(desk.database);
         const std::string hold = seed.hold("h");
         QCOMPARE(desk.request("ops1", askFor("capture_payment", hold, 1'001)).code, "exceeds"s);
@@ -108,7 +108,7 @@ private Q_SLOTS:
 
     void aRequestFollowsItsStepThroughFailureAndDoubt()
     {
-        ActionDesk desk("followed");
+        ActionDesk desk("staged_followed");
         const StagedSeed seed(desk.database);
         const std::string hold = seed.hold("h");
         const Said refused = desk.approved(askFor("capture_payment", hold));
@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void aCancellationFailsIfTheCustomerPaysFirst()
     {
-        ActionDesk desk("overtaken");
+        ActionDesk desk("staged_overtaken");
         const StagedSeed seed(desk.database);
         const std::string page = seed.checkout("c");
         const Said request = desk.approved(askFor("cancel_payment", page));
@@ -152,7 +152,7 @@ private Q_SLOTS:
 
     void aRestoreStartsAnApprovedCaptureAsPossiblySent()
     {
-        ActionDesk desk("restored");
+        ActionDesk desk("staged_restored");
         const Said request = desk.approved(askFor("capture_payment", StagedSeed(desk.database).hold("h")));
         desk.sql("select 1 from tekil.mark_possibly_sent(" + quoted(desk.instance.text()) + ")");
         QCOMPARE(desk.stateOf(request), "executing"s);
@@ -163,7 +163,7 @@ private Q_SLOTS:
 
     void ratesCountStagedPaymentsAndNoCancellationAsAFailure()
     {
-        ActionDesk desk("rates");
+        ActionDesk desk("staged_rates");
         const StagedSeed seed(desk.database);
         desk.sql("delete from tekil.payment_flow");
         seed.pay(seed.checkout("c"));
@@ -179,7 +179,7 @@ private Q_SLOTS:
 
     void aHoldKeepsItsAccountOpenAndNeedsAFileOnlyOnceCaptured()
     {
-        ActionDesk desk("closing");
+        ActionDesk desk("staged_closing");
         const StagedSeed seed(desk.database);
         const std::string hold = seed.hold("h");
         const std::string account = desk.sql("select tekil.open_account('TRY', 'shop 2', 'merchant')");
