@@ -92,6 +92,10 @@ private Q_SLOTS:
         QCOMPARE(desk.request("sup1", askFor("capture_payment", hold)).code, "not_allowed"s);
         const Said request = desk.approved(askFor("capture_payment", hold, 400));
         QCOMPARE(desk.sql("select tekil.money_at_stake(amount_minor, effect) from tekil.action_request"), "600"s);
+        // A card's hold has no reservation, and its released part counts all the same.
+        QCOMPARE(
+            desk.sql("select tekil.money_at_stake(amount_minor, effect - 'reservation') from tekil.action_request"),
+            "600"s);
         QCOMPARE(desk.execute(), "executing"s);
         QCOMPARE(statusOf(desk, hold), "Processing"s);
         seed.endStep(hold, "captured");
