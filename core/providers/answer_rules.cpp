@@ -200,12 +200,14 @@ bool wasNotExecuted(const Report& report)
     return report.status == Status::Deferred || backoffOf(report.status);
 }
 
-// A rejection ends the operation only if no earlier attempt may have executed.
+// A rejection ends the operation only if no earlier attempt may have executed. An earlier page does not count, because
+// nobody has its address.
 void applyError(const Report& report, const Subject& subject, bool isListed, bool isFirst, ChargeOutcome& outcome)
 {
     if (!report.operationId.empty() && !isAbout(report, subject))
         return;
-    if (isFirst && (isListed || report.status == Status::Rejected))
+    const bool isRejected = report.status == Status::Rejected;
+    if (isFirst ? isListed || isRejected : isRejected && subject.kind == OperationKind::Checkout)
         refuse(report, outcome);
     else if (wasNotExecuted(report))
         outcome.proof = Proof::NotSent;
