@@ -1,7 +1,7 @@
 // Chooses the scenarios of a crash matrix that one run plays.
 #pragma once
 
-#include <QtGlobal>
+#include <QRegularExpression>
 
 #include <cstdlib>
 #include <string>
@@ -9,16 +9,17 @@
 
 namespace tekil::test {
 
-// Those whose name contains TEKIL_CRASH_ONLY; all with TEKIL_CRASH_ALL; otherwise one in `stride`, starting at
-// TEKIL_CRASH_SAMPLE, which packaging/test derives from the commit id.
+// Those whose name matches the regular expression TEKIL_CRASH_ONLY; all with TEKIL_CRASH_ALL; otherwise one in
+// `stride`, starting at TEKIL_CRASH_SAMPLE, which packaging/test derives from the commit id.
 template <class Scenario>
 std::vector<Scenario> crashSample(const std::vector<Scenario>& all, std::size_t stride)
 {
     const char* const only = std::getenv("TEKIL_CRASH_ONLY");
     const auto offset = static_cast<std::size_t>(qEnvironmentVariableIntValue("TEKIL_CRASH_SAMPLE")) % stride;
+    const QRegularExpression pattern(QString::fromUtf8(only));
     std::vector<Scenario> chosen;
     for (std::size_t i = 0; i < all.size(); ++i)
-        if (only ? all[i].name().find(only) != std::string::npos
+        if (only ? QString::fromStdString(all[i].name()).contains(pattern)
                  : qEnvironmentVariableIsSet("TEKIL_CRASH_ALL") || i % stride == offset)
             chosen.push_back(all[i]);
     return chosen;

@@ -128,6 +128,9 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
         for (Scenario scenario : charges) {
             scenario.kind = kind;
             const bool isPrepared = scenario.behaviour == kStuck || scenario.place() == "prepare.after";
+            if (kind.name == "checkout" && providerClass(scenario.provider).name == "iyzico"sv
+                && kBehaviours[scenario.behaviour].name == "declined"sv)
+                continue; // a new form has no card to decline
             if (kind.pathBelowPayment != nullptr ? !scenario.isWarm && !isPrepared
                                                  : kind.name != "checkout" || !isPrepared)
                 all.push_back(scenario);
