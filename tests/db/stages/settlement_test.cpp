@@ -51,7 +51,7 @@ private Q_SLOTS:
                                  SettlementBooks::lineOf(plain, "PLAIN")});
         QCOMPARE(shop->books.sql("select jsonb_array_length(tekil.provider_evidence('" + capture->id.text() + "'))"),
                  "1"s);
-        QCOMPARE(shop->books.apply(), "2 charged, 1 wait"s);
+        QCOMPARE(shop->books.apply(), "1 ask, 2 charged"s);
         QCOMPARE(shop->repeat(capture) + " " + shop->status(waiting), "201 Completed Authorized"s);
         QCOMPARE(shop->spent(), "90/100"s);
     }
@@ -60,8 +60,30 @@ private Q_SLOTS:
     {
         const auto page = shop->page(), manual = shop->page(true);
         shop->books.importLines({{"PAID", page->id.text(), 10'000}, {"HELD", manual->id.text(), 10'000}});
-        QCOMPARE(shop->books.apply(), "1 charged, 1 wait"s);
+        QCOMPARE(shop->books.apply(), "1 ask, 1 charged"s);
         QCOMPARE(shop->status(page) + " " + shop->status(manual) + shop->books.cases(), "Completed AwaitingCustomer"s);
+    }
+
+    void aLineForAHoldPromptsAnInquiry()
+    {
+        const auto hold = shop->hold();
+        shop->books.importLines({{"HOLD", hold->id.text(), 8'000}});
+        QCOMPARE(shop->books.apply(), "1 ask"s);
+        QCOMPARE(shop->of(hold, "is_prompted"), "t"s);
+        shop->report(hold, {"captured", "HOLD", "80.00"});
+        shop->books.letTimePass();
+        QCOMPARE(shop->books.apply(), "1 settled"s);
+        QCOMPARE(shop->books.count("settlement_match") + shop->books.cases(), "1"s);
+    }
+
+    void aLineThatCameBeforeItsReferenceIsMatchedLater()
+    {
+        const auto page = shop->page();
+        shop->books.importLines({{"PAID", "", 10'000}});
+        QCOMPARE(shop->books.apply(), "1 unexpected_charge"s);
+        shop->report(page, {"captured", "PAID"});
+        shop->books.sql("select tekil.match_late_aliases(10)");
+        QCOMPARE(shop->books.count("settlement_match") + shop->books.cases(), "1"s);
     }
 
     void aLineForACanceledPaymentIsACase()

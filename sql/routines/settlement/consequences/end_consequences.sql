@@ -1,4 +1,4 @@
--- needs: cases/close_unconfirmed_lines settlement/consequences/settlement_verdict settlement/matching/reverse_matches
+-- needs: cases/close_unconfirmed_lines stages/prompt_inquiry settlement/consequences/settlement_verdict settlement/matching/reverse_matches
 -- Writes what a batch of consequences came to. What must wait is looked at again after a pause that grows with each look; the
 -- payment that a provider has to be asked for is due at once.
 create or replace function tekil.end_consequences(told tekil.settlement_verdict[], instance uuid) returns void
@@ -31,6 +31,7 @@ begin
     update tekil.idempotency_record r set locked_until = moment
      where r.operation_id in (select t.payment_id from unnest(told) t where t.verdict = 'ask')
        and r.status = 'Unknown' and r.lease_holder is null and r.locked_until > moment;
+    perform tekil.prompt_inquiry(a.payment_id) from (select distinct t.payment_id from unnest(told) t where t.verdict = 'ask' order by 1) a;
 end
 $$;
 revoke all on function tekil.end_consequences(tekil.settlement_verdict[], uuid) from public;

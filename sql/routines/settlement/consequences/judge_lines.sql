@@ -101,6 +101,9 @@ as $$
           -- The provider charged it and took it back by itself: that has a case, and people end the payment.
           when s.is_voided and p.status <> 'Completed' then case p.status when 'Failed' then 'settled' else 'wait' end
           when p.status = 'Failed' then 'late_capture'
+          -- A hold may have been captured at the provider, perhaps in part. An inquiry says so, if the provider has them.
+          when p.stage in ('Authorized', 'AwaitingCustomer') and c.tries < 8 and l.currency = p.currency and l.amount_minor <= p.amount_minor
+               and (select g.is_manual from tekil.staged_payment g where g.payment_id = p.operation_id) then 'ask'
           when s.taken is not null then case when (l.currency, s.taken) is distinct from (p.currency, s.money) then 'amount_mismatch'
                                              when p.status = 'Completed' then 'settled' when 'Unknown' in (p.status, p.stage) then 'charged' else 'wait' end
           when m.line_id is not null then case coalesce(p.stage, p.status) when 'Completed' then case when s.is_other_sum then 'amount_mismatch' else 'settled' end when 'Unknown' then case when s.needs_held then 'wait' when s.is_other_sum then 'amount_mismatch' else 'charged' end

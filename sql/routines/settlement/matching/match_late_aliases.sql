@@ -13,16 +13,17 @@ declare
     named bigint[];
 begin
     for late in
-        select a.*, p.currency from tekil.charge_alias a join tekil.payment p on p.operation_id = a.operation_id
+        select a.*, p.currency, p.stage is not null as is_staged from tekil.charge_alias a join tekil.payment p on p.operation_id = a.operation_id
          where a.is_late limit most for no key update of a skip locked
     loop
         update tekil.charge_alias a set is_late = false where a.provider_id = late.provider_id and a.alias = late.alias;
         named := array(
             select l.line_id from tekil.settlement_line l
               join tekil.settlement_consequence c on c.file_id = l.file_id and c.line_id = l.line_id and not c.is_corrected
-             where l.provider_id = late.provider_id and l.currency = late.currency and l.provider_ref = late.alias
+             where l.provider_id = late.provider_id and l.currency = late.currency and l.provider_ref in (late.alias, late.reference)
                and l.payment_id is null and l.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
-               and exists (select from tekil.aliased_charge(l.provider_id, l.provider_ref, l.other_refs ->> 'modification', null))
+               and (l.provider_ref = late.reference and late.is_staged
+                    or exists (select from tekil.aliased_charge(l.provider_id, l.provider_ref, l.other_refs ->> 'modification', null)))
                and (c.state = 'pending' or exists (select from tekil.reconciliation_case k where k.line_id = l.line_id and k.state = 'open'))
              order by c.consequence_id for update of c);
         update tekil.settlement_line l set payment_id = late.operation_id, named_by = 'provider' where l.line_id = any (named);
