@@ -1894,6 +1894,10 @@
         <source>Order canceled</source>
         <translation>Sipariş iptal edildi</translation>
     </message>
+    <message>
+        <source>This payment only asked for a hold. Mark it as charged only if the provider has captured it. Otherwise release the hold there, and mark it as not charged.</source>
+        <translation>Bu ödeme için yalnızca provizyon istendi. Yalnızca sağlayıcı tutarı tahsil ettiyse tahsil edildi olarak işaretleyin. Aksi hâlde provizyonu sağlayıcıda kaldırın ve tahsil edilmedi olarak işaretleyin.</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -10462,6 +10466,10 @@
     <message>
         <source>to be saved</source>
         <translation>kaydedilecek</translation>
+    </message>
+    <message>
+        <source>the provider released the hold</source>
+        <translation>sağlayıcı provizyonu kaldırdı</translation>
     </message>
 </context>
 <context>

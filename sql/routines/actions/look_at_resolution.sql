@@ -27,6 +27,10 @@ begin
                                         when becomes = 'Authorized' then 'Active' else 'Released' end,
                     'heldMinor', case when is_reserved and becomes = 'Authorized' then paid.amount_minor else 0 end));
         look.warnings := case when tekil.may_be_under_way(open_id, not charged) then '["send_under_way"]' else '[]' end::jsonb;
+        if charged and exists (select from tekil.staged_payment s where s.payment_id = paid.operation_id and s.is_manual)
+           and not exists (select from tekil.payment_step o where o.operation_id = open_id and o.kind = 'capture') then
+            look.warnings := look.warnings || '"hold_is_no_charge"';
+        end if;
         look := tekil.with_evidence(look, open_id, not charged);
     end if;
     return look;

@@ -27,10 +27,13 @@ begin
                  and (select coalesce(max(a.send_before), o.created_at + v.send_deadline)
                         from tekil.provider_attempt a where a.operation_id = h.operation_id)
                      + make_interval(secs => v.timeout_ms / 1000.0) + v.inquiry_grace < moment then 'Failed'
+            -- Its payment has ended otherwise, so there is nothing left to cancel, and no operator could resolve it.
+            when h.kind = 'cancellation' and h.outcome in ('not_found', 'left')
+                 and (select p.completed_at from tekil.payment p where p.operation_id = o.payment_id) is not null then 'Failed'
             when h.outcome in ('unknown', 'not_found') then 'Unknown' else h.was end
               from tekil.provider v where v.provider_id = o.provider_id)), null)::tekil.finish_row
           from unnest(held) h
-         cross join lateral (select x.provider_id, x.created_at from tekil.operation x where x.operation_id = h.operation_id limit 1) o);
+         cross join lateral (select x.provider_id, x.payment_id, x.created_at from tekil.operation x where x.operation_id = h.operation_id limit 1) o);
 end
 $$;
 revoke all on function tekil.decide_states from public;

@@ -17,19 +17,23 @@ declare
     charged constant bigint := case when reported.outcome = 'captured' then paid.amount_minor
                                     when staged.is_manual and (details -> 'chargedMinor')::bigint between 1 and paid.amount_minor
                                     then (details -> 'chargedMinor')::bigint end;
+    capture constant text := (select o.status from tekil.payment_step o
+                               where o.payment_id = paid.operation_id and o.kind = 'capture' and o.status <> 'Failed');
+    is_other constant boolean := (reported.reference <> paid.provider_reference) is true and not exists (
+        select from tekil.charge_alias a where a.operation_id = paid.operation_id and a.alias = reported.reference);
     deadline timestamptz;
 begin
-    if exists (select from tekil.payment_step o where o.payment_id = paid.operation_id and o.kind = 'capture' and o.status <> 'Failed') then
-        return false; -- that capture's own outcome decides
+    if reported.outcome = 'authorized' and (case when staged.authorized_until is null then paid.status = 'Failed' else is_other end) then
+        perform tekil.open_cases('{late_authorization}', array[paid.operation_id], array[coalesce(reported.reference, '')],
+            array[jsonb_strip_nulls(jsonb_build_object('proof', 'authorized', 'providerReference', reported.reference))], instance);
+        return false;
+    elsif capture is not null then -- its own outcome decides, and only another charge or a decline contradicts that
+        return capture = 'Completed' and (reported.outcome = 'declined' or is_other);
     end if;
     if staged.saves_method and details ? 'method' and paid.completed_at is null then
         update tekil.staged_payment s set saved_method = details ->> 'method' where s.payment_id = paid.operation_id;
     end if;
     if paid.completed_at is not null then
-        if reported.outcome = 'authorized' and staged.reached = 'Failed' then
-            perform tekil.open_cases('{late_authorization}', array[paid.operation_id], array[coalesce(reported.reference, '')],
-                array[jsonb_strip_nulls(jsonb_build_object('proof', 'authorized', 'providerReference', reported.reference))], instance);
-        end if;
         return (charged = paid.captured_minor) is not true;
     elsif charged is not null then
         perform tekil.set_reference(paid, reported.reference);
@@ -59,8 +63,8 @@ begin
     elsif reported.outcome = 'lapsed' or reported.outcome = 'declined' and is_unpaid then
         perform tekil.set_reference(paid, reported.reference) where paid.provider_reference is null;
         if canceler is not null or staged.reached = 'Authorized' then
-            perform tekil.end_stages(paid, 'Canceled', null, case when canceler <> 'expiry' then 'canceled' else 'expired' end, false,
-                instance, moment);
+            perform tekil.end_stages(paid, 'Canceled', null, case when canceler <> 'expiry' then 'canceled'
+                when canceler is null and moment < staged.warn_at then 'released' else 'expired' end, false, instance, moment);
         else
             perform tekil.end_stages(paid, 'Failed', null, case reported.outcome when 'lapsed' then 'expired'
                 else coalesce(reported.code, 'declined') end, reported.outcome = 'declined', instance, moment);

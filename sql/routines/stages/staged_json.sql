@@ -14,7 +14,8 @@ begin
                        ',"redirectUrl":' || to_json(s.redirect_url) || ',"expiresAt":"' || tekil.utc_text(s.page_expires_at) || '"' end,
                    ',"authorizedUntil":"' || tekil.utc_text(s.authorized_until) || '"',
                    case p.stage when 'Canceled' then
-                       ',"cancellationReason":"' || case p.failure_code when 'expired' then 'expired' else 'requested' end || '"' end,
+                       ',"cancellationReason":"' || case p.failure_code when 'expired' then 'expired' when 'released' then 'provider'
+                                                                       else 'requested' end || '"' end,
                    case when p.stage = 'Completed' and (s.is_manual or p.captured_minor is not null) then
                        ',"chargedAmount":"' || tekil.amount_text(coalesce(p.captured_minor, p.amount_minor), c.exponent) || '"' end,
                    case when p.stage = 'Completed' and with_method then ',"encryptedPaymentMethod":' || to_json(s.saved_method) end, '}')

@@ -185,6 +185,26 @@ private Q_SLOTS:
         }
         QCOMPARE(shop->status(captured) + " " + shop->status(released), "Completed Canceled"s);
         QCOMPARE(shop->spent() + shop->books.cases(), "40/0"s);
+        QVERIFY(
+            shop->of(released, "tekil.staged_json(operation_id)").ends_with("\"cancellationReason\":\"provider\"}"));
+    }
+
+    void aSecondHoldOrChargeIsACase()
+    {
+        const auto hold = shop->hold();
+        shop->report(hold, {"authorized", "SECOND"});
+        QCOMPARE(shop->books.cases(), "late_authorization"s);
+        shop->answer(shop->capture(hold), {"captured"});
+        shop->report(hold, {"captured", "SECOND"});
+        QCOMPARE(shop->spent() + " " + shop->books.cases(), "100/0 duplicate_charge, late_authorization"s);
+    }
+
+    void chargedWarnsWhereOnlyAHoldWasAskedFor()
+    {
+        const auto held = shop->lose(shop->startHold()), captured = shop->hold();
+        shop->lose(shop->capture(captured));
+        const std::string warns = "(tekil.look_at_resolution(null, p, 'charged', null)).warnings ? 'hold_is_no_charge'";
+        QCOMPARE(shop->of(held, warns) + shop->of(captured, warns), "tf"s);
     }
 
     void expiryAsksTheProviderAndReleasesNothingByItself()

@@ -156,6 +156,24 @@ private Q_SLOTS:
         QCOMPARE(shop->told() + " " + shop->books.cases(), end);
     }
 
+    void anUnknownCancellationEndsWithItsPayment()
+    {
+        const auto page = shop->page(true);
+        const auto cancel = shop->lose(shop->cancel(page));
+        const auto notFound = [&] {
+            shop->books.makeDue(cancel->id);
+            return shop->books.end(cancel->id, shop->books.take(cancel->id),
+                                   {.proof = "not_found", .reference = {}, .httpStatus = 404, .asked = true},
+                                   std::nullopt);
+        };
+        QCOMPARE(notFound(), "done Unknown"s);
+        shop->report(page, {"expired"});
+        QCOMPARE(notFound(), "done Failed"s);
+        QCOMPARE(shop->repeat(cancel), "201 Canceled"s);
+        shop->report(page, {"authorized"});
+        QCOMPARE(shop->books.cases(), "late_authorization"s);
+    }
+
     void aProviderThatCannotClosePagesRefusesTheCancellation()
     {
         const auto page = shop->page();

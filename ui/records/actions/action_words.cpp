@@ -370,6 +370,9 @@ QString warningWords(const QString& code)
     if (code == u"send_under_way"_s)
         return Words::tr("A call to the provider may still be in flight. You can approve now; execution waits until "
                          "the send deadline has passed.");
+    if (code == u"hold_is_no_charge"_s)
+        return Words::tr("This payment only asked for a hold. Mark it as charged only if the provider has captured it. "
+                         "Otherwise release the hold there, and mark it as not charged.");
     if (code == u"provider_has_it"_s)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"possibly_refunded"_s)

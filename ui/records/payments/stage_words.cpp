@@ -84,7 +84,8 @@ QVector<Fact> stageFactsOf(const PaymentRecord& record)
     QVector<Fact> facts;
     if (stages.status == Shape::Canceled)
         facts << Fact{StageText::tr("Canceled"),
-                      record.failureCode == u"expired"_s       ? StageText::tr("the authorization expired")
+                      record.failureCode == u"released"_s      ? StageText::tr("the provider released the hold")
+                      : record.failureCode == u"expired"_s     ? StageText::tr("the authorization expired")
                       : record.failureCode == u"not_charged"_s ? StageText::tr("marked as not charged")
                                                                : StageText::tr("on request"),
                       true};
