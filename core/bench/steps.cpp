@@ -99,7 +99,7 @@ Result<std::chrono::nanoseconds> Steps::run()
     claim.add(one(invoice)).add(std::vector<bool>{true}).add(one(kMinor)).add(one(std::string("TRY")));
     claim.add(one(std::optional<std::string>())).add(kHashVersion).add(m_instance).add(kLease);
     claim.add(std::vector<std::int64_t>{}).add("{}").add("{}").add("{}").add(one(std::string("stripe,iyzico")));
-    claim.add("{payment}").add("{}");
+    claim.add("{payment}").add("{}").add("{}").add("{}");
     accept.add(one(id)).add(one(std::int64_t{1})).add(m_instance);
     attempt.add(one(id)).add(one(std::int64_t{1})).add(one(charge + "}")).add(m_instance).add(kLease).add(kMargin);
     attempt.add("{1}").add(one(std::optional<std::string>()));
@@ -107,7 +107,7 @@ Result<std::chrono::nanoseconds> Steps::run()
     finish.add(one(std::optional(std::string(kReference)))).add(one(std::optional<std::string>()));
     finish.add(one(std::int64_t{201})).add(one(std::optional(charge + ",\"status\":\"captured\"}")));
     finish.add(m_instance).add(std::vector<bool>{false});
-    finish.add(one(std::optional<std::int64_t>())).add(std::vector<bool>{false});
+    finish.add(one(std::optional<std::int64_t>())).add(std::vector<bool>{false}).add("{}");
 
     const auto before = std::chrono::steady_clock::now();
     for (const auto& [statement, params] :
