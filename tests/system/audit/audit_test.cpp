@@ -66,7 +66,7 @@ void AuditTest::whoSetsUpIsInTheLogWithoutSecrets()
     struct stat about{};
     QVERIFY(::stat(lab.workspace().c_str(), &directory) == 0 && ::stat(key.c_str(), &about) == 0);
     QCOMPARE(about.st_uid, directory.st_uid);
-    QVERIFY(has(lab.engine().log(), "audit log sealed, head "));
+    QTRY_VERIFY(has(lab.engine().log(), "audit log sealed, head ")); // it is logged after the commit
     const Ended verified = lab.tekild({"verify"});
     QCOMPARE(verified.exitCode, 0);
     QVERIFY(has(lineOf(verified.output, "audit seals"), "holds: "));
