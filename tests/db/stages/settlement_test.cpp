@@ -12,10 +12,10 @@ class StagedSettlementTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void init() { shop = std::make_unique<StagedShop>(); }
+    void init() { m_shop = std::make_unique<StagedShop>(); }
     void cleanup()
     {
-        const auto ended = std::move(shop);
+        const auto ended = std::move(m_shop);
         QCOMPARE(ended->books.complaints(), ""s);
     }
 
@@ -24,89 +24,91 @@ private Q_SLOTS:
         std::vector<BankLine> lines;
         for (int i = 0; i < 4; ++i) {
             const std::string n = std::to_string(i);
-            const auto hold = shop->answer(shop->startHold(), {"authorized", "HOLD" + n});
-            const auto capture = shop->answer(shop->capture(hold, "{\"amount\":80}"), {"captured", "CAP" + n});
+            const auto hold = m_shop->answer(m_shop->startHold(), {"authorized", "HOLD" + n});
+            const auto capture = m_shop->answer(m_shop->capture(hold, "{\"amount\":80}"), {"captured", "CAP" + n});
             lines.push_back({(i % 2 == 0 ? "HOLD" : "CAP") + n, (i < 2 ? hold : capture)->id.text(), 8'000});
         }
-        shop->books.importLines(lines);
-        shop->books.apply();
-        QCOMPARE(shop->books.count("settlement_match") + shop->books.cases(), "4"s);
+        m_shop->books.importLines(lines);
+        m_shop->books.apply();
+        QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "4"s);
     }
 
     void theWholeAmountOfAPartialCaptureIsAMismatch()
     {
-        const auto hold = shop->hold();
-        shop->answer(shop->capture(hold, "{\"amount\":80}"), {"captured"});
-        shop->books.importLines({{"REF", hold->id.text(), 10'000}});
-        QCOMPARE(shop->books.apply(), "1 amount_mismatch"s);
+        const auto hold = m_shop->hold();
+        m_shop->answer(m_shop->capture(hold, "{\"amount\":80}"), {"captured"});
+        m_shop->books.importLines({{"REF", hold->id.text(), 10'000}});
+        QCOMPARE(m_shop->books.apply(), "1 amount_mismatch"s);
     }
 
     void aLineCompletesAnUnknownCaptureButNoHold()
     {
-        const auto hold = shop->hold(), waiting = shop->answer(shop->startHold(), {"authorized", "WAITS"});
-        const auto capture = shop->lose(shop->capture(hold, "{\"amount\":80}"));
-        const Wanted plain = shop->books.unknown("plain", 1'000);
-        shop->books.importLines({{"CAP", capture->id.text(), 8'000},
-                                 {"WAITS", waiting->id.text(), 10'000},
-                                 SettlementBooks::lineOf(plain, "PLAIN")});
-        QCOMPARE(shop->books.sql("select jsonb_array_length(tekil.provider_evidence('" + capture->id.text() + "'))"),
+        const auto hold = m_shop->hold(), waiting = m_shop->answer(m_shop->startHold(), {"authorized", "WAITS"});
+        const auto capture = m_shop->lose(m_shop->capture(hold, "{\"amount\":80}"));
+        const Wanted plain = m_shop->books.unknown("plain", 1'000);
+        m_shop->books.importLines({{"CAP", capture->id.text(), 8'000},
+                                   {"WAITS", waiting->id.text(), 10'000},
+                                   SettlementBooks::lineOf(plain, "PLAIN")});
+        QCOMPARE(m_shop->books.sql("select jsonb_array_length(tekil.provider_evidence('" + capture->id.text() + "'))"),
                  "1"s);
-        QCOMPARE(shop->books.apply(), "1 ask, 2 charged"s);
-        QCOMPARE(shop->repeat(capture) + " " + shop->status(waiting), "201 Completed Authorized"s);
-        QCOMPARE(shop->spent(), "90/100"s);
+        QCOMPARE(m_shop->books.apply(), "1 ask, 2 charged"s);
+        QCOMPARE(m_shop->repeat(capture) + " " + m_shop->status(waiting), "201 Completed Authorized"s);
+        QCOMPARE(m_shop->spent(), "90/100"s);
     }
 
     void aLineCompletesAPageUnlessItOnlyAuthorizes()
     {
-        const auto page = shop->page(), manual = shop->page(true);
-        shop->books.importLines({{"PAID", page->id.text(), 10'000}, {"HELD", manual->id.text(), 10'000}});
-        QCOMPARE(shop->books.apply(), "1 ask, 1 charged"s);
-        QCOMPARE(shop->status(page) + " " + shop->status(manual) + shop->books.cases(), "Completed AwaitingCustomer"s);
+        const auto page = m_shop->page(), manual = m_shop->page(true);
+        m_shop->books.importLines({{"PAID", page->id.text(), 10'000}, {"HELD", manual->id.text(), 10'000}});
+        QCOMPARE(m_shop->books.apply(), "1 ask, 1 charged"s);
+        QCOMPARE(m_shop->status(page) + " " + m_shop->status(manual) + m_shop->books.cases(),
+                 "Completed AwaitingCustomer"s);
     }
 
     void aLineForAHoldPromptsAnInquiry()
     {
-        const auto hold = shop->hold();
-        shop->books.importLines({{"HOLD", hold->id.text(), 8'000}});
-        QCOMPARE(shop->books.apply(), "1 ask"s);
-        QCOMPARE(shop->of(hold, "is_prompted"), "t"s);
-        shop->report(hold, {"captured", "HOLD", "80.00"});
-        shop->books.letTimePass();
-        QCOMPARE(shop->books.apply(), "1 settled"s);
-        QCOMPARE(shop->books.count("settlement_match") + shop->books.cases(), "1"s);
+        const auto hold = m_shop->hold();
+        m_shop->books.importLines({{"HOLD", hold->id.text(), 8'000}});
+        QCOMPARE(m_shop->books.apply(), "1 ask"s);
+        QCOMPARE(m_shop->of(hold, "is_prompted"), "t"s);
+        m_shop->report(hold, {"captured", "HOLD", "80.00"});
+        m_shop->books.letTimePass();
+        QCOMPARE(m_shop->books.apply(), "1 settled"s);
+        QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "1"s);
     }
 
     void aLineThatCameBeforeItsReferenceIsMatchedLater()
     {
-        const auto page = shop->page();
-        shop->books.importLines({{"PAID", "", 10'000}});
-        QCOMPARE(shop->books.apply(), "1 unexpected_charge"s);
-        shop->report(page, {"captured", "PAID"});
-        shop->books.sql("select tekil.match_late_aliases(10)");
-        QCOMPARE(shop->books.count("settlement_match") + shop->books.cases(), "1"s);
+        const auto page = m_shop->page();
+        m_shop->books.importLines({{"PAID", "", 10'000}});
+        QCOMPARE(m_shop->books.apply(), "1 unexpected_charge"s);
+        m_shop->report(page, {"captured", "PAID"});
+        m_shop->books.sql("select tekil.match_late_aliases(10)");
+        QCOMPARE(m_shop->books.count("settlement_match") + m_shop->books.cases(), "1"s);
     }
 
     void aLineForACanceledPaymentIsACase()
     {
-        const auto hold = shop->hold();
-        shop->answer(shop->cancel(hold), {"canceled"});
-        shop->books.importLines({{"HOLD", hold->id.text(), 10'000}});
-        QCOMPARE(shop->books.apply(), "1 late_capture"s);
+        const auto hold = m_shop->hold();
+        m_shop->answer(m_shop->cancel(hold), {"canceled"});
+        m_shop->books.importLines({{"HOLD", hold->id.text(), 10'000}});
+        QCOMPARE(m_shop->books.apply(), "1 late_capture"s);
     }
 
     void aCaptureIsExpectedOnItsOwnDay()
     {
-        const auto hold = shop->hold();
-        shop->books.sql("update tekil.payment set created_at = created_at - interval '5 days' where stage is not null");
-        shop->answer(shop->capture(hold), {"captured"});
+        const auto hold = m_shop->hold();
+        m_shop->books.sql(
+            "update tekil.payment set created_at = created_at - interval '5 days' where stage is not null");
+        m_shop->answer(m_shop->capture(hold), {"captured"});
         const std::int64_t now = wallClockUs();
-        shop->books.import(bankFile({SettlementBooks::lineOf(shop->books.paid, "CAP-1")},
-                                    reconciliation::Interval{now - 3'600'000'000, now}));
-        QCOMPARE(shop->books.apply(), "1 missing_charge"s);
+        m_shop->books.import(bankFile({SettlementBooks::lineOf(m_shop->books.paid, "CAP-1")},
+                                      reconciliation::Interval{now - 3'600'000'000, now}));
+        QCOMPARE(m_shop->books.apply(), "1 missing_charge"s);
     }
 
 private:
-    std::unique_ptr<StagedShop> shop;
+    std::unique_ptr<StagedShop> m_shop;
 };
 
 TEKIL_TEST(StagedSettlementTest)
