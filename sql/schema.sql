@@ -69,8 +69,8 @@ CREATE TABLE action_code (
 
 CREATE TABLE action_decision (
     request_id uuid NOT NULL,
-    requested_by bigint NOT NULL,
-    requested_oid oid NOT NULL,
+    requested_by bigint,
+    requested_oid oid,
     decided_by bigint NOT NULL,
     decided_oid oid NOT NULL,
     decision text NOT NULL,
@@ -81,6 +81,7 @@ CREATE TABLE action_decision (
     CONSTRAINT action_decision_pkey PRIMARY KEY (request_id, decided_by),
     CONSTRAINT action_decision_request_id_decided_oid_key UNIQUE (request_id, decided_oid),
     CONSTRAINT action_decision_decided_by_fkey FOREIGN KEY (decided_by) REFERENCES operator(operator_id),
+    CONSTRAINT action_decision_request FOREIGN KEY (request_id) REFERENCES action_request(request_id),
     CONSTRAINT action_decision_request_id_requested_by_requested_oid_fkey FOREIGN KEY (request_id, requested_by, requested_oid) REFERENCES action_request(request_id, requested_by, requested_oid),
     CONSTRAINT action_decision_check CHECK (decided_by <> requested_by),
     CONSTRAINT action_decision_check1 CHECK (decided_oid <> requested_oid),
@@ -97,7 +98,7 @@ CREATE TABLE action_kind (
     enabled boolean NOT NULL,
     meaning text NOT NULL,
     CONSTRAINT action_kind_pkey PRIMARY KEY (kind),
-    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'account'::text, 'day'::text]))
+    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'account'::text, 'day'::text, 'withdrawal'::text]))
 );
 
 CREATE TABLE action_limit (
@@ -140,8 +141,8 @@ CREATE TABLE action_request (
     reason_code text NOT NULL,
     reason text NOT NULL,
     evidence jsonb NOT NULL,
-    requested_by bigint NOT NULL,
-    requested_oid oid NOT NULL,
+    requested_by bigint,
+    requested_oid oid,
     deciders_needed smallint NOT NULL,
     approvals smallint NOT NULL DEFAULT 0,
     state text NOT NULL DEFAULT 'pending'::text,
@@ -176,7 +177,12 @@ CREATE TABLE action_request (
     CONSTRAINT action_request_effect_hash_check CHECK (effect_hash ~ '^[0-9a-f]{64}$'::text),
     CONSTRAINT action_request_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200),
     CONSTRAINT action_request_reason_check CHECK (length(reason) >= 1 AND length(reason) <= 2000),
-    CONSTRAINT action_request_refund CHECK ((kind = ANY (ARRAY['reverse_payment'::text, 'refund_charge'::text])) = (refund_id IS NOT NULL))
+    CONSTRAINT action_request_refund CHECK ((kind = ANY (ARRAY['reverse_payment'::text, 'refund_charge'::text])) = (refund_id IS NOT NULL)),
+    CONSTRAINT action_request_requester CHECK (num_nulls(requested_by, requested_oid) =
+    CASE kind
+        WHEN 'send_withdrawal'::text THEN 2
+        ELSE 0
+    END)
 ) WITH (fillfactor=70);
 CREATE INDEX action_request_created ON action_request USING btree (created_at, request_id);
 CREATE INDEX action_request_operation ON action_request USING btree (operation_id);
@@ -437,7 +443,7 @@ CREATE TABLE balance_reservation (
     CONSTRAINT balance_reservation_pkey PRIMARY KEY (operation_id),
     CONSTRAINT balance_reservation_amount_minor_check CHECK (amount_minor > 0),
     CONSTRAINT balance_reservation_check CHECK ((status = 'Active'::text) = (ended_at IS NULL)),
-    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text])),
+    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text])) NOT VALID,
     CONSTRAINT balance_reservation_status_check CHECK (status = ANY (ARRAY['Active'::text, 'Finalized'::text, 'Released'::text]))
 ) WITH (fillfactor=48, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX balance_reservation_active ON balance_reservation USING btree (account_id) WHERE is_indexed;
@@ -517,6 +523,7 @@ CREATE INDEX case_booking_case ON case_booking USING btree (case_id);
 CREATE INDEX case_booking_operation ON case_booking USING btree (operation_id);
 CREATE INDEX case_booking_reference ON case_booking USING btree (reference);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON case_booking FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER withdrawal_booking AFTER INSERT ON case_booking FOR EACH ROW WHEN (new.movement ~~ 'withdrawal %'::text) EXECUTE FUNCTION track_withdrawal_booking();
 CREATE UNIQUE INDEX case_booking_refund ON case_booking USING btree (refund_id, kind) WHERE kind = ANY (ARRAY['reversal'::text, 'refund_failure'::text]);
 
 CREATE TABLE case_kind (
@@ -777,9 +784,12 @@ CREATE TABLE deposit (
     balance_minor bigint,
     opening_minor bigint,
     distinct_from bigint[],
+    -- The withdrawal that this bank entry names. A payout's entries are in tekil.deposit_arrival.
+    withdrawal_id uuid,
     CONSTRAINT deposit_pkey PRIMARY KEY (line_id),
     CONSTRAINT deposit_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
     CONSTRAINT deposit_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT deposit_withdrawal_id_fkey FOREIGN KEY (withdrawal_id) REFERENCES withdrawal(withdrawal_id),
     CONSTRAINT deposit_amount CHECK (amount_minor > 0 OR amount_minor < 0 AND NOT is_counted),
     CONSTRAINT deposit_place_check CHECK (place >= 0)
 );
@@ -788,6 +798,7 @@ CREATE INDEX deposit_file ON deposit USING btree (file_id, came_on);
 CREATE INDEX deposit_money ON deposit USING btree (currency, amount_minor, came_on);
 CREATE INDEX deposit_name ON deposit USING btree (name, source);
 CREATE INDEX deposit_span ON deposit USING btree (currency, came_on);
+CREATE INDEX deposit_withdrawal ON deposit USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
 CREATE UNIQUE INDEX deposit_counted ON deposit USING btree (name, place) WHERE is_counted;
 
 CREATE TABLE deposit_arrival (
@@ -1041,6 +1052,8 @@ CREATE TABLE idempotency_record (
     -- The existing payment that the operation acts on, such as the one it refunds.
     payment_id uuid,
     checkout text,
+    destination text,
+    metadata text,
     CONSTRAINT idempotency_record_pkey PRIMARY KEY (merchant_id, idempotency_key),
     CONSTRAINT idempotency_record_operation_id_key UNIQUE (operation_id),
     CONSTRAINT idempotency_record_rules CHECK (check_record(idempotency_key, kind, request_hash, status, provider_id, customer_id, payment_type, invoice_id, amount_minor, description, buyer, lease_epoch, response_status, response_body, completed_at, shrunk_at)) NOT VALID
@@ -1074,7 +1087,7 @@ CREATE TABLE key_event (
     facts jsonb NOT NULL DEFAULT '{}'::jsonb,
     at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     CONSTRAINT key_event_pkey PRIMARY KEY (event_id),
-    CONSTRAINT key_event_kind CHECK (kind = ANY ('{accepted,answer,attempt,claimed,declined,dequeued,duplicate,event,inquiry,lease_lost,mismatch,no_answer,not_sent,operator_act,queued,refund,refused,released,replay,resolved,restored,settlement,step,takeover,webhook}'::text[])) NOT VALID
+    CONSTRAINT key_event_kind CHECK (kind = ANY ('{accepted,answer,attempt,claimed,declined,dequeued,duplicate,event,inquiry,lease_lost,mismatch,no_answer,not_sent,operator_act,queued,refund,refused,released,replay,resolved,restored,settlement,step,takeover,transfer,webhook,withdrawal}'::text[])) NOT VALID
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX key_event_first_operation ON key_event USING btree ((facts ->> 'firstOperationId'::text)) WHERE kind = 'refused'::text;
 CREATE INDEX key_event_key ON key_event USING btree (merchant_id, idempotency_key, event_id);
@@ -1142,7 +1155,7 @@ CREATE TABLE ledger_transaction (
     CONSTRAINT ledger_transaction_pkey PRIMARY KEY (transaction_id),
     CONSTRAINT ledger_transaction_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT ledger_transaction_reversal_of_fkey FOREIGN KEY (reversal_of) REFERENCES ledger_transaction(transaction_id),
-    CONSTRAINT ledger_transaction_kind CHECK (kind = ANY (ARRAY['charge'::text, 'funding'::text, 'reversal'::text, 'resolution'::text, 'transfer'::text, 'write_off'::text, 'adjustment'::text, 'chargeback'::text, 'refund_failure'::text, 'fee'::text, 'payout'::text, 'debt'::text, 'suspense'::text, 'void'::text])) NOT VALID,
+    CONSTRAINT ledger_transaction_kind CHECK (kind = ANY (ARRAY['charge'::text, 'funding'::text, 'reversal'::text, 'resolution'::text, 'transfer'::text, 'write_off'::text, 'adjustment'::text, 'chargeback'::text, 'refund_failure'::text, 'fee'::text, 'payout'::text, 'debt'::text, 'suspense'::text, 'void'::text, 'withdrawal'::text, 'withdrawal_return'::text])) NOT VALID,
     CONSTRAINT ledger_transaction_operation CHECK ((kind = ANY (ARRAY['adjustment'::text, 'chargeback'::text, 'fee'::text, 'debt'::text, 'suspense'::text])) OR (kind = ANY (ARRAY['charge'::text, 'reversal'::text, 'resolution'::text, 'refund_failure'::text])) = (operation_id IS NOT NULL)) NOT VALID,
     CONSTRAINT ledger_transaction_reversal CHECK (
     CASE kind
@@ -1184,6 +1197,11 @@ CREATE TABLE merchant (
     refunds_allowed boolean NOT NULL DEFAULT false,
     -- Null if the key is revoked. The hash is then random.
     api_key_set_at timestamp with time zone DEFAULT clock_timestamp(),
+    withdrawals_allowed boolean NOT NULL DEFAULT false,
+    -- A larger withdrawal needs approval. In major units of any currency.
+    approve_above numeric(24,4),
+    -- The most that leaves without approval in 24 hours, in each currency. Null: approve_above.
+    daily_limit numeric(24,4),
     CONSTRAINT merchant_pkey PRIMARY KEY (merchant_id),
     CONSTRAINT merchant_api_key_hash_key UNIQUE (api_key_hash),
     CONSTRAINT merchant_name_key UNIQUE (name),
@@ -1191,6 +1209,8 @@ CREATE TABLE merchant (
     CONSTRAINT merchant_default_provider_id_fkey FOREIGN KEY (default_provider_id) REFERENCES provider(provider_id),
     CONSTRAINT merchant_amount_limit_check CHECK (amount_limit > 0::numeric),
     CONSTRAINT merchant_api_key_hash_check CHECK (length(api_key_hash) = 32),
+    CONSTRAINT merchant_approve_above CHECK (approve_above >= 0::numeric),
+    CONSTRAINT merchant_daily_limit CHECK (daily_limit >= 0::numeric),
     CONSTRAINT merchant_key_retention_check CHECK (key_retention >= '24:00:00'::interval AND key_retention <= '72:00:00'::interval),
     CONSTRAINT merchant_name_check CHECK (name ~ '^[a-z0-9][a-z0-9_-]{0,62}$'::text),
     CONSTRAINT merchant_rate_per_second_check CHECK (rate_per_second > 0),
@@ -1227,6 +1247,33 @@ CREATE TABLE merchant_provider (
     CONSTRAINT merchant_provider_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
     CONSTRAINT merchant_provider_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
+
+CREATE TABLE merchant_transfer (
+    transfer_id uuid NOT NULL,
+    merchant_id bigint NOT NULL,
+    idempotency_key text NOT NULL,
+    reference text NOT NULL,
+    from_account_id bigint NOT NULL,
+    to_account_id bigint NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    description text,
+    metadata text,
+    status text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    CONSTRAINT merchant_transfer_pkey PRIMARY KEY (transfer_id),
+    CONSTRAINT merchant_transfer_from_account_id_currency_fkey FOREIGN KEY (from_account_id, currency) REFERENCES account(account_id, currency),
+    CONSTRAINT merchant_transfer_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
+    CONSTRAINT merchant_transfer_to_account_id_currency_fkey FOREIGN KEY (to_account_id, currency) REFERENCES account(account_id, currency),
+    CONSTRAINT merchant_transfer_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT merchant_transfer_check CHECK (to_account_id <> from_account_id),
+    CONSTRAINT merchant_transfer_reference_check CHECK (length(reference) >= 1 AND length(reference) <= 64),
+    CONSTRAINT merchant_transfer_status_check CHECK (status = ANY (ARRAY['Completed'::text, 'Failed'::text]))
+);
+CREATE INDEX merchant_transfer_created ON merchant_transfer USING btree (created_at, transfer_id);
+CREATE INDEX merchant_transfer_merchant ON merchant_transfer USING btree (merchant_id, created_at, transfer_id);
+CREATE INDEX merchant_transfer_reference ON merchant_transfer USING btree (reference text_pattern_ops);
+CREATE UNIQUE INDEX merchant_transfer_identity ON merchant_transfer USING btree (merchant_id, reference) WHERE status = 'Completed'::text;
 
 CREATE TABLE metric (
     metric text NOT NULL,
@@ -1346,8 +1393,7 @@ CREATE TABLE outbox_message (
     created_at timestamp with time zone NOT NULL,
     last_error text,
     CONSTRAINT outbox_message_pkey PRIMARY KEY (operation_id, sequence),
-    CONSTRAINT outbox_message_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
-    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,PaymentAuthorized,PaymentCanceled,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided}'::text[])) NOT VALID,
+    CONSTRAINT outbox_message_kind CHECK (kind = ANY ('{PaymentRequested,PaymentCompleted,PaymentFailed,PaymentUnknown,PaymentAuthorized,PaymentCanceled,RefundRequested,RefundCompleted,RefundFailed,RefundUnknown,DisputeOpened,DisputeWon,DisputeLost,DisputeVoided,WithdrawalCompleted,WithdrawalFailed,WithdrawalUnknown,WithdrawalReturned}'::text[])) NOT VALID,
     CONSTRAINT outbox_message_sequence_check CHECK (sequence > 0),
     CONSTRAINT outbox_message_state_check CHECK (state = ANY (ARRAY['pending'::text, 'sent'::text, 'parked'::text]))
 ) WITH (fillfactor=100, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=50000, vacuum_truncate=false);
@@ -2290,6 +2336,7 @@ CREATE TABLE settlement_line (
     settled_currency text,
     net_remainder integer,
     unread_column text,
+    withdrawal_id uuid,
     CONSTRAINT settlement_line_pkey PRIMARY KEY (line_id),
     CONSTRAINT settlement_line_check CHECK ((amount_minor IS NULL) = (currency IS NULL)),
     CONSTRAINT settlement_line_check1 CHECK ((payment_id IS NULL) = (named_by IS NULL)),
@@ -2302,7 +2349,9 @@ CREATE INDEX settlement_line_chargeback_reversal ON settlement_line USING btree 
 CREATE INDEX settlement_line_file ON settlement_line USING btree (file_id);
 CREATE INDEX settlement_line_nameless ON settlement_line USING btree (provider_id, currency, amount_minor, provider_ref, event_at, file_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['sale'::text, 'refund'::text, 'refund_reversal'::text, 'chargeback'::text]));
 CREATE INDEX settlement_line_nameless_rest ON settlement_line USING btree (provider_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['capture_reversal'::text, 'void'::text, 'chargeback_reversal'::text]));
+CREATE INDEX settlement_line_nameless_withdrawal ON settlement_line USING btree (provider_id, provider_ref) WHERE withdrawal_id IS NULL AND (kind = ANY (ARRAY['withdrawal'::text, 'withdrawal_return'::text]));
 CREATE INDEX settlement_line_payment ON settlement_line USING btree (payment_id) WHERE payment_id IS NOT NULL;
+CREATE INDEX settlement_line_withdrawal ON settlement_line USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF payment_id ON settlement_line FOR EACH ROW WHEN (new.payment_id IS DISTINCT FROM old.payment_id) EXECUTE FUNCTION queue_renamed_lines();
 CREATE UNIQUE INDEX settlement_line_identity ON settlement_line USING btree (provider_id, line_key, occurrence);
 
@@ -2637,6 +2686,66 @@ CREATE TABLE webhook_secret (
 );
 CREATE UNIQUE INDEX webhook_secret_current ON webhook_secret USING btree (merchant_id) WHERE expires_at IS NULL;
 
+CREATE TABLE withdrawal (
+    withdrawal_id uuid NOT NULL,
+    merchant_id bigint NOT NULL,
+    idempotency_key text NOT NULL,
+    reference text NOT NULL,
+    account_id bigint NOT NULL,
+    provider_id bigint NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    destination text,
+    description text,
+    metadata text,
+    status text NOT NULL,
+    approval text,
+    sendable_at timestamp with time zone,
+    decline_code text,
+    failure_code text,
+    unknown_reason text,
+    provider_reference text,
+    returned_at timestamp with time zone,
+    return_code text,
+    return_line_id bigint,
+    message_sequence integer NOT NULL DEFAULT 0,
+    version bigint NOT NULL DEFAULT 1,
+    created_at timestamp with time zone NOT NULL,
+    completed_at timestamp with time zone,
+    CONSTRAINT withdrawal_pkey PRIMARY KEY (withdrawal_id),
+    CONSTRAINT withdrawal_account_id_currency_fkey FOREIGN KEY (account_id, currency) REFERENCES account(account_id, currency),
+    CONSTRAINT withdrawal_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),
+    CONSTRAINT withdrawal_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
+    CONSTRAINT withdrawal_status_fkey FOREIGN KEY (status) REFERENCES payment_status(status),
+    CONSTRAINT withdrawal_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT withdrawal_approval_check CHECK (approval = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'expired'::text, 'stale'::text])),
+    CONSTRAINT withdrawal_end CHECK ((status = ANY (ARRAY['Completed'::text, 'Failed'::text])) = (completed_at IS NOT NULL)),
+    CONSTRAINT withdrawal_failure CHECK ((status = 'Failed'::text) = (decline_code IS NOT NULL OR failure_code IS NOT NULL)),
+    CONSTRAINT withdrawal_reference_check CHECK (length(reference) >= 1 AND length(reference) <= 64),
+    CONSTRAINT withdrawal_return CHECK (returned_at IS NULL OR completed_at IS NOT NULL),
+    CONSTRAINT withdrawal_sendable CHECK ((sendable_at IS NOT NULL) = (COALESCE(approval, 'approved'::text) = 'approved'::text)),
+    CONSTRAINT withdrawal_unknown CHECK (status <> 'Unknown'::text OR unknown_reason IS NOT NULL),
+    CONSTRAINT withdrawal_waiting CHECK (approval <> 'pending'::text OR status = 'Processing'::text)
+);
+CREATE INDEX withdrawal_account ON withdrawal USING btree (account_id, created_at);
+CREATE INDEX withdrawal_created ON withdrawal USING btree (created_at, withdrawal_id);
+CREATE INDEX withdrawal_merchant ON withdrawal USING btree (merchant_id, created_at, withdrawal_id);
+CREATE INDEX withdrawal_open ON withdrawal USING btree (created_at) WHERE completed_at IS NULL;
+CREATE INDEX withdrawal_provider_reference ON withdrawal USING btree (provider_reference) WHERE provider_reference IS NOT NULL;
+CREATE INDEX withdrawal_reference ON withdrawal USING btree (reference text_pattern_ops);
+CREATE TRIGGER clearing_change AFTER UPDATE OF provider_reference ON withdrawal FOR EACH ROW WHEN (new.provider_reference IS DISTINCT FROM old.provider_reference AND new.status <> 'Completed'::text) EXECUTE FUNCTION queue_withdrawal_change();
+CREATE UNIQUE INDEX withdrawal_identity ON withdrawal USING btree (merchant_id, reference) WHERE status <> 'Failed'::text;
+
+CREATE TABLE withdrawal_posting (
+    transaction_id uuid NOT NULL,
+    withdrawal_id uuid NOT NULL,
+    CONSTRAINT withdrawal_posting_pkey PRIMARY KEY (transaction_id),
+    CONSTRAINT withdrawal_posting_transaction_id_fkey FOREIGN KEY (transaction_id) REFERENCES ledger_transaction(transaction_id),
+    CONSTRAINT withdrawal_posting_withdrawal_id_fkey FOREIGN KEY (withdrawal_id) REFERENCES withdrawal(withdrawal_id)
+);
+CREATE INDEX withdrawal_posting_withdrawal ON withdrawal_posting USING btree (withdrawal_id);
+CREATE TRIGGER clearing_change AFTER INSERT ON withdrawal_posting FOR EACH ROW EXECUTE FUNCTION queue_withdrawal_change();
+
 CREATE TYPE accept_row AS (
     arrival bigint,
     operation_id uuid,
@@ -2723,7 +2832,9 @@ CREATE TYPE claim_row AS (
     payment_method text,
     buyer text,
     credit_account_id bigint,
-    checkout text
+    checkout text,
+    destination text,
+    metadata text
 );
 
 CREATE TYPE dispute_fact AS (

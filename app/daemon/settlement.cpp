@@ -126,6 +126,8 @@ void tellConsequences(const std::map<std::string, std::int64_t>& counts, const c
         const std::string what = name == "charged"          ? "Unknown payments completed"
                                  : name == "not_charged"    ? "Unknown payments failed as not charged"
                                  : name == "refunded"       ? "Unknown refunds completed"
+                                 : name == "withdrawn"      ? "Unknown withdrawals completed"
+                                 : name == "returned"       ? "withdrawals returned"
                                  : name == "wait"           ? "deferred: an operation is still in flight"
                                  : name == "ask"            ? "waiting for a status inquiry"
                                  : name == "payout_arrived" ? "payouts matched to bank deposits"

@@ -180,6 +180,15 @@ void addMerchantCommands(const Noun& merchant)
     set->field("--limit", "limit", Type::TextOrNone, "The largest payment, in major units, or none");
     set->field("--rate", "rate", Type::NumberOrNone, "Requests per second, or none");
     set->finish();
+    const auto withdrawals = merchant.add("withdrawals", "set",
+                                          "Allows or forbids withdrawals, and sets their limits.");
+    withdrawals->field("--on,!--off", "withdrawals", Type::Flag, "Allows or forbids them");
+    withdrawals->field("--approve-above", "approveAbove", Type::TextOrNone,
+                       "A larger one needs approval: major units, or none");
+    withdrawals->field("--daily-limit", "dailyLimit", Type::TextOrNone,
+                       "The most that leaves without approval in 24 hours; none: the same as --approve-above");
+    withdrawals->finish();
+
     merchant.add("disable", "disable", "Refuses the merchant's requests. Open payments continue.")->finish();
     merchant.add("enable", "enable", "Accepts the merchant's requests again.")->finish();
     const auto rotate = merchant.add("rotate-key", "rotate_key", "Creates a new API key and shows it once.");

@@ -60,8 +60,8 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
 {
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
-         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "oldKeyExpiresAt",
-          "providers"}},
+         {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "withdrawals",
+          "oldKeyExpiresAt", "providers"}},
         {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},

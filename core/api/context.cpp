@@ -49,6 +49,12 @@ Result<void> Context::sendObject(const sql::Statement& statement, const db::Para
     });
 }
 
+Result<void> Context::sendById(const sql::Statement& statement, std::string_view parameter, std::string_view noun) const
+{
+    const auto id = Uuid::fromText(path(parameter));
+    return id ? sendObject(statement, db::Params().add(merchantId()).add(*id), noSuch(noun)) : noSuch(noun);
+}
+
 Result<void> Context::sendPage(std::string name, const sql::Statement& statement, const db::Params& params,
                                const Page& page, const Error& missing) const
 {
@@ -68,7 +74,8 @@ Error noSuch(std::string_view noun)
 
 Error noSuchPath()
 {
-    return {ErrorCode::NotFound, "the API has /payments, /accounts and /disputes; /openapi.json describes it"};
+    return {ErrorCode::NotFound,
+            "the API has /payments, /accounts, /disputes, /transfers and /withdrawals; /openapi.json describes it"};
 }
 
 } // namespace tekil::api

@@ -41,6 +41,8 @@ struct Context {
     Result<void> onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const;
     // Responds with the JSON that the statement selects; with `missing` if it selects no row or null.
     Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
+    // The same for a statement that takes the merchant and the UUID in this path parameter.
+    Result<void> sendById(const sql::Statement& statement, std::string_view parameter, std::string_view noun) const;
     // Responds with the list of that name. listOf() describes the statement's rows.
     Result<void> sendPage(std::string name, const sql::Statement& statement, const db::Params& params, const Page& page,
                           const Error& missing) const;

@@ -5,11 +5,7 @@ namespace tekil::api {
 
 Result<void> getDispute(const Context& context)
 {
-    const auto id = Uuid::fromText(context.path("{disputeId}"));
-    if (!id)
-        return noSuch("dispute");
-    return context.sendObject(sql::disputes::lookUp, db::Params().add(context.merchantId()).add(*id),
-                              noSuch("dispute"));
+    return context.sendById(sql::disputes::lookUp, "{disputeId}", "dispute");
 }
 
 Result<void> listDisputes(const Context& context)

@@ -32,7 +32,7 @@ http::Response responseOf(const Response& result, const std::string& location, c
                                      location);
         if (result.replayed)
             response.headers.set("Idempotent-Replayed", "true");
-        if (result.status == 202) // a checkout that awaits its customer
+        if (result.status == 202) // it awaits a customer or an approver
             response.headers.set("Retry-After", "5");
         return response;
     }
@@ -61,7 +61,9 @@ http::Response responseOf(const Response& result, const std::string& location, c
                                                   + ",\"location\":" + quoteJson(location),
                                        .headers = {}};
         return withLocation(http::problem(ProblemType::DuplicateOperation,
-                                          "this invoice already has a payment that did not fail; see its location",
+                                          location.starts_with("/payments")
+                                              ? "this invoice already has a payment that did not fail; see its location"
+                                              : "reference: is used by a request that did not fail; see its location",
                                           extra),
                             location);
     }

@@ -26,6 +26,14 @@ Result<void> listEntries(const Context& context);
 Result<void> getDispute(const Context& context);
 Result<void> listDisputes(const Context& context);
 
+// transfers.cpp
+Result<void> createTransfer(const Context& context);
+Result<void> getTransfer(const Context& context);
+
+// withdrawals.cpp
+Result<void> createWithdrawal(const Context& context);
+Result<void> getWithdrawal(const Context& context);
+
 // documentation.cpp
 Result<void> getDescription(const Context& context);
 Result<void> listProblems(const Context& context);

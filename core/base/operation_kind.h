@@ -9,16 +9,22 @@
 
 namespace tekil {
 
-enum class OperationKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation };
+enum class OperationKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation, Withdrawal };
 
-inline constexpr std::array kOperationKinds{OperationKind::Charge,        OperationKind::Refund,
-                                            OperationKind::Authorization, OperationKind::Checkout,
-                                            OperationKind::Capture,       OperationKind::Cancellation};
+inline constexpr std::array kOperationKinds{
+    OperationKind::Charge,  OperationKind::Refund,       OperationKind::Authorization, OperationKind::Checkout,
+    OperationKind::Capture, OperationKind::Cancellation, OperationKind::Withdrawal};
 
 // Whether it is the first of a payment's several steps. The provider may report on its hold or page long afterwards.
 constexpr bool startsStages(OperationKind kind)
 {
     return kind == OperationKind::Authorization || kind == OperationKind::Checkout;
+}
+
+// Whether the provider's ids for it are ids of its payment's charge.
+constexpr bool isPartOfCharge(OperationKind kind)
+{
+    return kind != OperationKind::Refund && kind != OperationKind::Withdrawal;
 }
 
 // As in tekil.idempotency_record.kind.
@@ -31,6 +37,7 @@ constexpr std::string_view nameOf(OperationKind kind)
     case OperationKind::Checkout: return "checkout";
     case OperationKind::Capture: return "capture";
     case OperationKind::Cancellation: return "cancellation";
+    case OperationKind::Withdrawal: return "withdrawal";
     }
     return "";
 }

@@ -99,7 +99,7 @@ Result<std::chrono::nanoseconds> Steps::run()
     claim.add(one(invoice)).add(std::vector<bool>{true}).add(one(kMinor)).add(one(std::string("TRY")));
     claim.add(one(std::optional<std::string>())).add(kHashVersion).add(m_instance).add(kLease);
     claim.add(std::vector<std::int64_t>{}).add("{}").add("{}").add("{}").add(one(std::string("stripe,iyzico")));
-    claim.add("{payment}").add("{}").add("{}").add("{}");
+    claim.add("{payment}").add("{}").add("{}").add("{}").add("{}").add("{}");
     accept.add(one(id)).add(one(std::int64_t{1})).add(m_instance);
     attempt.add(one(id)).add(one(std::int64_t{1})).add(one(charge + "}")).add(m_instance).add(kLease).add(kMargin);
     attempt.add("{1}").add(one(std::optional<std::string>()));
@@ -159,6 +159,8 @@ std::string stepsScript(const std::string& instance)
                                              "'{}'",
                                              "array['stripe,iyzico']",
                                              "array['payment']",
+                                             "'{}'",
+                                             "'{}'",
                                              "'{}'",
                                              "'{}'",
                                              "'{}'"})

@@ -44,6 +44,10 @@ Response refusalOf(std::string_view verdict)
     if (verdict == "exceeds_authorized")
         return {.kind = Response::Kind::ExceedsAuthorized,
                 .error = {ErrorCode::AmountInvalid, "amount: exceeds the authorized amount"}};
+    if (verdict == "no_account")
+        return refused(ErrorCode::NotFound, "accountId: this merchant has no such account");
+    if (verdict == "other_currency")
+        return refused(ErrorCode::CurrencyInvalid, "currency: is not the currency of accountId");
     if (verdict == "no_payment")
         return refused(ErrorCode::NotFound, "this merchant has no such payment");
     return refused(ErrorCode::Overloaded, "another engine is processing this request; retry");
@@ -99,10 +103,10 @@ bool AcceptStep::isQueued(const Operation& operation) const
     return m_context.options.queuesPayments && !operation.isRecovered();
 }
 
-// Not for a request that needs a call first (an inquiry, a preparation) or a reference that accept returns.
+// Not for a request that needs a call first (an inquiry, a preparation), or anything that its accept decides.
 void AcceptStep::takeReadySlot(Operation& operation) const
 {
-    if (operation.call.slot || operation.isRecovered() || operation.request().paymentId || isQueued(operation)
+    if (operation.call.slot || operation.isRecovered() || !operation.isNewPayment() || isQueued(operation)
         || m_context.halted())
         return;
     const providers::Sender sender = m_context.providers.find(operation.call.providerId);
@@ -185,6 +189,10 @@ void AcceptStep::notAccepted(const OperationPtr& operation, const db::Rows& rows
                             .status = static_cast<int>(rows.int64(row, Status)),
                             .body = std::string(rows.text(row, Body)),
                             .operationId = operation->id});
+    } else if (verdict == "held") {
+        m_context.traffic.accepted(*operation);
+        operation->progress = Progress::Accepted;
+        m_flow.advance(operation, Stage::Pending);
     } else if (verdict == "duplicate") {
         m_context.traffic.conflicted(*operation);
         respond(operation, {.kind = Response::Kind::Duplicate, .operationId = rows.uuid(row, FirstOperation)});

@@ -41,6 +41,8 @@ std::string currencyOf(const Request& request)
 
 Number accountOf(const Request& request)
 {
+    if (request.kind == OperationKind::Withdrawal) // its accept checks the account
+        return 0;
     return request.paysByCard() ? request.creditAccountId.value_or(0) : request.accountId;
 }
 
@@ -52,6 +54,8 @@ Text checkoutOf(const Request& request)
 // What a generic provider must have declared, separated by commas.
 Text featuresOf(const Request& request)
 {
+    if (request.kind == OperationKind::Withdrawal)
+        return "withdraw";
     if (request.checkout)
         return request.checkout->isManual ? "checkout,authorize" : "checkout";
     return request.kind == OperationKind::Authorization ? Text("authorize") : std::nullopt;
@@ -101,6 +105,7 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
     params.add(ofRequests<std::string_view>(batch, [](const Request& request) { return nameOf(request.kind); }));
     params.add(ofRequests<std::optional<Uuid>>(batch, &Request::paymentId));
     params.add(ofRequests<Text>(batch, checkoutOf)).add(ofRequests<Text>(batch, featuresOf));
+    params.add(ofRequests<Text>(batch, &Request::destination)).add(ofRequests<Text>(batch, &Request::metadata));
     return connection.run(sql::operations::claim, params);
 }
 
@@ -217,6 +222,8 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
                         .operationId = *earlier};
     if (verdict == "key_refused")
         return refused(ErrorCode::KeyInvalid, detail);
+    if (verdict == "withdrawals_off")
+        return refused(ErrorCode::Forbidden, "withdrawals are not enabled for this merchant");
     if (verdict == "no_account")
         return refused(ErrorCode::NotFound,
                        std::string(operation.request().paysByCard() ? "creditAccountId" : "accountId")

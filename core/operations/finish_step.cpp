@@ -90,7 +90,7 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
     for (const OperationPtr& operation : batch) {
         const Outcome& outcome = operation->outcome;
         reports.push_back({operation->id, operation->epoch, outcome, operation->attempt, operation->request().method});
-        if (outcome.details.reference && operation->request().kind != OperationKind::Refund)
+        if (outcome.details.reference && isPartOfCharge(operation->request().kind))
             aliases.add(operation->request().paymentId.value_or(operation->id), *outcome.details.reference,
                         outcome.details.aliases, outcome.isFromInquiry);
     }

@@ -15,6 +15,7 @@ Outcome Outcome::of(providers::ChargeOutcome details, bool isFromInquiry)
     case providers::Proof::Authorized: return as(Kind::Authorized);
     case providers::Proof::AwaitingCustomer: return as(Kind::AwaitingCustomer);
     case providers::Proof::Lapsed: return as(Kind::Lapsed);
+    case providers::Proof::Returned: return as(Kind::Returned);
     case providers::Proof::Unknown: break;
     }
     return as(Kind::Unknown);
@@ -23,7 +24,7 @@ Outcome Outcome::of(providers::ChargeOutcome details, bool isFromInquiry)
 bool Outcome::isFinal() const
 {
     return kind == Kind::Captured || kind == Kind::Declined || kind == Kind::Refused || kind == Kind::Authorized
-           || kind == Kind::AwaitingCustomer || kind == Kind::Lapsed;
+           || kind == Kind::AwaitingCustomer || kind == Kind::Lapsed || kind == Kind::Returned;
 }
 
 std::string_view nameOf(Outcome::Kind kind)
@@ -39,6 +40,7 @@ std::string_view nameOf(Outcome::Kind kind)
     case Outcome::Kind::Authorized: return "authorized";
     case Outcome::Kind::AwaitingCustomer: return "awaiting";
     case Outcome::Kind::Lapsed: return "lapsed";
+    case Outcome::Kind::Returned: return "returned";
     case Outcome::Kind::Unknown: break;
     }
     return "unknown";
@@ -63,7 +65,8 @@ providers::Subject Operation::subject() const
             .paymentReference = call.paymentReference,
             .spentKeys = call.spentKeys,
             .checkout = request().checkout.value_or(providers::Checkout()),
-            .isOverdue = call.isOverdue};
+            .isOverdue = call.isOverdue,
+            .destination = request().destination.value_or("")};
 }
 
 std::size_t Operation::route() const

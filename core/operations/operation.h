@@ -41,7 +41,8 @@ struct Outcome {
         Left,
         Authorized,
         AwaitingCustomer,
-        Lapsed
+        Lapsed,
+        Returned
     };
     Kind kind = Kind::Unknown;
     providers::ChargeOutcome details = {};
@@ -71,7 +72,7 @@ public:
     // Picks the worker of each step. Requests that name the same payer share one, and are accepted in arrival order.
     std::size_t route() const;
     bool isCharge() const { return request().kind == OperationKind::Charge; }
-    bool isNewPayment() const { return !request().paymentId; }
+    bool isNewPayment() const { return isCharge() || startsStages(request().kind); }
     bool isRecovered() const { return origin == Origin::Takeover || origin == Origin::LateInquiry; }
     bool isAccepted() const { return progress != Progress::Claimed; }
 

@@ -21,7 +21,7 @@ inline constexpr std::int16_t kHashVersion = 1;
 
 // A member that the client did not send is nullopt, so that its default never enters the hash.
 struct Request {
-    std::string invoiceId; // an integer is its decimal text
+    std::string invoiceId; // an integer is its decimal text; of a withdrawal, its reference
     bool invoiceIsNumber = false; // how the response writes it
     Money amount;
     std::optional<std::int64_t> accountId = {};
@@ -35,6 +35,8 @@ struct Request {
     OperationKind kind = OperationKind::Charge;
     std::optional<Uuid> paymentId = {}; // the existing payment that it acts on
     std::optional<providers::Checkout> checkout = {};
+    std::optional<std::string> destination = {}; // a withdrawal's token
+    std::optional<std::string> metadata = {}; // canonical JSON
 
     // Whether the money comes through the provider, and not from an account.
     bool paysByCard() const { return !method.empty() || checkout; }
@@ -47,7 +49,7 @@ struct Response {
         InFlight, // the key's first request has no final state yet
         Mismatch, // the key belongs to another request
         Expired, // the key is past its retention
-        Duplicate, // another key has paid this invoice; operationId is that payment's
+        Duplicate, // another key has this invoice or reference; operationId is that request's
         WrongStatus, // this and the next one: the payment does not allow it; see the error's detail
         ExceedsAuthorized,
         Refused, // see the error

@@ -1,10 +1,10 @@
 #include "core/payments/request.h"
 
+#include "core/payments/hash_encoder.h"
 #include "core/payments/request_members.h"
 #include "core/payments/stage_members.h"
 
 #include <array>
-#include <charconv>
 #include <string>
 #include <utility>
 
@@ -12,11 +12,8 @@ namespace tekil::payments {
 
 namespace {
 
-constexpr std::size_t kMaxInvoiceLength = 64;
 constexpr std::size_t kMaxCustomerLength = 128;
 constexpr std::size_t kMaxTypeLength = 32;
-constexpr std::size_t kMaxDescriptionLength = 500;
-constexpr std::size_t kMaxProviderLength = 63;
 
 bool isInteger(std::string_view number)
 {
@@ -39,52 +36,6 @@ Result<void> readInvoice(const JsonValue& value, PaymentRequest& request)
         return text.error();
     request.invoiceId = *std::move(text);
     return {};
-}
-
-// Decimal text in major units, as minor units above zero.
-Result<Money> readMinor(std::string_view text, Currency currency)
-{
-    const auto minor = minorFromDecimal(text, currency.exponent());
-    if (!minor) {
-        const bool overflow = minor.error().code == ErrorCode::AmountOverflow;
-        return wrong("amount", overflow ? "must be at most 10^15 minor units" : minor.error().detail,
-                     ErrorCode::AmountInvalid);
-    }
-    if (*minor <= 0)
-        return wrong("amount", "must be greater than zero", ErrorCode::AmountInvalid);
-    if (*minor > kMaxAmountMinor)
-        return wrong("amount", "must be at most 10^15 minor units", ErrorCode::AmountInvalid);
-    return Money(*minor, currency);
-}
-
-Result<Currency> readCurrency(const JsonValue& currency)
-{
-    if (!currency.isString())
-        return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
-    auto known = Currency::fromCode(upperCaseCode(currency.text));
-    return known ? known : wrong("currency", "must be an ISO 4217 code, such as \"TRY\"", ErrorCode::CurrencyInvalid);
-}
-
-Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency)
-{
-    const auto known = readCurrency(currency);
-    if (!known)
-        return known.error();
-    if (!amount.isNumber() && !amount.isString())
-        return wrong("amount", "must be a number or a decimal string, in major units");
-    return readMinor(amount.text, *known);
-}
-
-Result<std::int64_t> readAccount(std::string_view member, const JsonValue& value)
-{
-    std::int64_t id = 0;
-    const char* end = value.text.data() + value.text.size();
-    if (value.isNumber()) {
-        const auto [stop, error] = std::from_chars(value.text.data(), end, id);
-        if (error == std::errc() && stop == end && id > 0)
-            return id;
-    }
-    return wrong(member, "must be a positive integer");
 }
 
 Result<std::string> readPaymentType(const JsonValue& value)
@@ -166,27 +117,6 @@ Result<void> readTokenMembers(const JsonValue& object, PaymentRequest& request)
     return {};
 }
 
-// Fields of the encoding: a tag, the length in eight bytes, the bytes.
-class Encoder {
-public:
-    void field(char tag, std::string_view bytes)
-    {
-        m_bytes += tag;
-        for (int shift = 56; shift >= 0; shift -= 8)
-            m_bytes += static_cast<char>(static_cast<std::uint64_t>(bytes.size()) >> shift & 0xFF);
-        m_bytes += bytes;
-    }
-    void optionalField(char tag, const std::optional<std::string>& text)
-    {
-        if (text)
-            field(tag, *text);
-    }
-    const std::string& bytes() const { return m_bytes; }
-
-private:
-    std::string m_bytes;
-};
-
 } // namespace
 
 Result<PaymentRequest> readPaymentRequest(std::string_view body)
@@ -222,7 +152,7 @@ Result<PaymentRequest> readPaymentRequest(std::string_view body)
 Sha256 canonicalHash(const PaymentRequest& request)
 {
     static_assert(kHashVersion == 1, "a new encoding is a new version beside this one, never in its place");
-    Encoder encoder;
+    HashEncoder encoder;
     encoder.field('v', "1");
     encoder.field('k', "payment");
     encoder.field('i', request.invoiceId);
@@ -281,7 +211,7 @@ Result<Money> amountOf(const RefundRequest& request, Currency currencyOfPayment)
 Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, Money amount)
 {
     static_assert(kHashVersion == 1, "a new encoding is a new version beside this one, never in its place");
-    Encoder encoder;
+    HashEncoder encoder;
     encoder.field('v', "1");
     encoder.field('k', "refund");
     encoder.field('o', paymentId);
@@ -322,7 +252,7 @@ Result<Money> amountOf(const StepRequest& request, Money ofPayment)
 
 Sha256 canonicalHash(const StepRequest& request, std::string_view paymentId, Money amount)
 {
-    Encoder encoder;
+    HashEncoder encoder;
     encoder.field('v', "1");
     encoder.field('k', nameOf(request.kind));
     encoder.field('o', paymentId);
@@ -351,7 +281,7 @@ Result<AccountRequest> readAccountRequest(std::string_view body)
 
 Sha256 canonicalHash(const AccountRequest& request)
 {
-    Encoder encoder;
+    HashEncoder encoder;
     encoder.field('v', "1");
     encoder.field('k', "account");
     encoder.field('c', request.currency.code());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 namespace tekil::payments {
 
@@ -117,6 +118,51 @@ Result<std::string> readText(std::string_view member, const JsonValue& value, st
     return value.text;
 }
 
+Result<Money> readMinor(std::string_view text, Currency currency)
+{
+    const auto minor = minorFromDecimal(text, currency.exponent());
+    if (!minor) {
+        const bool overflow = minor.error().code == ErrorCode::AmountOverflow;
+        return wrong("amount", overflow ? "must be at most 10^15 minor units" : minor.error().detail,
+                     ErrorCode::AmountInvalid);
+    }
+    if (*minor <= 0)
+        return wrong("amount", "must be greater than zero", ErrorCode::AmountInvalid);
+    if (*minor > kMaxAmountMinor)
+        return wrong("amount", "must be at most 10^15 minor units", ErrorCode::AmountInvalid);
+    return Money(*minor, currency);
+}
+
+Result<Currency> readCurrency(const JsonValue& currency)
+{
+    if (!currency.isString())
+        return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
+    auto known = Currency::fromCode(upperCaseCode(currency.text));
+    return known ? known : wrong("currency", "must be an ISO 4217 code, such as \"TRY\"", ErrorCode::CurrencyInvalid);
+}
+
+Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency)
+{
+    const auto known = readCurrency(currency);
+    if (!known)
+        return known.error();
+    if (!amount.isNumber() && !amount.isString())
+        return wrong("amount", "must be a number or a decimal string, in major units");
+    return readMinor(amount.text, *known);
+}
+
+Result<std::int64_t> readAccount(std::string_view member, const JsonValue& value)
+{
+    std::int64_t id = 0;
+    const char* end = value.text.data() + value.text.size();
+    if (value.isNumber()) {
+        const auto [stop, error] = std::from_chars(value.text.data(), end, id);
+        if (error == std::errc() && stop == end && id > 0)
+            return id;
+    }
+    return wrong(member, "must be a positive integer");
+}
+
 Result<providers::TextFields> readPaymentMethod(const JsonValue& value)
 {
     constexpr std::array<std::string_view, 2> kNames{"token", "customer"};
@@ -129,6 +175,20 @@ Result<providers::TextFields> readPaymentMethod(const JsonValue& value)
         if (isCardNumber((*method)[name]))
             return wrong("paymentMethod." + std::string(name), "is a card number; send the provider's token instead");
     return method;
+}
+
+Result<std::string> readDestination(const JsonValue& value)
+{
+    constexpr std::array<std::string_view, 1> kNames{"token"};
+    const auto fields = readFields("destination", value, kNames);
+    if (!fields)
+        return fields.error();
+    const std::string token((*fields)["token"]);
+    if (token.empty())
+        return wrong("destination.token", "is missing");
+    if (isCardNumber(token))
+        return wrong("destination.token", "is a card number; send the provider's token instead");
+    return token;
 }
 
 Result<providers::TextFields> readBuyer(const JsonValue& value)

@@ -2,11 +2,16 @@
 #pragma once
 
 #include "core/base/json.h"
+#include "core/base/money.h"
 #include "core/providers/text_fields.h"
 
 #include <span>
 
 namespace tekil::payments {
+
+inline constexpr std::size_t kMaxInvoiceLength = 64; // also of a reference
+inline constexpr std::size_t kMaxDescriptionLength = 500;
+inline constexpr std::size_t kMaxProviderLength = 63;
 
 Error wrong(std::string_view member, std::string_view what, ErrorCode code = ErrorCode::RequestInvalid);
 
@@ -14,7 +19,14 @@ Error wrong(std::string_view member, std::string_view what, ErrorCode code = Err
 Result<JsonValue> readObject(std::string_view body, std::string_view noun, std::span<const std::string_view> required,
                              std::span<const std::string_view> optional);
 Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength);
-// Refuses a card number.
+// Decimal text in major units, as minor units above zero.
+Result<Money> readMinor(std::string_view text, Currency currency);
+Result<Currency> readCurrency(const JsonValue& currency);
+Result<Money> readAmount(const JsonValue& amount, const JsonValue& currency);
+Result<std::int64_t> readAccount(std::string_view member, const JsonValue& value);
+
+// These two refuse a card number.
+Result<std::string> readDestination(const JsonValue& value);
 Result<providers::TextFields> readPaymentMethod(const JsonValue& value);
 Result<providers::TextFields> readBuyer(const JsonValue& value);
 

@@ -40,6 +40,7 @@ constexpr std::string_view successStatusOf(OperationKind kind)
     case OperationKind::Capture: return "captured";
     case OperationKind::Cancellation: return "canceled";
     case OperationKind::Refund: return "refunded";
+    case OperationKind::Withdrawal: return "paid";
     }
     return "";
 }
@@ -50,7 +51,7 @@ struct Subject {
     Uuid operationId;
     Money amount;
     std::string reference = {}; // the provider's id for it, once known
-    std::string invoiceId = {}; // this and the next two are a new payment's
+    std::string invoiceId = {}; // this and the next two are a new payment's; of a withdrawal, its reference
     TextFields method = {};
     TextFields buyer = {};
     Uuid paymentId = {}; // this and the next one name the charge, hold or page that it acts on
@@ -58,17 +59,19 @@ struct Subject {
     int spentKeys = 0; // idempotency keys of its preparation under which the provider replays an error
     Checkout checkout = {}; // in an inquiry about a page that exists, only isManual is set
     bool isOverdue = false; // the page expired so long ago that a payment begun on it has ended too
+    std::string destination = {}; // a withdrawal's token; empty for the provider account's default
 };
 
 // A response or event in Tekil's terms.
 struct Report {
     enum class Status : std::uint8_t {
         Unrecognized, // any status or code that the adapter does not list
-        Done, // captured, refunded or, of a cancellation, canceled
+        Done, // captured, refunded, paid or, of a cancellation, canceled
         Authorized, // this and the next two: only of an authorization or a checkout
         AwaitingCustomer, // the page can be paid
         Lapsed, // the page can no longer be paid, or the hold was released
         Declined, // of a checkout, only if the customer cannot try again
+        Returned, // a withdrawal was sent and has come back, even after it was reported as paid
         Pending,
         Prepared, // it exists and moves no money until it is confirmed
         Rejected, // this request was not executed, and would not be if it were repeated

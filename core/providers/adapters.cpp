@@ -19,7 +19,8 @@ bool internalSupports(OperationKind operation)
     case OperationKind::Authorization:
     case OperationKind::Capture:
     case OperationKind::Cancellation: return true;
-    case OperationKind::Checkout: return false;
+    case OperationKind::Checkout:
+    case OperationKind::Withdrawal: return false;
     }
     return false;
 }
@@ -31,6 +32,7 @@ bool takesFunds(const Kind& kind, const Subject& subject)
     case OperationKind::Authorization:
         return kind.funds != (subject.method.empty() ? Kind::Funds::Token : Kind::Funds::Account);
     case OperationKind::Checkout:
+    case OperationKind::Withdrawal:
     case OperationKind::Refund:
     case OperationKind::Capture:
     case OperationKind::Cancellation: return true;

@@ -109,6 +109,10 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
         outcome.code.reset(); // what was assumed of the answer until it was read
     } else if (report.status == Status::Done || report.status == Status::Pending) {
         outcome.code = report.status == Status::Done ? "amount_mismatch" : "pending";
+    } else if (report.status == Status::Returned && subject.kind == OperationKind::Withdrawal) {
+        const bool isWhole = isSameMoney(report, subject.amount);
+        outcome.proof = isWhole ? Proof::Returned : Proof::Unknown;
+        outcome.code = isWhole ? upTo(kMaxCodeLength, report.code) : "amount_mismatch";
     } else if (report.status == Status::Declined) {
         outcome.proof = Proof::Declined;
         outcome.code = upTo(kMaxCodeLength, report.code).value_or("declined");
@@ -125,7 +129,7 @@ void applyReport(const Report& report, const Subject& subject, ChargeOutcome& ou
 bool describesOperation(const Report& report)
 {
     return report.status == Status::Done || report.status == Status::Declined || report.status == Status::Pending
-           || report.status == Status::Prepared || isStageStatus(report.status);
+           || report.status == Status::Prepared || report.status == Status::Returned || isStageStatus(report.status);
 }
 
 std::optional<std::chrono::seconds> retryAfterOf(const http::Answered& answered)
@@ -238,6 +242,13 @@ ChargeOutcome withoutResponse(const http::Outcome& outcome)
     return result;
 }
 
+const char* codeMemberOf(Status status)
+{
+    if (status == Status::Returned)
+        return "returnCode";
+    return status == Status::Declined ? "declineCode" : "errorCode";
+}
+
 std::string_view statusName(const Report& report)
 {
     switch (report.status) {
@@ -247,6 +258,7 @@ std::string_view statusName(const Report& report)
     case Status::AwaitingCustomer: return "awaiting_customer";
     case Status::Lapsed: return "expired";
     case Status::Declined: return "declined";
+    case Status::Returned: return "returned";
     case Status::Pending: return "pending";
     case Status::Prepared: return "unconfirmed";
     case Status::Rejected: return "rejected";
@@ -344,7 +356,7 @@ std::string reportJson(const Report& report)
           {"providerReference", &report.reference},
           {"amount", &report.amount},
           {"currency", &report.currency},
-          {report.status == Status::Declined ? "declineCode" : "errorCode", &report.code},
+          {codeMemberOf(report.status), &report.code},
           {"providerStatus", &report.providerStatus},
           {"originalReference", &report.paymentReference},
           {report.status == Status::Authorized ? "authorizedUntil" : "expiresAt", &report.until}})

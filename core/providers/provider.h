@@ -58,6 +58,7 @@ enum class Proof : std::uint8_t {
     Authorized, // this and the next two: see Report::Status
     AwaitingCustomer,
     Lapsed,
+    Returned, // a withdrawal has come back, whole
 };
 
 constexpr std::string_view nameOf(Proof proof)
@@ -71,6 +72,7 @@ constexpr std::string_view nameOf(Proof proof)
     case Proof::Authorized: return "authorized";
     case Proof::AwaitingCustomer: return "awaiting";
     case Proof::Lapsed: return "lapsed";
+    case Proof::Returned: return "returned";
     }
     return "";
 }

@@ -21,6 +21,8 @@ constexpr std::array kNames{
     std::pair{LineKind::Reserve, std::string_view("reserve")},
     std::pair{LineKind::Conversion, std::string_view("conversion")},
     std::pair{LineKind::Payout, std::string_view("payout")},
+    std::pair{LineKind::Withdrawal, std::string_view("withdrawal")},
+    std::pair{LineKind::WithdrawalReturn, std::string_view("withdrawal_return")},
     std::pair{LineKind::Entry, std::string_view("entry")},
 };
 

@@ -26,6 +26,8 @@ enum class LineKind : std::uint8_t {
     Reserve,
     Conversion,
     Payout,
+    Withdrawal,
+    WithdrawalReturn,
     Entry, // of a bank statement: what it is, its references say
 };
 std::string_view nameOf(LineKind kind); // "sale", "refund_reversal"

@@ -59,7 +59,7 @@ Result<void> LostCommits::rewrite(db::Connection& connection, bool dependents)
     for (int row = 0; row < rows->count(); ++row)
         open.insert(rows->uuid(row, 0));
     std::erase_if(batch, [&](const auto& operation) {
-        return operation->request().paymentId.has_value() != dependents || !open.contains(operation->id);
+        return operation->isNewPayment() == dependents || !open.contains(operation->id);
     });
     if (auto done = operations::rewrite(m_context, m_flow, connection, batch); !done)
         return done;

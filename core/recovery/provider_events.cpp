@@ -100,6 +100,7 @@ Result<std::string> translate(db::Connection& connection, std::int64_t provider,
         report.operationId = *payment;
         return providers::reportJson(report);
     }
+    case OperationKind::Withdrawal: break; // a payout that Tekil did not request
     case OperationKind::Refund: { // made in the provider's dashboard
         auto payment = paymentOfReference(connection, provider, report.paymentReference);
         if (!payment || payment->empty())
@@ -271,7 +272,7 @@ Result<void> ProviderEvents::apply(db::Connection& connection, std::int64_t even
     if (outcome.stage) // the stored body has only its mask
         outcome.stage->method = providers::TextFields::fromJson(openToken(savedMethod, m_key).value_or(""));
     const auto object = parseJson(body);
-    if (object && rows->boolean(0, 8)) {
+    if (object && rows->boolean(0, 8) && subject.kind != OperationKind::Withdrawal) {
         providers::AliasBatch aliases;
         aliases.add(subject.paymentId, std::string(object->textOf("providerReference")), providers::aliasesOf(*object),
                     true);

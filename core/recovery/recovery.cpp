@@ -57,7 +57,8 @@ enum Column {
     Description,
     ProviderName,
     Checkout,
-    IsNew
+    IsNew,
+    Destination
 };
 
 bool isOpen(const providers::Sender& sender)
@@ -85,7 +86,8 @@ operations::Resumed resumedAt(const db::Rows& rows, int row)
                         .provider = text(ProviderName),
                         .kind = *kind,
                         .paymentId = rows.optionalUuid(row, Payment),
-                        .checkout = providers::Checkout::fromJson(text(Checkout))},
+                        .checkout = providers::Checkout::fromJson(text(Checkout)),
+                        .destination = std::optional<std::string>(rows.optionalText(row, Destination))},
             .method = text(Method),
             .buyer = text(Buyer),
             .body = text(RequestBody),

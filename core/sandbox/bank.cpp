@@ -45,6 +45,7 @@ struct Bank::Impl : BankCore {
     void receive(BankKind kind, const Request& request, const Responder& responder);
     std::optional<Response> intercept(const BankOperation& operation, std::int64_t sendBeforeUs);
     Response inquiry(BankKind kind, const std::string& operationId);
+    Response sendBack(const std::string& withdrawal);
     Result<void> follow(std::string_view json);
     Response script(const std::string& json);
     Response ledgerAnswer(const Request& request);
@@ -66,8 +67,10 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
     const std::string& path = request.path;
     const auto kind = kindOfPath(path);
     const std::size_t idAt = path.find('/', 1);
-    const bool isInquiry = kind && idAt != std::string::npos;
-    const bool isPosted = (kind && !isInquiry) || path == "/script" || path == "/release" || path == "/events";
+    const bool isReturn = kind == BankKind::Withdrawal && path.ends_with("/return") && path.rfind('/') > idAt;
+    const bool isInquiry = kind && idAt != std::string::npos && !isReturn;
+    const bool isPosted = (kind && !isInquiry) || isReturn || path == "/script" || path == "/release"
+                          || path == "/events";
     const bool isRead = isInquiry || path == "/ledger" || path == "/ledger/counts" || path == "/settlement"
                         || path == "/settlement/stripe" || path == "/settlement/iyzico";
     if (path.starts_with("/v1/"))
@@ -88,6 +91,8 @@ void Bank::Impl::route(const Request& request, const Responder& responder)
         responder.answer(http::jsonResponse(200, JsonWriter().number("released", release()).take()));
     else if (path == "/events")
         responder.answer(configureEvents(request.body));
+    else if (isReturn)
+        responder.answer(sendBack(path.substr(idAt + 1, path.rfind('/') - idAt - 1)));
     else if (kind && isInquiry)
         responder.answer(inquiry(*kind, path.substr(idAt + 1)));
     else if (kind)
@@ -148,6 +153,14 @@ Response Bank::Impl::inquiry(BankKind kind, const std::string& operationId)
         return http::jsonResponse(200, entryJson(*found));
     return http::jsonResponse(404,
                               JsonWriter().member("operationId", operationId).member("status", "not_found").take());
+}
+
+Response Bank::Impl::sendBack(const std::string& withdrawal)
+{
+    const std::lock_guard lock(mutex);
+    if (!returnWithdrawal(withdrawal, wallClockUs()))
+        return http::problem(ProblemType::NotFound, "No paid withdrawal has this operation id.");
+    return http::jsonResponse(200, "{}");
 }
 
 Result<void> Bank::Impl::follow(std::string_view json)
@@ -213,6 +226,7 @@ std::string Bank::Impl::countsJson()
         .number("checkouts", counts.checkouts)
         .number("captures", counts.captures)
         .number("cancellations", counts.cancellations)
+        .number("withdrawals", counts.withdrawals)
         .number("inquiries", counts.inquiries)
         .number("declined", counts.declined)
         .number("pending", counts.pending)
@@ -232,6 +246,7 @@ Response Bank::Impl::ledgerAnswer(const Request& request)
     std::string charges;
     std::string refunds;
     std::string steps;
+    std::string withdrawals;
     for (const BankEntry& entry : books.entries()) {
         const BankOperation& operation = entry.operation;
         if (operation.kind != BankKind::Charge && operation.kind != BankKind::Refund
@@ -240,7 +255,7 @@ Response Bank::Impl::ledgerAnswer(const Request& request)
         if (!entry.isInBooks() || (!wanted.empty() && wanted[0] != operation.operationId))
             continue;
         const bool isRefund = operation.kind == BankKind::Refund;
-        std::string& list = isRefund ? refunds : charges;
+        std::string& list = isRefund ? refunds : isPayment(operation.kind) ? charges : withdrawals;
         list += list.empty() ? "" : ",";
         JsonWriter json;
         json.member("providerReference", entry.reference)
@@ -252,12 +267,15 @@ Response Bank::Impl::ledgerAnswer(const Request& request)
             .member("bookedAt", rfc3339(entry.bookedAtUs));
         if (isRefund)
             json.member("originalOperationId", operation.originalOperationId);
+        if (operation.kind == BankKind::Withdrawal)
+            json.member("destination", operation.destination).boolean("returned", entry.returnedAtUs > 0);
         list += json.take();
     }
     return http::jsonResponse(200, JsonWriter()
                                        .raw("counts", countsJson())
                                        .raw("charges", "[" + charges + "]")
                                        .raw("refunds", "[" + refunds + "]")
+                                       .raw("withdrawals", "[" + withdrawals + "]")
                                        .raw("steps", "[" + steps + "]")
                                        .take());
 }
@@ -373,6 +391,12 @@ bool Bank::expire(const std::string& payment)
     const std::lock_guard lock(m_impl->mutex);
     BankEntry* entry = m_impl->find(payment);
     return entry && m_impl->expire(*entry);
+}
+
+bool Bank::returnWithdrawal(const std::string& operationId, std::optional<std::int64_t> atUs)
+{
+    const std::lock_guard lock(m_impl->mutex);
+    return m_impl->returnWithdrawal(operationId, atUs.value_or(wallClockUs()));
 }
 
 Result<void> Bank::sendEventsTo(const std::string& url, std::string secret)

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,12 +45,13 @@ struct BankCounts {
     std::uint64_t duplicates = 0;     // booked - operations
     std::uint64_t refundRequests = 0; // POST /refunds that could be read
     std::uint64_t refunds = 0;        // booked
-    std::uint64_t stepRequests = 0; // POSTs of authorizations, checkouts, captures and cancellations
+    std::uint64_t stepRequests = 0; // POSTs of authorizations, checkouts, captures, cancellations and withdrawals
     // Those that took effect, duplicates included:
     std::uint64_t authorizations = 0;
     std::uint64_t checkouts = 0;
     std::uint64_t captures = 0;
     std::uint64_t cancellations = 0;
+    std::uint64_t withdrawals = 0;
     // Of every kind:
     std::uint64_t inquiries = 0; // in the generic protocol
     std::uint64_t declined = 0;
@@ -76,6 +78,8 @@ public:
     std::string statusOf(const std::string& payment) const; // as an inquiry names it; empty if there is none
     bool actAsCustomer(const std::string& payment, CustomerAction action); // false: it has no open page
     bool expire(const std::string& payment); // ends its page or hold now; false: neither is open
+    // As POST /withdrawals/ID/return, now or at a past time. False: it is not paid, or was returned before.
+    bool returnWithdrawal(const std::string& operationId, std::optional<std::int64_t> atUs = {});
     // From now on, signed events go to `url`: an engine's /providers/NAME/events. InvalidArgument: the URL.
     Result<void> sendEventsTo(const std::string& url, std::string secret);
     // Takes an operation as if it had arrived at `atUs`, and returns the response's body.

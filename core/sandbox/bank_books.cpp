@@ -10,6 +10,7 @@
 #include <limits>
 #include <map>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 namespace tekil::sandbox {
@@ -63,6 +64,30 @@ struct Total {
     Money sum;
 };
 
+// A line of the settlement file.
+struct SettledRow {
+    std::int64_t atUs = 0;
+    const BankEntry* entry = nullptr;
+    std::string_view type;
+    std::int64_t minor = 0;
+};
+
+std::vector<SettledRow> rowsOf(const std::deque<BankEntry>& entries, const BankPeriod& period)
+{
+    std::vector<SettledRow> rows;
+    for (const BankEntry& entry : entries) {
+        if (!entry.isInBooks())
+            continue;
+        rows.push_back({entry.bookedAtUs, &entry, entry.bookingType(),
+                        isPayment(entry.operation.kind) ? entry.bookedMinor : -entry.bookedMinor});
+        if (entry.returnedAtUs > 0)
+            rows.push_back({entry.returnedAtUs, &entry, "withdrawal_return", entry.bookedMinor});
+    }
+    std::erase_if(rows, [&](const SettledRow& row) { return row.atUs < period.startUs || row.atUs >= period.endUs; });
+    std::ranges::stable_sort(rows, {}, &SettledRow::atUs);
+    return rows;
+}
+
 } // namespace
 
 std::string csvLine(std::initializer_list<std::string_view> fields)
@@ -88,6 +113,8 @@ std::string_view statusOf(const BankEntry& entry)
     const BankKind kind = entry.operation.kind;
     switch (entry.statusAt(wallClockUs())) {
     case BankStatus::Booked:
+        if (kind == BankKind::Withdrawal)
+            return entry.returnedAtUs > 0 ? "returned" : "paid";
         return kind == BankKind::Refund ? "refunded" : kind == BankKind::Cancellation ? "canceled" : "captured";
     case BankStatus::Declined: return "declined";
     case BankStatus::Pending: return "pending";
@@ -113,6 +140,8 @@ std::string entryJson(const BankEntry& entry)
         json.member("redirectUrl", operation.page.url).member("expiresAt", rfc3339(entry.untilUs));
     if (status == "authorized")
         json.member("authorizedUntil", rfc3339(entry.untilUs));
+    if (status == "returned")
+        json.member("returnCode", "account_closed");
     if (entry.hasSavedMethod())
         json.raw("paymentMethod",
                  JsonWriter().member("token", entry.savedToken()).member("customer", entry.savedCustomer()).take());
@@ -158,7 +187,7 @@ BankEntry* BankBooks::ofPayment(const std::string& operationId) const
 
 std::string_view BankBooks::reasonToDecline(const BankOperation& operation, std::int64_t atUs) const
 {
-    if (isPayment(operation.kind))
+    if (isPayment(operation.kind) || operation.kind == BankKind::Withdrawal)
         return "";
     if (endsHold(operation.kind)) {
         const BankEntry* payment = ofPayment(operation.originalOperationId);
@@ -244,6 +273,8 @@ bool BankBooks::restore(BankEntry entry)
     const BankEntry line = entry;
     const BankKind kind = line.operation.kind;
     BankEntry* known = ofReference(line.reference);
+    if (known && known->status == BankStatus::Booked && line.returnedAtUs > 0)
+        return std::exchange(known->returnedAtUs, line.returnedAtUs) == 0;
     if (known && (line.status == BankStatus::Pending || (known->status != BankStatus::Pending && !known->isOpen())))
         return false;
     if (!known) {
@@ -272,6 +303,7 @@ void BankBooks::execute(BankEntry& entry, std::int64_t atUs)
 {
     switch (entry.operation.kind) {
     case BankKind::Charge:
+    case BankKind::Withdrawal:
     case BankKind::Refund: return book(entry, atUs);
     case BankKind::Authorization: return open(entry, BankStatus::Authorized, after(atUs, holdLifetime));
     case BankKind::Checkout: return open(entry, BankStatus::Awaiting, after(atUs, pageLifetime));
@@ -298,6 +330,16 @@ bool BankBooks::actAsCustomer(BankEntry& checkout, CustomerAction action)
         book(checkout, now);
     }
     return true;
+}
+
+BankEntry* BankBooks::returnWithdrawal(const std::string& operationId, std::int64_t atUs)
+{
+    const auto& withdrawals = m_byOperation[indexOf(BankKind::Withdrawal)];
+    const auto known = withdrawals.find(operationId);
+    if (known == withdrawals.end() || known->second->status != BankStatus::Booked || known->second->returnedAtUs > 0)
+        return nullptr;
+    known->second->returnedAtUs = atUs;
+    return known->second;
 }
 
 // Another call may have ended the hold while this one was pending.
@@ -359,8 +401,8 @@ void BankBooks::write(BankEntry& entry, std::int64_t atUs)
     if (!entry.isInBooks())
         return;
     const BankOperation& operation = entry.operation;
-    if (operation.kind == BankKind::Refund) {
-        ++counts.refunds;
+    if (!isPayment(operation.kind)) {
+        ++(operation.kind == BankKind::Refund ? counts.refunds : counts.withdrawals);
         return;
     }
     prefer(entry);
@@ -391,7 +433,8 @@ std::vector<const BankEntry*> BankBooks::bookedIn(const BankPeriod& period) cons
 {
     std::vector<const BankEntry*> booked;
     for (const BankEntry& entry : m_entries)
-        if (entry.isInBooks() && entry.bookedAtUs >= period.startUs && entry.bookedAtUs < period.endUs)
+        if (entry.isInBooks() && entry.operation.kind != BankKind::Withdrawal && entry.bookedAtUs >= period.startUs
+            && entry.bookedAtUs < period.endUs)
             booked.push_back(&entry);
     std::sort(booked.begin(), booked.end(), [](const BankEntry* a, const BankEntry* b) {
         return std::tie(a->bookedAtUs, a->reference) < std::tie(b->bookedAtUs, b->reference);
@@ -404,10 +447,9 @@ Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
     std::string csv = csvLine(
         {"type", "provider_reference", "operation_id", "merchant_reference", "amount", "currency", "booked_at"});
     std::map<std::string, Total> totals;
-    for (const BankEntry* entry : bookedIn(period)) {
+    for (const auto& [atUs, entry, type, minor] : rowsOf(m_entries, period)) {
         const BankOperation& operation = entry->operation;
-        const bool isRefund = operation.kind == BankKind::Refund;
-        const Money amount(isRefund ? -entry->bookedMinor : entry->bookedMinor, operation.currency);
+        const Money amount(minor, operation.currency);
         Total& total = totals
                            .try_emplace(std::string(operation.currency.code()), Total{0, Money(0, operation.currency)})
                            .first->second;
@@ -415,8 +457,8 @@ Result<std::string> BankBooks::settlementCsv(const BankPeriod& period) const
         if (!sum)
             return sum.error();
         total = {total.count + 1, *sum};
-        csv += csvLine({entry->bookingType(), entry->reference, operation.operationId, entry->merchantReference,
-                        amount.decimal(), operation.currency.code(), rfc3339(entry->bookedAtUs)});
+        csv += csvLine({type, entry->reference, operation.operationId, entry->merchantReference, amount.decimal(),
+                        operation.currency.code(), rfc3339(atUs)});
     }
     for (const auto& [code, total] : totals)
         csv += csvLine({"trailer", period.text, std::to_string(total.count), "", total.sum.decimal(), code, ""});

@@ -34,6 +34,7 @@ struct BankEntry {
     std::chrono::nanoseconds takenAt{};      // both of bootTime
     std::chrono::nanoseconds hiddenUntil{};  // an inquiry before it finds nothing
     std::int64_t untilUs = 0; // the end of its page or hold
+    std::int64_t returnedAtUs = 0; // of a withdrawal that has come back; it stays Booked
     std::int64_t capturedMinor = 0; // of a hold, as responses say
     bool hasHeld = false; // it is or was Authorized
     BankEntry* payment = nullptr; // that it acts on, if there is one
@@ -44,7 +45,7 @@ struct BankEntry {
     bool isOpen() const { return status == BankStatus::Awaiting || status == BankStatus::Authorized; } // or expired
     BankStatus statusAt(std::int64_t atUs) const { return isOpen() && atUs >= untilUs ? BankStatus::Expired : status; }
     std::int64_t shownMinor() const { return capturedMinor > 0 ? capturedMinor : operation.amountMinor; }
-    std::string_view bookingType() const { return operation.kind == BankKind::Refund ? "refund" : "charge"; }
+    std::string_view bookingType() const { return isPayment(operation.kind) ? "charge" : nameOf(operation.kind); }
     bool isPaid() const { return status == BankStatus::Booked || hasHeld; } // of a page
     bool isAttempted() const { return operation.kind != BankKind::Checkout || isPaid() || !declineCode.empty(); }
     bool hasSavedMethod() const;
@@ -72,6 +73,7 @@ public:
     BankEntry& take(const BankOperation& operation, const BankRule& rule, std::int64_t atUs = wallClockUs());
     void execute(BankEntry& entry, std::int64_t atUs = wallClockUs()); // a pending entry
     bool actAsCustomer(BankEntry& checkout, CustomerAction action); // false: its page is not open
+    BankEntry* returnWithdrawal(const std::string& operationId, std::int64_t atUs); // nullptr unless it was paid
     // Enters what was taken up before the bank's last end, in the order in which it happened: first as it was taken up,
     // and again with each later change. False: it cannot follow what is there.
     bool restore(BankEntry entry);
@@ -80,7 +82,8 @@ public:
     const std::deque<BankEntry>& entries() const { return m_entries; }
 
     const BankEntry* ofNumber(std::string_view number) const; // nullptr if there is none
-    std::vector<const BankEntry*> bookedIn(const BankPeriod& period) const; // in the order of booking
+    std::vector<const BankEntry*> bookedIn(
+        const BankPeriod& period) const; // charges and refunds, in the order of booking
 
     // Every booking of the period, in the order of booking, and a trailer (app/bank/README.md).
     // AmountOverflow: a sum does not fit.

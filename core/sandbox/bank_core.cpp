@@ -102,6 +102,16 @@ bool BankCore::expire(BankEntry& payment)
     return true;
 }
 
+bool BankCore::returnWithdrawal(const std::string& operationId, std::int64_t atUs)
+{
+    const BankEntry* entry = books.returnWithdrawal(operationId, atUs);
+    if (entry != nullptr) {
+        record(*entry);
+        announce(*entry);
+    }
+    return entry != nullptr;
+}
+
 void BankCore::record(const BankEntry& entry)
 {
     if (journal)

@@ -33,6 +33,7 @@ public:
     // Under the lock. See the same functions of Bank.
     bool actAsCustomer(BankEntry& checkout, CustomerAction action);
     bool expire(BankEntry& payment);
+    bool returnWithdrawal(const std::string& operationId, std::int64_t atUs);
     http::Loop& loop() { return m_loop; }
 
     std::mutex mutex; // of all that follows, and of the dialects' own state

@@ -65,6 +65,8 @@ std::string lineOf(const BankEntry& entry)
         .number("bookedAtUs", entry.bookedAtUs);
     if (entry.isOpen())
         json.number("untilUs", entry.untilUs);
+    if (operation.kind == BankKind::Withdrawal)
+        json.member("destination", operation.destination).number("returnedAtUs", entry.returnedAtUs);
     if (operation.kind == BankKind::Checkout)
         json.raw("page", pageJson(operation.page));
     return json.take();
@@ -133,6 +135,10 @@ std::optional<BankEntry> entryOf(std::string_view text)
                     .hiddenUntil = {}};
     if (entry.isOpen())
         entry.untilUs = read.number("untilUs");
+    if (*kind == BankKind::Withdrawal) {
+        entry.operation.destination = read.text("destination");
+        entry.returnedAtUs = read.number("returnedAtUs");
+    }
     return read.isWhole ? std::optional(std::move(entry)) : std::nullopt;
 }
 

@@ -12,22 +12,22 @@
 
 namespace tekil::sandbox {
 
-enum class BankKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation };
-inline constexpr std::size_t kBankKinds = 6;
+enum class BankKind : std::uint8_t { Charge, Refund, Authorization, Checkout, Capture, Cancellation, Withdrawal };
+inline constexpr std::size_t kBankKinds = 7;
 constexpr std::size_t indexOf(BankKind kind)
 {
     return static_cast<std::size_t>(kind);
 }
 // In the generic protocol, a kind's path is its name in the plural.
-inline constexpr std::array<std::string_view, kBankKinds> kBankKindNames{"charge",   "refund",  "authorization",
-                                                                         "checkout", "capture", "cancellation"};
+inline constexpr std::array<std::string_view, kBankKinds> kBankKindNames{
+    "charge", "refund", "authorization", "checkout", "capture", "cancellation", "withdrawal"};
 constexpr std::string_view nameOf(BankKind kind)
 {
     return kBankKindNames[indexOf(kind)];
 }
 std::optional<BankKind> bankKindOf(std::string_view name);
 
-// The other kinds act on an earlier payment.
+// The other kinds, except a withdrawal, act on an earlier payment.
 constexpr bool isPayment(BankKind kind)
 {
     return kind == BankKind::Charge || kind == BankKind::Authorization || kind == BankKind::Checkout;
@@ -59,6 +59,7 @@ struct BankOperation {
     std::int64_t amountMinor = 0;    // above zero
     Currency currency;
     BankPage page = {};
+    std::string destination = {}; // of a withdrawal
 };
 
 // The same but for its key.

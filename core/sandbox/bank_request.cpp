@@ -24,6 +24,8 @@ constexpr std::array<std::string_view, 5> kChargeMembers{"operationId", "merchan
 constexpr std::array<std::string_view, 7> kCheckoutMembers{"operationId", "merchantReference", "amount", "currency",
                                                            "returnUrl",   "saveMethod",        "capture"};
 constexpr std::array<std::string_view, 4> kRefundMembers{"operationId", "originalOperationId", "amount", "currency"};
+constexpr std::array<std::string_view, 5> kWithdrawalMembers{"operationId", "merchantReference", "amount", "currency",
+                                                             "destination"};
 
 Error invalid(std::string detail)
 {
@@ -166,7 +168,7 @@ bool samePayload(const BankOperation& a, const BankOperation& b)
     return a.kind == b.kind && a.operationId == b.operationId && a.originalOperationId == b.originalOperationId
            && a.merchantReference == b.merchantReference && a.amountMinor == b.amountMinor && a.currency == b.currency
            && a.page.returnUrl == b.page.returnUrl && a.page.savesMethod == b.page.savesMethod
-           && a.page.isManual == b.page.isManual;
+           && a.page.isManual == b.page.isManual && a.destination == b.destination;
 }
 
 Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
@@ -180,11 +182,12 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
         return body.error();
     if (!body->isObject())
         return invalid("the body must be an object");
-    const bool isNew = isPayment(kind);
+    const bool isNew = isPayment(kind) || kind == BankKind::Withdrawal;
     using Names = std::span<const std::string_view>;
-    const Names known = kind == BankKind::Checkout ? Names(kCheckoutMembers)
-                        : isNew                    ? Names(kChargeMembers)
-                                                   : Names(kRefundMembers);
+    const Names known = kind == BankKind::Checkout     ? Names(kCheckoutMembers)
+                        : kind == BankKind::Withdrawal ? Names(kWithdrawalMembers)
+                        : isNew                        ? Names(kChargeMembers)
+                                                       : Names(kRefundMembers);
     for (const JsonMember& member : body->members)
         if (std::find(known.begin(), known.end(), member.name) == known.end())
             return invalid("member \"" + member.name + "\" is not known");
@@ -201,6 +204,9 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
     const auto page = kind == BankKind::Checkout ? readPage(*body, request) : BankPage();
     if (!page)
         return page.error();
+    const auto destination = readText(body->at("destination"), "token", kind == BankKind::Withdrawal);
+    if (!destination)
+        return destination.error();
     return BankOperation{.kind = kind,
                          .idempotencyKey = std::string(keys[0]),
                          .operationId = *operationId,
@@ -208,7 +214,8 @@ Result<BankOperation> readOperation(const http::Request& request, BankKind kind)
                          .merchantReference = isNew ? *other : "",
                          .amountMinor = amount->minor(),
                          .currency = amount->currency(),
-                         .page = *page};
+                         .page = *page,
+                         .destination = *destination};
 }
 
 Result<std::int64_t> readSendBefore(const http::Request& request)

@@ -114,7 +114,7 @@ void readWhen(Reader& when, BankRule& rule)
     if (const auto kind = when.text("kind")) {
         rule.kind = bankKindOf(*kind);
         if (!rule.kind)
-            when.fail("kind", "must be charge, refund, authorization, checkout, capture or cancellation");
+            when.fail("kind", "must be charge, refund, authorization, checkout, capture, cancellation or withdrawal");
     }
     rule.amount = when.text("amount");
     if (rule.amount && !minorFromDecimal(*rule.amount, kMostDecimals))

@@ -84,7 +84,7 @@ private:
                        + one + ",array[sha256('" + id + "')],'{}','{}','{C-20418}','{sale}','{" + invoice
                        + "}','{f}','{" + std::to_string(amountMinor) + "}','{TRY}','{}',1::smallint," + kInstance
                        + ",'30 seconds','{}','{}','{}','{}','{}','{" + kind + "}','{}',array[" + checkout
-                       + "]::text[],'{}')");
+                       + "]::text[],'{}','{}','{}')");
         m_database.sql("select 1 from tekil.accept_operations('" + kind + "'," + one + ",'{1}'," + kInstance
                        + ");"
                          "select 1 from tekil.open_attempts("

@@ -25,6 +25,8 @@ Status statusOf(std::string_view status, OperationKind kind)
         return Status::Done;
     if (status == "declined" || status == "pending")
         return status == "declined" ? Status::Declined : Status::Pending;
+    if (status == "returned" && kind == OperationKind::Withdrawal)
+        return Status::Returned;
     if (!startsStages(kind))
         return Status::Unrecognized;
     if (status == "expired" || status == "canceled")
@@ -43,7 +45,7 @@ Report readObject(const JsonValue& object, OperationKind kind)
             .reference = stringOf(object, "providerReference"),
             .amount = std::string(object.textOf("amount")),
             .currency = stringOf(object, "currency"),
-            .code = stringOf(object, "declineCode"),
+            .code = stringOf(object, status == Status::Returned ? "returnCode" : "declineCode"),
             .until = stringOf(object, status == Status::Authorized ? "authorizedUntil" : "expiresAt"),
             .redirectUrl = stringOf(object, "redirectUrl"),
             .method = savedMethodOf(object)};
@@ -64,6 +66,12 @@ void addCheckout(JsonWriter& body, const Subject& payment)
     addInvoice(body, payment);
     body.member("returnUrl", payment.checkout.returnUrl).boolean("saveMethod", payment.checkout.saveMethod);
     body.member("capture", payment.checkout.isManual ? "manual" : "automatic");
+}
+
+void addDestination(JsonWriter& body, const Subject& withdrawal)
+{
+    addInvoice(body, withdrawal);
+    body.raw("destination", JsonWriter().member("token", withdrawal.destination).take());
 }
 
 // The kinds differ only in their path, and in the members between the operation id and the amount.
@@ -135,6 +143,18 @@ private:
     AddMembers m_addMembers;
 };
 
+class WithdrawalFlow : public GenericFlow {
+public:
+    WithdrawalFlow() : GenericFlow("/withdrawals", addDestination) {}
+
+    Result<void> check(const Subject& subject) const override
+    {
+        if (subject.destination.empty())
+            return Error{ErrorCode::RequestInvalid, "destination: is missing; this provider needs its token"};
+        return {};
+    }
+};
+
 class GenericAdapter : public Adapter {
 public:
     const Kind& kind() const override
@@ -152,6 +172,7 @@ public:
         case OperationKind::Checkout: return &m_checkout;
         case OperationKind::Capture: return &m_capture;
         case OperationKind::Cancellation: return &m_cancellation;
+        case OperationKind::Withdrawal: return &m_withdrawal;
         }
         return nullptr;
     }
@@ -186,6 +207,7 @@ private:
     GenericFlow m_checkout{"/checkouts", addCheckout};
     GenericFlow m_capture{"/captures", addOriginal};
     GenericFlow m_cancellation{"/cancellations", addOriginal};
+    WithdrawalFlow m_withdrawal;
 };
 
 } // namespace

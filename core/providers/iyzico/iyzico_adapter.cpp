@@ -36,6 +36,7 @@ public:
         case OperationKind::Checkout: return &iyzico::checkoutFlow();
         case OperationKind::Capture: return &iyzico::captureFlow();
         case OperationKind::Cancellation: return &iyzico::cancellationFlow();
+        case OperationKind::Withdrawal: return nullptr; // Mass Payout is a separate product
         }
         return nullptr;
     }

@@ -51,6 +51,7 @@ public:
         case OperationKind::Checkout: return &stripe::checkoutFlow();
         case OperationKind::Capture: return &stripe::captureFlow();
         case OperationKind::Cancellation: return &stripe::cancellationFlow();
+        case OperationKind::Withdrawal: return nullptr;
         }
         return nullptr;
     }

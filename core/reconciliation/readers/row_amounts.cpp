@@ -15,6 +15,7 @@ bool isOutgoing(LineKind kind)
     case LineKind::ChargebackReversal:
     case LineKind::Adjustment:
     case LineKind::Conversion:
+    case LineKind::WithdrawalReturn:
     case LineKind::Entry: return false;
     case LineKind::CaptureReversal:
     case LineKind::Refund:
@@ -23,6 +24,7 @@ bool isOutgoing(LineKind kind)
     case LineKind::Fee:
     case LineKind::Tax:
     case LineKind::Reserve:
+    case LineKind::Withdrawal:
     case LineKind::Payout: return true;
     }
     return false;
@@ -44,6 +46,8 @@ bool isOfCustomer(LineKind kind)
     case LineKind::Reserve:
     case LineKind::Conversion:
     case LineKind::Payout:
+    case LineKind::Withdrawal:
+    case LineKind::WithdrawalReturn:
     case LineKind::Entry: return false;
     }
     return false;

@@ -33,7 +33,8 @@ bool saysCancelled(std::string_view value)
 bool isEvidence(const SettlementLine& line)
 {
     return line.state == MoneyState::Booked
-           && (line.kind == LineKind::Sale || line.kind == LineKind::Refund || line.kind == LineKind::Void);
+           && (line.kind == LineKind::Sale || line.kind == LineKind::Refund || line.kind == LineKind::Void
+               || line.kind == LineKind::Withdrawal || line.kind == LineKind::WithdrawalReturn);
 }
 
 // The aspect in which a word disagrees with how its row was read.

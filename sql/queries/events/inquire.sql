@@ -1,9 +1,10 @@
--- Makes a status inquiry due now for a payment that is Unknown, Failed or staged, and for its Unknown operations.
+-- Makes a status inquiry due now for a payment that is Unknown, Failed or staged, and for its Unknown operations;
+-- or for an Unknown withdrawal.
 with due as (
     update tekil.idempotency_record r set locked_until = clock_timestamp()
      where r.operation_id = any (array(
                select x.operation_id from tekil.idempotency_record x
-                where x.operation_id = any (array(select o.operation_id from tekil.operation o where o.payment_id = $1))
+                where x.operation_id = any (array(select o.operation_id from tekil.operation o where o.payment_id = $1) || $1::uuid)
                   and x.status = 'Unknown' and x.lease_holder is null
                 order by x.merchant_id, x.idempotency_key for no key update))
     returning 1),

@@ -10,7 +10,8 @@ select s.operation_id, s.sequence, e.merchant_id, s.kind,
        tekil.message_json(s.kind, s.created_at, s.sequence,
            coalesce(s.body, (select t.response from tekil.payment_text t where t.operation_id = s.operation_id))), now(), s.created_at
   from sent s
- cross join lateral (select w.merchant_id from tekil.payment p join tekil.webhook_endpoint w on w.merchant_id = p.merchant_id
-                      where p.operation_id = s.operation_id and w.created_at <= s.created_at offset 0) e
+ cross join lateral (select w.merchant_id from tekil.webhook_endpoint w
+                      where w.merchant_id = (select p.merchant_id from tekil.message_owner p where p.operation_id = s.operation_id limit 1)
+                        and w.created_at <= s.created_at offset 0) e
  where exists (select from tekil.webhook_endpoint) and s.kind not in ('PaymentRequested', 'RefundRequested')
 on conflict do nothing

@@ -28,6 +28,6 @@ events as (
                'type', tekil.message_type(a.kind), 'attempt', a.attempt, 'outcome', a.outcome, 'httpStatus', a.http_status,
                'error', a.error, 'nextAt', tekil.utc_text(a.next_at)))
       from (select * from delivered union all select * from failed) a
-     cross join lateral (select x.merchant_id, x.idempotency_key from tekil.payment x
-                          where x.operation_id = a.operation_id offset 0) p)
+     cross join lateral (select x.merchant_id, x.idempotency_key from tekil.message_owner x
+                          where x.operation_id = a.operation_id limit 1) p)
 select tekil.message_id(f.operation_id, f.sequence, f.kind, f.body), f.error from failed f where f.outcome = 'parked'

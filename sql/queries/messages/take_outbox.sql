@@ -4,7 +4,7 @@
 select m.operation_id, m.sequence, tekil.message_id(m.operation_id, m.sequence, m.kind, m.body),
        case when octet_length(d.body) <= $3::int then tekil.message_json(m.kind, m.created_at, m.sequence, d.body) end,
        case when $4::boolean then (select (select h.name from tekil.merchant h where h.merchant_id = p.merchant_id)
-                                     from tekil.payment p where p.operation_id = m.operation_id) end,
+                                     from tekil.message_owner p where p.operation_id = m.operation_id limit 1) end,
        m.next_at
   from (select * from tekil.outbox_message o
          where o.state = 'pending' and o.next_at between $2::timestamptz and now()

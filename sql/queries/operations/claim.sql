@@ -3,18 +3,20 @@
 -- A token payment ($18) or a checkout ($24) has no payer. $25 lists the features that a generic provider must have.
 -- $21 lists, for each request, the provider kinds that cannot take it.
 -- An operation on an existing payment ($23) has that payment's account and provider, which need no check.
+-- A withdrawal's account is checked by its accept.
 -- offset 0: what a request needs is looked up by key for each, however small the tables looked when this was planned.
 select * from tekil.claim_keys(array(
 select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_id, $14::smallint, i.request_hash,
-            case when not t.by_card then w.account_id end, v.provider_id, i.customer_id, i.payment_type, i.invoice_id,
+            case when i.kind = 'withdrawal' then i.account_id when not t.by_card then w.account_id end,
+            v.provider_id, i.customer_id, i.payment_type, i.invoice_id,
             i.invoice_is_number, i.amount_minor, i.currency, i.description, i.payment_method, i.buyer, i.credit_account_id,
-            i.checkout)::tekil.claim_row
+            i.checkout, i.destination, i.metadata)::tekil.claim_row
   from unnest($1::bigint[], $2::text[], $3::uuid[], $4::bytea[], $5::bigint[], $6::text[], $7::text[], $8::text[], $9::text[],
               $10::boolean[], $11::bigint[], $12::text[], $13::text[], $18::text[], $19::text[], $20::bigint[], $21::text[],
-              $22::text[], $23::uuid[], $24::text[], $25::text[])
+              $22::text[], $23::uuid[], $24::text[], $25::text[], $26::text[], $27::text[])
        as i (merchant_id, idempotency_key, operation_id, request_hash, account_id, provider_name, customer_id, payment_type, invoice_id,
              invoice_is_number, amount_minor, currency, description, payment_method, buyer, credit_account_id, refusing_kinds,
-             kind, payment_id, checkout, features)
+             kind, payment_id, checkout, features, destination, metadata)
   cross join lateral (select coalesce(i.payment_method, i.checkout) is not null as by_card) t
   cross join lateral (select * from tekil.merchant x where x.merchant_id = i.merchant_id and not x.disabled offset 0) m
   cross join lateral (
@@ -35,9 +37,10 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
    and (i.payment_id is not null
         or not v.disabled
            and (i.features is null or v.kind <> 'generic' or v.features @> string_to_array(i.features, ','))
-           and (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
            and case when v.provider_id = m.default_provider_id or v.kind = 'internal' then true
                     else tekil.may_use_provider(i.merchant_id, v.provider_id) end
-           and a.account_id is not distinct from w.account_id
-           and (t.by_card or not a.is_wallet or v.kind = 'internal'))
+           and case when i.kind = 'withdrawal' then m.withdrawals_allowed
+                    else (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
+                         and a.account_id is not distinct from w.account_id
+                         and (t.by_card or not a.is_wallet or v.kind = 'internal') end)
 ), $15::uuid, $16::interval)

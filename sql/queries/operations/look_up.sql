@@ -15,6 +15,7 @@ found as (
 select r.ord, r.operation_id,
        case when r.kind = 'refund' then tekil.refund_body(r.operation_id)
             when k.response_body is not null then k.response_body
+            when r.kind = 'withdrawal' then tekil.withdrawal_body(r.merchant_id, r.operation_id)
             when p.stage is not null then tekil.staged_json(p.operation_id)
             else tekil.with_charged(tekil.payment_body(r.operation_id, r.status, r.invoice_id, r.invoice_is_number, r.amount_minor,
                      r.currency, p.provider_reference, p.decline_code, p.failure_code, r.created_at, r.completed_at),

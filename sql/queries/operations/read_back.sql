@@ -1,27 +1,29 @@
 -- Why each request was not claimed. It is a statement of its own, because a claim's snapshot misses the record that it waited for.
 -- The verdict is that of the key's first request (mismatch | expired | replay | duplicate), or else the first failed check.
 -- Where a payment's record has lost its hash or is gone for good, the payment's invoice and amount decide.
--- $3 is the payer or the credited account, and 0 if the request has neither.
+-- $3 is the payer or the credited account, and 0 if the request has neither. A withdrawal that awaits approval repeats its 202.
 select case when r.operation_id is null and m.merchant_id is null then 'merchant_disabled'
             when p.operation_id is not null and (r.operation_id is null or r.operation_id = p.operation_id) then
                  case when i.payment_id is null and (p.invoice_id, p.amount_minor, p.currency) = (i.invoice_id, i.amount_minor, i.currency)
                       then 'expired' else 'mismatch' end
             when r.operation_id is not null then
-                 case when (r.hash_version, r.request_hash) = ($10::smallint, i.request_hash) then r.on_repeat else 'mismatch' end
+                 case when (r.hash_version, r.request_hash) = ($10::smallint, i.request_hash)
+                      then case when h.body is null then r.on_repeat else 'replay' end else 'mismatch' end
             when k.refusal is not null then 'key_refused'
             when i.payment_id is not null then null
+            when i.features = 'withdraw' and not m.withdrawals_allowed then 'withdrawals_off'
             when i.account_id is distinct from 0 and a.account_id is null then 'no_account'
             when a.currency <> i.currency then 'other_currency'
             when v.provider_id is null then 'no_provider'
             when not tekil.may_use_provider(i.merchant_id, v.provider_id) then 'foreign_provider'
             when v.kind = 'generic' and not v.features @> string_to_array(i.features, ',') then 'no_feature'
             when a.is_wallet and not i.has_token and v.kind <> 'internal' then 'wallet'
-            when i.amount_minor > m.amount_limit * 10::numeric ^ c.exponent then 'above_limit'
+            when i.amount_minor > m.amount_limit * 10::numeric ^ c.exponent and i.features is distinct from 'withdraw' then 'above_limit'
             when v.disabled then 'provider_disabled' end,
        r.operation_id, p.operation_id,
        coalesce(k.refusal, nullif(a.currency, i.currency),
                 (select min(f) from string_to_table(i.features, ',') f where f <> all (v.features))),
-       v.kind, r.response_status, r.response_body,
+       v.kind, coalesce(r.response_status, h.status), coalesce(r.response_body, h.body),
        r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
        (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null
   from unnest($1::bigint[], $2::text[], $3::bigint[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::uuid[], $9::bytea[],
@@ -29,6 +31,8 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
              has_token, features, ord)
   left join tekil.key_response r on r.merchant_id = i.merchant_id and r.idempotency_key = i.idempotency_key
+  left join lateral (select 202::smallint as status, tekil.withdrawal_json(w) as body from tekil.withdrawal w
+                      where r.kind = 'withdrawal' and w.withdrawal_id = r.operation_id and w.approval = 'pending' offset 0) h on true
   cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
   left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency from tekil.payment x
                       where (k.refusal is not null or r.hash_version = 0) and x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id

@@ -5,4 +5,4 @@ select count(*) filter (where p.operation_id is null), count(*) filter (where r.
        count(*) filter (where r.status = 'Unknown')
   from tekil.idempotency_record r
   left join tekil.payment p on p.operation_id = coalesce(r.payment_id, r.operation_id)
- where r.kind not in ('refund', 'account') and r.status in ('Processing', 'Unknown')
+ where r.kind not in ('refund', 'account', 'withdrawal') and r.status in ('Processing', 'Unknown')

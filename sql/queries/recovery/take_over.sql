@@ -49,7 +49,8 @@ select t.operation_id, t.lease_epoch, t.status, t.merchant_id, t.idempotency_key
        t.payment_type, t.description, v.name, t.checkout,
        (t.kind <> 'payment' and t.lease_epoch = 2 and t.holder_before is null
         and o.id_made_at > greatest(pg_catalog.pg_postmaster_start_time(),
-                                    (select i.started_at from tekil.engine_instance i where i.instance_id = $1))) is true as is_new
+                                    (select i.started_at from tekil.engine_instance i where i.instance_id = $1))) is true as is_new,
+       t.destination
   from taken t
   join tekil.provider v on v.provider_id = t.provider_id
   left join lateral (select * from tekil.operation x where x.operation_id = t.operation_id limit 1) o on true

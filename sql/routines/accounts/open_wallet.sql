@@ -1,4 +1,4 @@
--- needs: accounts/account_json operations/claim_keys operations/close_operations operations/decided_row operations/key_response
+-- needs: accounts/account_json operations/claim_at_once operations/close_operations operations/decided_row operations/key_response
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
 -- because an engine may grant no other account. Outcomes: opened | replay | mismatch | expired | key_refused,
 -- whose body is the reason. A key's history outlives its record, so it never opens a second wallet.
@@ -9,7 +9,7 @@ create or replace function tekil.open_wallet(merchant bigint, key text, id uuid,
 as $$
 declare
     moment constant timestamptz := clock_timestamp();
-    known tekil.key_response;
+    known record;
 begin
     select a.account_id, case when (a.currency, a.owner_name) is not distinct from (wanted_currency, customer) then 'expired'
                               else 'mismatch' end
@@ -21,17 +21,12 @@ begin
     if found then
         return;
     end if;
-    perform tekil.claim_keys(array[row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
-                                        wanted_currency, null, null, null, null, null)::tekil.claim_row], instance, '0');
-    if not found then
-        select * into known from tekil.key_response r where r.merchant_id = merchant and r.idempotency_key = key;
-        outcome := case when not found then 'key_refused' when (known.hash_version, known.request_hash) <> (version, hash) then 'mismatch'
-                        when known.operation_id = id then 'opened' else known.on_repeat end;
-        body := case when found then known.response_body else tekil.key_refusal(key) end;
-        wallet := known.account_id;
-        if not found and body is null then
-            raise exception 'the key was released meanwhile' using errcode = '40001';
-        end if;
+    known := tekil.claim_at_once(row (merchant, key, id, 'account', null, version, hash, null, null, null, null, null, false, null,
+                                      wanted_currency, null, null, null, null, null, null, null)::tekil.claim_row, instance);
+    if known.outcome is not null then
+        outcome := case known.outcome when 'done' then 'opened' else known.outcome end;
+        body := known.body;
+        wallet := (select r.account_id from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key);
         return;
     end if;
     insert into tekil.account (kind, owner_name, currency, normal_side, is_wallet)

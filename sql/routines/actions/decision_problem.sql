@@ -6,7 +6,8 @@ create or replace function tekil.decision_problem(me tekil.operator, held tekil.
     set search_path = pg_catalog
 as $$
     select coalesce(
-        case when decision is null or decision not in ('approve', 'reject', 'send_back') then 'decision_invalid' end,
+        case when decision is null or decision not in ('approve', 'reject', 'send_back')
+                  or decision = 'send_back' and held.requested_by is null then 'decision_invalid' end,
         tekil.text_problem(decision_problem.reason, 2000, decision <> 'approve'),
         tekil.kind_problem(held.kind, me.role, true),
         case when me.operator_id = held.requested_by or me.login_oid = held.requested_oid then 'self_approval'

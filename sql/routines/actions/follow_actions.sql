@@ -29,8 +29,10 @@ begin
     for held in
         select * from tekil.action_request r
          where r.state = 'pending'
-           and case when r.kind in ('resolve_not_charged', 'resolve_not_refunded')
+           and case when r.kind in ('resolve_not_charged', 'resolve_not_refunded', 'resolve_not_paid')
                     then tekil.provider_evidence(tekil.open_step(tekil.uuid_of(r.object_id))) <> coalesce(r.effect -> 'providerEvidence', '[]')
+                    when r.kind = 'send_withdrawal'
+                    then (select w.approval <> 'pending' from tekil.withdrawal w where w.withdrawal_id = r.request_id)
                     when r.kind in ('capture_payment', 'cancel_payment')
                     then r.object_version <> (select p.version from tekil.payment p where p.operation_id = r.operation_id) end
          order by r.updated_at limit most for no key update skip locked

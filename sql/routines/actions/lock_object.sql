@@ -14,6 +14,8 @@ begin
     perform from tekil.payment p where p.operation_id = held.operation_id for no key update;
     perform tekil.lock_setup(held.kind, held.object_id);
     if object_kind = 'case' then
+        perform from tekil.reconciliation_case c join tekil.withdrawal w on w.withdrawal_id = c.subject
+          where c.case_id = case when held.object_id ~ '^[0-9]{1,18}$' then held.object_id::bigint end for no key update of w;
         -- Postings lock a debt's or suspense's account before its case.
         perform from tekil.reconciliation_case c join tekil.account a on a.account_id = (c.facts ->> 'accountId')::bigint
           where c.case_id = case when held.object_id ~ '^[0-9]{1,18}$' then held.object_id::bigint end and c.kind in ('debt', 'suspense')

@@ -29,7 +29,7 @@ begin
       into look.object_version, look.amount_minor, told
       from tekil.reconciliation_case_fact f where f.case_id = found.case_id;
     if look_at_closing.kind = 'close_case' then
-        look.amount_minor := case when found.kind in ('amount_mismatch', 'refund_mismatch') then found.at_risk_minor
+        look.amount_minor := case when found.kind in ('amount_mismatch', 'refund_mismatch', 'withdrawal_mismatch') then found.at_risk_minor
                                   else greatest(found.at_risk_minor, look.amount_minor) end;
     end if;
     look.facts := jsonb_build_object('kind', found.kind, 'state', found.state);

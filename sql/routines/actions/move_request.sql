@@ -1,3 +1,4 @@
+-- needs: withdrawals/end_approval
 -- Moves a request, which the caller has locked, to its next state, by an allowed transition.
 create or replace function tekil.move_request(request_id uuid, becomes text, cause text, code text default null,
     facts jsonb default '{}') returns void
@@ -18,6 +19,9 @@ begin
     -- A request to erase a customer keeps that customer's id only while it is open.
     update tekil.action_request r set evidence = r.evidence - 'customerId', effect = r.effect || '{"details":null}'
      where r.request_id = was.request_id and r.ended_at is not null and r.evidence ? 'customerId';
+    if was.kind = 'send_withdrawal' and was.state in ('pending', 'approved') and becomes not in ('approved', 'executing') then
+        perform tekil.end_approval(was.request_id, case when becomes in ('rejected', 'expired') then becomes else 'stale' end, cause = 'restore');
+    end if;
     delete from tekil.request_secret s where s.request_id = was.request_id and becomes <> 'approved';
     insert into tekil.action_state_change (request_id, version, from_state, to_state, cause, at)
     values (was.request_id, was.version + 1, was.state, becomes, cause, moment);

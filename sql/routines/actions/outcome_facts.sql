@@ -1,4 +1,4 @@
--- A payment's or refund's status, and once it is final, when and by what: settlement | operators | provider.
+-- A payment's, refund's or withdrawal's status, and once it is final, when and by what: settlement | operators | provider.
 create or replace function tekil.outcome_facts(id uuid) returns jsonb
     language sql stable
     set search_path = pg_catalog
@@ -9,7 +9,8 @@ as $$
                                when o.cause = 'settlement' then 'settlement'
                                when exists (select from tekil.action_request q
                                              where q.operation_id = o.operation_id and q.object_id = id::text
-                                               and q.kind like 'resolve%' and q.state = 'executed') then 'operators'
+                                               and q.kind like 'resolve%' and q.state = 'executed')
+                                    or o.object = 'withdrawal' and o.cause is not null then 'operators'
                                else 'provider' end))
       from (select 'payment' as object, p.operation_id, coalesce(p.stage, p.status) as status, p.completed_at,
                    (select s.cause from tekil.payment_state_change s where s.operation_id = id order by s.version desc limit 1) as cause
@@ -17,6 +18,12 @@ as $$
             union all
             select 'refund', r.operation_id, r.status, r.completed_at,
                    (select s.cause from tekil.refund_state_change s where s.refund_id = id order by s.version desc limit 1)
-              from tekil.refund r where r.refund_id = id) o
+              from tekil.refund r where r.refund_id = id
+            union all
+            select 'withdrawal', null, w.status, w.completed_at,
+                   (select e.facts ->> 'cause' from tekil.key_event e
+                     where (e.merchant_id, e.idempotency_key, e.operation_id) = (w.merchant_id, w.idempotency_key, id)
+                       and e.kind = 'withdrawal' and e.facts ->> 'step' = 'resolved' limit 1)
+              from tekil.withdrawal w where w.withdrawal_id = id) o
 $$;
 revoke all on function tekil.outcome_facts(uuid) from public;

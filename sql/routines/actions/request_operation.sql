@@ -1,4 +1,4 @@
--- The refund, capture or cancellation that a request has started. A cancellation has succeeded if its payment is Canceled: the
+-- The refund, withdrawal, capture or cancellation that a request has started. A cancellation has succeeded if its payment is Canceled: the
 -- hold may lapse, or the customer may pay, while it is under way.
 create or replace function tekil.request_operation(held tekil.action_request)
     returns table (kind text, status text, decline_code text, failure_code text, unknown_reason text, provider_reference text)
@@ -7,6 +7,9 @@ create or replace function tekil.request_operation(held tekil.action_request)
 as $$
     select 'refund', f.status, f.decline_code, f.failure_code, f.unknown_reason, f.provider_reference
       from tekil.refund f where f.refund_id = held.refund_id
+    union all
+    select 'withdrawal', w.status, w.decline_code, w.failure_code, w.unknown_reason, w.provider_reference
+      from tekil.withdrawal w where w.withdrawal_id = held.request_id
     union all
     select o.kind, case when o.kind = 'capture' or o.completed_at is null then o.status
                         when p.stage = 'Canceled' then 'Completed' else 'Failed' end,

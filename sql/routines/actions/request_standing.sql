@@ -5,7 +5,8 @@ create or replace function tekil.request_standing(held tekil.action_request, nee
     set search_path = pg_catalog
 as $$
     select case
-        when not exists (select from tekil.operator o join tekil.action_right t on t.kind = held.kind and t.role = o.role
+        when held.requested_by is not null
+         and not exists (select from tekil.operator o join tekil.action_right t on t.kind = held.kind and t.role = o.role
                           where o.operator_id = held.requested_by and not o.disabled and t.may_request)
         then 'requester_disabled'
         when needed > (select count(*) from tekil.action_decision d

@@ -26,6 +26,10 @@ as $$
      where r.state = 'executed'
        and f.status <> case r.kind when 'resolve_refunded' then 'Completed' when 'resolve_not_refunded' then 'Failed' end
     union all
+    select 'request ' || r.request_id, 'is executed, its withdrawal ' || w.status
+      from tekil.action_request r join tekil.withdrawal w on w.withdrawal_id::text = r.object_id
+     where r.state = 'executed' and w.status <> case r.kind when 'resolve_not_paid' then 'Failed' else 'Completed' end
+    union all
     select 'request ' || r.request_id, 'is executed, its payment ' || p.status
       from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id
      where r.state = 'executed' and (r.kind = 'resolve_charged' and p.status <> 'Completed'

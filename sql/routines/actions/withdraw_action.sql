@@ -12,7 +12,7 @@ begin
     if not found then
         return tekil.answer('no_such_request');
     end if;
-    if held.requested_by <> me.operator_id then
+    if held.requested_by is distinct from me.operator_id then
         return tekil.answer('not_yours', '{}', held.request_id);
     end if;
     held.state := tekil.follow_request(held);

@@ -3,6 +3,7 @@
 -- account, which may not exist yet. Suspense stands in for a closed account; an open one owes what it lacks.
 --   adjustment      clearing against suspense          reversal        collection to payer, as any refund
 --   chargeback      collection to clearing             refund_failure  the refund's entries, reversed
+-- A withdrawal's adjustment is between clearing and its own account.
 create or replace function tekil.booking_effect(c tekil.reconciliation_case)
     returns table (m tekil.movement, debit text, credit text)
     language plpgsql stable
@@ -28,7 +29,10 @@ begin
         end if;
         debit := case when m.amount_minor > 0 then 'clearing' end;
         credit := case when m.amount_minor < 0 then 'clearing' end;
-        if m.kind = 'reversal' then
+        if c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') then
+            select coalesce(debit, w.account_id::text), coalesce(credit, w.account_id::text) into debit, credit
+              from tekil.withdrawal w where w.withdrawal_id = c.subject;
+        elsif m.kind = 'reversal' then
             refundable := refundable + m.amount_minor;
             debit := paid.collection_account_id;
             credit := paid.account_id;

@@ -1,4 +1,4 @@
--- needs: bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements
+-- needs: bookings/charge_movements bookings/refund_movements bookings/panel_refund_movements bookings/withdrawal_movement
 -- What the ledger lacks of the provider's movements in a case: each movement's total, less what was booked under its key.
 -- An amount of zero is fully booked. No row: the case has no difference, or its payment must be resolved first.
 create or replace function tekil.case_movements(c tekil.reconciliation_case) returns setof tekil.movement
@@ -17,6 +17,12 @@ begin
     select * into paid from tekil.payment p where p.operation_id = c.operation_id;
     if paid.status in ('Processing', 'Unknown') then
         return;
+    elsif c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') then
+        return query select * from tekil.withdrawal_movement(c);
+        return;
+    elsif c.kind = 'unexpected_withdrawal' then
+        movements := array(select row ('line ' || c.subject, 'adjustment', l.amount_minor, l.currency, null, l.provider_ref, null)::tekil.movement
+                             from tekil.settlement_line l where l.line_id = c.line_id and l.withdrawal_id is null);
     elsif c.kind in ('refund_mismatch', 'refund_contradicted', 'missing_refund') then
         movements := array(select tekil.refund_movements(c));
     elsif c.kind <> 'unexpected_refund' then

@@ -1,5 +1,5 @@
--- needs: clearing/clearing_id clearing/post_clearing settlement/files/told_elsewhere settlement/matching/is_told_in_parts
--- Completes rows of tekil.clearing_line, once each. A line of a payment claims its amount, unless another report has. A provider's
+-- needs: clearing/clearing_id clearing/post_clearing settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/withdrawals/withdrawal_line
+-- Completes rows of tekil.clearing_line, once each. A line of a payment or a withdrawal claims its amount, unless another report has. A provider's
 -- adjustment, conversion or reserve is posted, because it changes the payout without any payment.
 create or replace function tekil.claim_lines(provider_id bigint, line_ids bigint[], posted_by text) returns void
     language plpgsql
@@ -14,7 +14,14 @@ begin
     for posting in
         with amounts as materialized (
             select c.line_id,
-                   case when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion', 'entry') then 0
+                   case when l.withdrawal_id is not null then (
+                            select case when exists (select from tekil.withdrawal_line o join tekil.clearing_line x using (line_id)
+                                                      where o.withdrawal_id = w.withdrawal_id and o.file_id <> w.file_id and x.claimed_minor <> 0
+                                                        and (o.is_return, o.amount_minor, o.provider_ref)
+                                                            is not distinct from (w.is_return, w.amount_minor, w.provider_ref)) then 0
+                                        when w.is_return then abs(g.gross_minor) else -abs(g.gross_minor) end
+                              from tekil.withdrawal_line w where w.line_id = l.line_id)
+                        when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion', 'entry') then 0
                         when exists (select from tekil.told_elsewhere(l) e (file_id)
                                       where e.file_id < l.file_id or l.payment_id is null
                                          or exists (select from tekil.settlement_line o join tekil.clearing_line x using (line_id)

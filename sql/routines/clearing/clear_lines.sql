@@ -1,5 +1,5 @@
 -- needs: clearing/clearing_id clearing/post_clearing settlement/files/told_elsewhere
--- Notes which of these lines of one file belong to token payments, and posts their fees, once per line. At a provider that
+-- Notes which of these lines of one file belong to token payments or withdrawals, and posts their fees, once per line. At a provider that
 -- takes only tokens, every line does. Elsewhere a fee or an adjustment does if the file has token payments and no others.
 create or replace function tekil.clear_lines(file tekil.settlement_file, line_ids bigint[], posted_by text) returns void
     language plpgsql
@@ -42,7 +42,7 @@ begin
                      and (o.line_id < l.line_id or exists (select from tekil.clearing_line c where c.line_id = o.line_id and c.fee_minor <> 0))
               where l.payment_id is not null or l.provider_ref is not null) t
          where l.is_booked and m.currency is not null
-           and case when takes_only_tokens then true
+           and case when takes_only_tokens or l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') then true
                     when l.payment_id is not null then (select p.source <> 'account' from tekil.payment p where p.operation_id = l.payment_id)
                     when l.kind in ('fee', 'tax', 'payout', 'adjustment', 'reserve', 'conversion') then (
                         select bool_and(p.source <> 'account') from tekil.settlement_line x

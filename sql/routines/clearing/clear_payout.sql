@@ -10,7 +10,8 @@ declare
     payout constant tekil.payout := (select p from tekil.payout p where p.payout_id = held.payout_id);
     difference bigint;
 begin
-    if (select k.funds <> 'token' from tekil.provider v join tekil.provider_kind k using (kind) where v.provider_id = payout.provider_id) then
+    if (select k.funds <> 'token' from tekil.provider v join tekil.provider_kind k using (kind) where v.provider_id = payout.provider_id)
+       and not tekil.is_withdrawal(payout) then
         update tekil.clearing_line c set payout_id = payout.payout_id
          where c.payout_id is null and c.currency = payout.currency and c.line_id = any (array(
                select x.line_id from tekil.clearing_line x where x.provider_id = payout.provider_id and x.reference = any (payout.names)

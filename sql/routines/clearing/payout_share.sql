@@ -1,10 +1,11 @@
+-- needs: settlement/withdrawals/is_withdrawal
 -- How much of the money that arrived for a payout came from token payments. Where the payout also has payments from accounts,
 -- the token payments bear a shortfall or a surplus, because its write-off posts against the clearing account too.
 create or replace function tekil.payout_share(payout tekil.payout) returns bigint
     language sql stable
     set search_path = pg_catalog
 as $$
-    select case when coalesce(a.arrived_minor, 0) = 0 then 0
+    select case when coalesce(a.arrived_minor, 0) = 0 or tekil.is_withdrawal(payout) then 0
                 when k.funds = 'token' then a.arrived_minor
                 when t.net_minor > 0 and a.arrived_minor > 0 then greatest(0, a.arrived_minor - greatest((payout).amount_minor - t.net_minor, 0))
                 else coalesce(t.net_minor, 0) end::bigint

@@ -1,7 +1,7 @@
 -- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item overview/oldest_unknown_payments
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
--- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, case, file
--- or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
+-- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
+-- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
     language sql stable rows 100
     set search_path = pg_catalog
@@ -31,6 +31,10 @@ as $$
         select 'refund/' || r.refund_id, 'unknown_refund', r.operation_id::text, r.provider_id,
                (select p.invoice_id from tekil.payment p where p.operation_id = r.operation_id), r.amount_minor, r.currency, r.created_at
           from tekil.refund r where r.status = 'Unknown' and r.created_at < (select p.ends_at from period p)
+        union all
+        select 'withdrawal/' || w.withdrawal_id, 'unknown_withdrawal', w.withdrawal_id::text, w.provider_id, w.reference, w.amount_minor, w.currency,
+               w.created_at
+          from tekil.withdrawal w where w.completed_at is null and w.status = 'Unknown' and w.created_at < (select p.ends_at from period p)
         union all
         select 'case/' || c.case_id, case when c.kind in ('suspense', 'debt') then c.kind else 'case' end, c.case_id::text, c.provider_id,
                c.kind, c.at_risk_minor, c.currency, c.opened_at

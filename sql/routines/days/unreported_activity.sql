@@ -1,5 +1,5 @@
 -- needs: days/read_provider_activity settlement/files/settlement_cover
--- The providers with payments or refunds in a period that neither a complete file nor a fetch covers, and the first such time.
+-- The providers with payments, refunds or withdrawals in a period that neither a complete file nor a fetch covers, and the first such time.
 create or replace function tekil.unreported_activity(period tstzrange) returns table (provider_id bigint, since timestamptz)
     language sql stable rows 5
     set search_path = pg_catalog
@@ -22,7 +22,12 @@ as $$
          where s.only_row
         union all
         select r.provider_id, r.created_at, r.created_at from tekil.refund r
-         where r.created_at >= lower(period) and r.created_at < upper(period) and r.status <> 'Failed')
+         where r.created_at >= lower(period) and r.created_at < upper(period) and r.status <> 'Failed'
+        union all
+        -- One that awaited approval counts when it was released, at most two months after its request.
+        select w.provider_id, w.sendable_at, w.sendable_at from tekil.withdrawal w
+         where w.created_at >= lower(period) - interval '62 days' and w.created_at < upper(period) and w.sendable_at <@ period
+           and w.status <> 'Failed')
     select a.provider_id, min(a.first_at) from activity a join covers c using (provider_id)
      where not c.cover @> tstzrange(a.first_at, a.last_at, '[]') group by a.provider_id
 $$;

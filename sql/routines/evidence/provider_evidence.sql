@@ -1,3 +1,4 @@
+-- needs: settlement/withdrawals/withdrawal_line
 -- Everything that says the provider has this operation, or a step's payment: its own reports, and settlement lines, including those of
 -- files that await approval. A JSON array of at most 20 lines plus the reports; null if there is none. A voided sale is none.
 create or replace function tekil.provider_evidence(id uuid) returns jsonb
@@ -19,7 +20,15 @@ as $$
                              select from tekil.settlement_line v join tekil.settlement_file h on h.file_id = v.file_id
                               where v.payment_id = l.payment_id and v.kind = 'void' and (h.consequences <> 'held' or h.file_id = l.file_id))
                          else l.refund_id = id and l.kind in ('refund', 'void') end
-              order by l.line_id limit 20)) e
+              order by l.line_id limit 20)
+            union all
+            (select l.line_id, jsonb_build_object('fileId', f.file_id, 'file', f.name, 'physicalLine', x.physical_line,
+                        'providerReference', l.provider_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
+                        'unapplied', f.consequences = 'held' or exists (
+                            select from tekil.settlement_consequence c
+                             where c.file_id = l.file_id and c.state = 'pending' and c.line_id = l.line_id and x.unread_column is null))
+               from tekil.withdrawal_line l join tekil.settlement_line x using (line_id) join tekil.settlement_file f on f.file_id = l.file_id
+              where l.withdrawal_id = id and not l.is_return order by l.line_id limit 20)) e
 $$;
 revoke all on function tekil.provider_evidence(uuid) from public;
 grant execute on function tekil.provider_evidence(uuid) to tekil_engine;

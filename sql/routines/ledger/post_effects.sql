@@ -23,10 +23,10 @@ begin
         raise exception 'a reservation is not as its effect says' using errcode = 'P0001';
     end if;
 
-    -- A refund's effects carry its own id; what they reverse is its payment's transaction. A write-off is of no payment's charge.
+    -- A refund's effects carry its own id; what they reverse is its payment's transaction. A write-off or a withdrawal has no payment.
     with posted as (
         insert into tekil.ledger_transaction (transaction_id, kind, operation_id, reversal_of, posted_by, posted_at)
-        select e.operation_id, transaction_kind, case when transaction_kind <> 'write_off' then coalesce(f.payment_id, e.operation_id) end,
+        select e.operation_id, transaction_kind, case when transaction_kind not in ('write_off', 'withdrawal') then coalesce(f.payment_id, e.operation_id) end,
                f.payment_id, posted_by, posted_at
           from (select distinct x.operation_id from unnest(effects) x where x.part = 'entry' order by 1) e
           cross join lateral (select case when transaction_kind = 'reversal' then

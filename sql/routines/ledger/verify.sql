@@ -1,4 +1,4 @@
--- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings clearing/verify_token_payments clearing/report/verify_clearing disputes/verify_disputes debts/verify_debts suspense/verify_suspense days/verify_closed_days settlement/void/verify_voids
+-- needs: ledger/verify_balances ledger/verify_zero_sums ledger/verify_reservations ledger/verify_single_effect ledger/verify_transitions ledger/verify_counters cases/verify_cases refunds/verify_refunds ledger/verify_posting_modes actions/verify_actions audit/verify_audit settlement/verify_settlement people/verify_operators evidence/verify_evidence bookings/verify_bookings clearing/verify_token_payments clearing/report/verify_clearing disputes/verify_disputes debts/verify_debts suspense/verify_suspense days/verify_closed_days settlement/void/verify_voids transfers/verify_transfers withdrawals/verify_withdrawals
 -- Every check of the books, one row a problem; a check that holds gives one row without a subject.
 create or replace function tekil.verify() returns table (check_name text, subject text, problem text)
     language sql stable
@@ -10,7 +10,7 @@ as $$
                    (9, 'posting modes'), (10, 'actions'), (11, 'audit'), (12, 'settlement'),
                    (13, 'operators'), (14, 'evidence'), (15, 'bookings'), (16, 'token payments'),
                    (17, 'disputes'), (18, 'debts'), (19, 'suspense'), (20, 'clearing'), (21, 'closed days'),
-                   (22, 'voids')) c (n, name)
+                   (22, 'voids'), (23, 'transfers'), (24, 'withdrawals')) c (n, name)
       left join (select 1 as n, * from tekil.verify_balances()
                  union all select 2, * from tekil.verify_zero_sums()
                  union all select 3, * from tekil.verify_reservations()
@@ -32,7 +32,9 @@ as $$
                   union all select 19, * from tekil.verify_suspense()
                   union all select 20, * from tekil.verify_clearing()
                   union all select 21, * from tekil.verify_closed_days()
-                  union all select 22, * from tekil.verify_voids()) v on v.n = c.n
+                  union all select 22, * from tekil.verify_voids()
+                  union all select 23, * from tekil.verify_transfers()
+                  union all select 24, * from tekil.verify_withdrawals()) v on v.n = c.n
      order by c.n, v.subject
 $$;
 revoke all on function tekil.verify() from public;

@@ -24,6 +24,7 @@ as $$
     select 'reservation ' || r.operation_id, 'is held for no ' || r.holder
       from tekil.balance_reservation r
      where case r.holder when 'payment' then not exists (select from tekil.payment p where p.operation_id = r.operation_id)
+                         when 'withdrawal' then not exists (select from tekil.withdrawal w where w.withdrawal_id = r.operation_id)
                          else not exists (select from tekil.refund f where f.refund_id = r.operation_id) end
 $$;
 revoke all on function tekil.verify_reservations() from public;

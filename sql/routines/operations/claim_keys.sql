@@ -12,8 +12,8 @@ begin
     return query
     insert into tekil.idempotency_record as r (merchant_id, idempotency_key, operation_id, kind, payment_id, hash_version,
         request_hash, account_id, provider_id, customer_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency,
-        description, payment_method, buyer, credit_account_id, checkout, status, lease_holder, locked_until, lease_epoch,
-        created_at, expires_at, claim_event, claimed_by)
+        description, payment_method, buyer, credit_account_id, checkout, destination, metadata, status, lease_holder, locked_until,
+        lease_epoch, created_at, expires_at, claim_event, claimed_by)
     select c.*, 'Processing', instance, moment + lease, 1, moment,
            moment + (select m.key_retention from tekil.merchant m where m.merchant_id = c.merchant_id),
            nextval('tekil.key_event_event_id_seq'), instance

@@ -9,9 +9,9 @@ begin
     update tekil.idempotency_record r
        set status = d.becomes, completed_at = moment, response_status = case d.becomes when 'Completed' then 201 else 402 end,
            response_body = d.response_body, lease_holder = null, locked_until = null, lease_epoch = r.lease_epoch + 1,
-           payment_method = null, buyer = null, checkout = null,
-           claim_event = case when r.payment_id is not null then r.claim_event end,
-           claimed_by = case when r.payment_id is not null then r.claimed_by end
+           payment_method = null, buyer = null, checkout = null, destination = null, metadata = null,
+           claim_event = case when r.payment_id is not null or r.kind in ('withdrawal', 'transfer') then r.claim_event end,
+           claimed_by = case when r.payment_id is not null or r.kind in ('withdrawal', 'transfer') then r.claimed_by end
       from unnest(decided) d
      where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key and d.becomes in ('Completed', 'Failed');
 end

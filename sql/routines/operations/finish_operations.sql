@@ -1,9 +1,10 @@
--- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
+-- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments withdrawals/finish_withdrawal withdrawals/return_withdrawal evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
 -- Closes attempts, decides each operation's state, and has its kind post the result, all in one transaction. Outcomes:
 --   captured            the provider executed it: Completed
 --   authorized, awaiting  an authorization or a checkout has its hold or its page: Completed
 --   declined, refused   Failed
 --   lapsed              its page or hold has ended unpaid: Failed
+--   returned            a withdrawal has come back: Failed, or reversed if it was Completed
 --   unknown             Unknown
 --   not_sent            no byte left, or the request was not executed: no change
 --   expired             Failed if nothing was ever sent and the send deadline has passed; else no change
@@ -42,6 +43,7 @@ begin
                        where i.id not in (select h.operation_id from unnest(held) h));
         perform tekil.keep_late_outcomes(lost, answers, instance, moment);
         unexplained := tekil.observe_payments(lost, details, instance, moment);
+        perform tekil.return_withdrawal(l.operation_id, l.code, 'engine ' || instance, instance) from unnest(lost) l where l.outcome = 'returned';
         may_open_case := true;
         return query select l.operation_id, 'lost', r.status, r.response_status, r.response_body
                        from unnest(lost) l left join tekil.key_response r on r.operation_id = l.operation_id;
@@ -56,6 +58,9 @@ begin
             when 'refund' then
                 return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
                                from unnest(batch.decided) d, tekil.finish_refund(d, 'engine ' || instance, instance, moment) f;
+            when 'withdrawal' then
+                return query select d.operation_id, 'done', d.becomes, f.response_status, f.response_body
+                               from unnest(batch.decided) d, tekil.finish_withdrawal(d, 'engine ' || instance, instance, moment) f;
             when 'authorization', 'checkout', 'capture', 'cancellation' then
                 perform tekil.finish_step(d, details[d.arrival]::jsonb, instance, moment) from unnest(batch.decided) d;
                 return query select r.operation_id, 'done', r.status, r.response_status, r.response_body

@@ -36,5 +36,9 @@ select a.start_event, p.merchant_id, p.idempotency_key, p.operation_id, 'step', 
        jsonb_build_object('stepId', o.operation_id, 'step', o.kind, 'attempt', a.attempt), a.started_at
   from tekil.payment p
   join tekil.payment_step o on o.payment_id = p.operation_id and o.operation_id <> o.payment_id
-  join tekil.provider_attempt a on a.operation_id = o.operation_id and a.start_event is not null;
+  join tekil.provider_attempt a on a.operation_id = o.operation_id and a.start_event is not null
+union all
+select a.start_event, w.merchant_id, w.idempotency_key, w.withdrawal_id, 'attempt', a.instance_id,
+       jsonb_build_object('attempt', a.attempt), a.started_at
+  from tekil.withdrawal w join tekil.provider_attempt a on a.operation_id = w.withdrawal_id and a.start_event is not null;
 grant select on tekil.key_history to tekil_engine;

@@ -12,7 +12,7 @@ begin
     select array_agg(row (l.arrival, l.operation_id, l.kind, l.merchant_id, l.idempotency_key, l.amount_minor, l.currency, l.attempt,
                l.outcome, l.reference, l.code, l.http_status, l.asked, l.current_epoch <> l.lease_epoch, l.status,
                case when l.outcome in ('captured', 'authorized', 'awaiting') then 'Completed'
-                    when l.outcome in ('declined', 'refused', 'lapsed') then 'Failed' end,
+                    when l.outcome in ('declined', 'refused', 'lapsed', 'returned') then 'Failed' end,
                null)::tekil.finish_row)
       into held
       from (select i.*, r.kind, r.merchant_id, r.idempotency_key, r.amount_minor, r.currency, r.status, r.lease_epoch as current_epoch
@@ -22,7 +22,7 @@ begin
              order by r.merchant_id, r.idempotency_key for no key update of r) l
      where l.status in ('Processing', 'Unknown')
        and case when l.outcome in ('authorized', 'awaiting', 'lapsed') then l.kind in ('authorization', 'checkout')
-                else l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined') end;
+                else l.current_epoch = l.lease_epoch or l.outcome in ('captured', 'declined', 'returned') end;
     return coalesce(held, '{}');
 end
 $$;

@@ -7,7 +7,7 @@ as $$
     select from tekil.claim_keys(array(
         select row (o.merchant_id, o.idempotency_key, id, o.kind, o.payment_id, 0, sha256(''), account, o.provider_id, null,
                     p.payment_type, p.invoice_id, p.invoice_is_number, o.amount_minor, o.currency, schedule_operation.description,
-                    null, null, null, null)::tekil.claim_row
+                    null, null, null, null, null, null)::tekil.claim_row
           from tekil.operation o join tekil.payment p on p.operation_id = o.payment_id where o.operation_id = id), null, '0')
 $$;
 revoke all on function tekil.schedule_operation from public;

@@ -10,7 +10,7 @@ declare
     outcome text;
 begin
     select a.outcome into outcome from tekil.accept_operations(claim.kind, array[claim.operation_id], array[claim.lease_epoch], instance) a;
-    if outcome is distinct from 'accepted' then
+    if (outcome in ('accepted', 'held')) is not true then
         raise exception '%', outcome using errcode = 'P0001'; -- rolls the refusal back
     end if;
     return true;
@@ -18,11 +18,11 @@ exception when raise_exception or integrity_constraint_violation then
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1, lease_holder = null, locked_until = '9999-12-31 00:00:00+00'
      where r.operation_id = claim.operation_id;
-    perform tekil.open_subject_cases(array[case when claim.payment_id is null then 'claim' else claim.kind end || '_in_doubt'],
+    perform tekil.open_subject_cases(array[case when claim.kind in ('payment', 'authorization', 'checkout') then 'claim' else claim.kind end || '_in_doubt'],
         array[(select p.operation_id from tekil.payment p where p.operation_id = claim.payment_id)], array[claim.operation_id], null,
         '{restore}', array[jsonb_build_object('providerId', claim.provider_id, 'operationReference', claim.operation_id,
             'merchantReference', claim.invoice_id, 'atRiskMinor', claim.amount_minor, 'currency', claim.currency)
-            || case when claim.payment_id is null then '{}' else jsonb_strip_nulls(jsonb_build_object(claim.kind || 'Id', claim.operation_id,
+            || case when claim.kind in ('payment', 'authorization', 'checkout') then '{}' else jsonb_strip_nulls(jsonb_build_object(claim.kind || 'Id', claim.operation_id,
                    'proof', tekil.outcome_name(claim.kind, seen_outcome), 'code', outcome)) end], instance);
     return false;
 end

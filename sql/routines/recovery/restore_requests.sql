@@ -1,6 +1,6 @@
 -- needs: actions/execute_action
--- Open requests may have been executed after the restore point. An approved refund, capture or cancellation is started under its
--- fixed id, so that the provider is asked about that id.
+-- Open requests may have been executed after the restore point. An approved refund, withdrawal, capture or cancellation is started
+-- under its fixed id, so that the provider is asked about that id.
 -- Every other request becomes stale; the mark warns whoever requests the refund again.
 create or replace function tekil.restore_requests(instance uuid) returns void
     language plpgsql
@@ -13,7 +13,7 @@ begin
         update tekil.action_request r set facts = r.facts || '{"restored":true}' where r.state in ('pending', 'approved')
         returning r.*
     loop
-        if (request.refund_id is not null or request.kind in ('capture_payment', 'cancel_payment')) and request.state = 'approved' then
+        if (request.refund_id is not null or request.kind in ('capture_payment', 'cancel_payment', 'send_withdrawal')) and request.state = 'approved' then
             perform tekil.execute_action(request.request_id, request.lease_epoch, instance);
         else
             perform tekil.move_request(request.request_id, 'stale', 'restore', 'stale');

@@ -17,7 +17,7 @@ begin
              where r.operation_id = ids[i];
             continue when not tekil.restore_claim(claim, instance, outcomes[i]);
         end if;
-        if outcomes[i] in ('declined', 'refused', 'lapsed') then
+        if outcomes[i] in ('declined', 'refused', 'lapsed', 'returned') then
             perform tekil.finish_operations(ids[i:i], array[claim.lease_epoch], '{null}', outcomes[i:i], references_[i:i], codes[i:i],
                 '{null}', '{null}', instance, '{false}');
         end if;

@@ -24,6 +24,9 @@ begin
                amount_limit = case when change ? 'limit' then (change ->> 'limit')::numeric else m.amount_limit end,
                rate_per_second = case when change ? 'rate' then (change ->> 'rate')::int else m.rate_per_second end,
                refunds_allowed = coalesce((change ->> 'refunds')::boolean, m.refunds_allowed),
+               withdrawals_allowed = coalesce((change ->> 'withdrawals')::boolean, m.withdrawals_allowed),
+               approve_above = case when change ? 'approveAbove' then (change ->> 'approveAbove')::numeric else m.approve_above end,
+               daily_limit = case when change ? 'dailyLimit' then (change ->> 'dailyLimit')::numeric else m.daily_limit end,
                disabled = case action when 'disable' then true when 'enable' then false else m.disabled end
          where m.merchant_id = known.merchant_id;
     elsif action in ('rotate_key', 'revoke_old_keys', 'revoke_all_keys') then

@@ -35,9 +35,8 @@ begin
         when 'revoke_grant' then '{"accountId":null}'
         when 'revoke_provider' then '{"grantedProvider":null}'
         else fields end;
-    if after ->> 'limit' is not null then
-        after := after || jsonb_build_object('limit', trim_scale((after ->> 'limit')::numeric)::text);
-    end if;
+    after := after || (select coalesce(jsonb_object_agg(f.key, trim_scale(f.value::numeric)::text), '{}') from jsonb_each_text(after) f
+                        where f.key in ('limit', 'approveAbove', 'dailyLimit') and f.value is not null);
 end
 $$;
 revoke all on function tekil.merchant_change(text, jsonb, jsonb) from public;

@@ -11,7 +11,9 @@ with access as (
       join tekil.provider v on v.provider_id = a.provider_id)
 select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merchant_id, 'name', m.name, 'disabled', m.disabled,
            'defaultAccountId', m.default_account_id, 'provider', v.name, 'limit', trim_scale(m.amount_limit)::text,
-           'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
+           'rate', m.rate_per_second, 'refunds', m.refunds_allowed, 'withdrawals', m.withdrawals_allowed,
+           'approveAbove', trim_scale(m.approve_above)::text, 'dailyLimit', trim_scale(m.daily_limit)::text,
+           'keyCreatedAt', tekil.utc_text(m.api_key_set_at),
            'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
            'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),

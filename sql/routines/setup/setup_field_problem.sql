@@ -17,14 +17,14 @@ declare
 begin
     if given is null then
         return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
-                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl}')
+                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl,approveAbove,dailyLimit}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
         return case when (whole <@ bounds) is not true
                     then tekil.setup_problem(field, 'range') || jsonb_build_object('atLeast', lower(bounds), 'atMost', upper(bounds) - 1) end;
     end if;
     return tekil.setup_problem(field, case
-        when field in ('refunds', 'notFoundFinal', 'sameAccount', 'allowPrivate') then
+        when field in ('refunds', 'withdrawals', 'notFoundFinal', 'sameAccount', 'allowPrivate') then
             case when jsonb_typeof(value) <> 'boolean' then 'choice' end
         when field in ('accountId', 'defaultAccountId') then case when whole is null then 'no_account' end
         when field = 'definiteRefusals' then
@@ -33,6 +33,7 @@ begin
                                where s::text !~ '^4[0-9][0-9]$' or s::text in ('408', '409', '425', '429')) then 'statuses' end
         when jsonb_typeof(value) <> 'string' then 'choice'
         when field = 'limit' then case when (decimal_value > 0) is not true then 'amount' end
+        when field in ('approveAbove', 'dailyLimit') then case when decimal_value is null then 'amount' end
         when field in ('feePercent', 'feeFixed') then
             case when decimal_value is null then 'amount'
                  when decimal_value > case field when 'feePercent' then 100 else 10000 end then 'range' end

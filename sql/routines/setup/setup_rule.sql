@@ -7,8 +7,8 @@ create or replace function tekil.setup_rule(wanted_kind text, wanted_change text
 as $$
     select r.required::text[], r.optional::text[], r.secret, r.needs_approval
       from (values
-        ('change_merchant', 'add',             '{defaultAccountId,provider}', '{limit,rate,refunds}', 'key_hash', true),
-        ('change_merchant', 'set',             '{}', '{defaultAccountId,provider,limit,rate,refunds}', null, true),
+        ('change_merchant', 'add',             '{defaultAccountId,provider}', '{limit,rate,refunds,withdrawals,approveAbove,dailyLimit}', 'key_hash', true),
+        ('change_merchant', 'set',             '{}', '{defaultAccountId,provider,limit,rate,refunds,withdrawals,approveAbove,dailyLimit}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),

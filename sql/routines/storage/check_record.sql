@@ -7,8 +7,9 @@ as $$
 declare
     broken constant pg_catalog.text := case
         when length(idempotency_key) not between 1 and 255 then 'idempotency_key'
-        when kind not in ('payment', 'refund', 'account', 'authorization', 'checkout', 'capture', 'cancellation') then 'kind'
-        when kind <> 'account' and num_nulls(provider_id, payment_type, invoice_id, amount_minor) > 0 then 'request'
+        when kind not in ('payment', 'refund', 'account', 'authorization', 'checkout', 'capture', 'cancellation', 'withdrawal',
+                          'transfer') then 'kind'
+        when kind not in ('account', 'transfer') and num_nulls(provider_id, payment_type, invoice_id, amount_minor) > 0 then 'request'
         when length(request_hash) <> 32 then 'request_hash'
         when length(invoice_id) not between 1 and 64 then 'invoice_id'
         when amount_minor <= 0 then 'amount_minor'
@@ -18,7 +19,7 @@ declare
         when buyer is not null and completed_at is not null then 'buyer'
         when (completed_at is not null and shrunk_at is null) <> (response_status is not null) then 'response_status'
         when response_body is not null and response_status is null then 'response_body'
-        when response_body is null and response_status is not null and kind in ('refund', 'account') then 'response_body'
+        when response_body is null and response_status is not null and kind in ('refund', 'account', 'withdrawal', 'transfer') then 'response_body'
         when shrunk_at is not null and (completed_at is null or description is not null or customer_id is not null) then 'tombstone'
     end;
 begin

@@ -44,7 +44,7 @@ void VerifyTest::untouchedBooksHold()
 {
     EveryState state;
     const auto checks = must(ledger::verify(state.books.engine));
-    QCOMPARE(checks.size(), std::size_t(22));
+    QCOMPARE(checks.size(), std::size_t(24));
     for (const auto& check : checks)
         QVERIFY2(check.problems.empty(),
                  (check.name + ": " + (check.problems.empty() ? "" : check.problems[0].what)).c_str());

@@ -111,6 +111,8 @@ public:
                              .add(std::vector<std::string>(n, "payment"))
                              .add("{}")
                              .add("{}")
+                             .add("{}")
+                             .add("{}")
                              .add("{}"));
     }
 

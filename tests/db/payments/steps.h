@@ -6,6 +6,7 @@
 #include "core/operations/claim_step.h"
 #include "core/operations/finish_step.h"
 #include "core/operations/status_reader.h"
+#include "core/payments/outgoing_request.h"
 #include "core/payments/step_submission.h"
 #include "core/refunds/refund_submission.h"
 #include "tests/db/refunds/refund_books.h"
@@ -19,8 +20,8 @@ public:
 
     Steps()
     {
-        books.sql("update tekil.merchant set refunds_allowed = true; "
-                  "update tekil.provider set features = '{authorize,checkout}'");
+        books.sql("update tekil.merchant set refunds_allowed = true, withdrawals_allowed = true; "
+                  "update tekil.provider set features = '{authorize,checkout,withdraw}'");
     }
     Steps(const Steps&) = delete;
     Steps& operator=(const Steps&) = delete;
@@ -44,6 +45,7 @@ public:
             return payment(key, R"("invoiceId":"I","checkout":{"returnUrl":"https://shop.example"},)" + money);
         case OperationKind::Capture: return step(kind, key, hold(), "{" + money + "}");
         case OperationKind::Cancellation: return step(kind, key, hold());
+        case OperationKind::Withdrawal: return withdrawal(key, R"("reference":"W",)" + money);
         case OperationKind::Refund: break;
         }
         const auto request = must(payments::readRefundRequest("{" + money + "}"));
@@ -55,6 +57,13 @@ public:
         const auto request = must(payments::readPaymentRequest(R"({"currency":"TRY",)" + members + "}"));
         return from(
             {.merchantId = books.merchant, .key = key, .request = request, .hash = payments::canonicalHash(request)});
+    }
+    OperationPtr withdrawal(const std::string& key, const std::string& members)
+    {
+        const auto request = must(
+            payments::readWithdrawalRequest(R"({"currency":"TRY","destination":{"token":"ba_1"},)" + members + "}"));
+        return from(
+            {.merchantId = books.merchant, .key = key, .request = request, .hash = payments::withdrawalHash(request)});
     }
     OperationPtr step(OperationKind kind, const std::string& key, Uuid paymentId, const std::string& body = "{}")
     {

@@ -197,12 +197,13 @@ private Q_SLOTS:
     void aRefundThatFailsAfterSuccessIsReversedOnce()
     {
         const Uuid id = Uuid::next();
-        m_desk->sql(
-            "select count(*) from tekil.payment p, tekil.claim_keys(array[row (p.merchant_id, 'K', '" + id.text()
-            + "', 'refund', p.operation_id, 1, sha256(''), p.collection_account_id, p.provider_id, null, "
-              "p.payment_type, "
-              "p.invoice_id, false, 5000, p.currency, null, null, null, null, null)::tekil.claim_row], null, '0') c, "
-              "tekil.accept_operations('refund', array[c.operation_id], '{1}', null)");
+        m_desk->sql("select count(*) from tekil.payment p, tekil.claim_keys(array[row (p.merchant_id, 'K', '"
+                    + id.text()
+                    + "', 'refund', p.operation_id, 1, sha256(''), p.collection_account_id, p.provider_id, null, "
+                      "p.payment_type, "
+                      "p.invoice_id, false, 5000, p.currency, null, null, null, null, null, null, "
+                      "null)::tekil.claim_row], null, '0') c, "
+                      "tekil.accept_operations('refund', array[c.operation_id], '{1}', null)");
         m_desk->end(id, m_desk->send(id));
         const std::string response = "select response_body from tekil.idempotency_record where kind = 'refund'";
         const std::string stored = m_desk->sql(response);

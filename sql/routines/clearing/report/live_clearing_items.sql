@@ -1,4 +1,4 @@
--- needs: clearing/report/payment_clearing_items
+-- needs: clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/is_withdrawal
 -- The open clearing items that are not stored: those of payments that have just changed, of lines and bookings without a payment, of
 -- payouts, and of reports. It reads one row of each file and payout, and no settled payment or line.
 -- Few reports say which payout pays a line, so payouts are taken to pay the oldest reports first.
@@ -14,7 +14,7 @@ as $$
     payouts as materialized (
         select p.provider_id, p.currency, p.payout_id, coalesce(p.names[1], p.merchant_no) as reference, p.written_off_minor,
                least(p.pays_on::timestamptz, f.imported_at) as since, coalesce(c.posted_minor, 0) as posted_minor,
-               case when exists (select from tekil.payout_failure x where x.payout_id = p.payout_id) then 0
+               case when exists (select from tekil.payout_failure x where x.payout_id = p.payout_id) or tekil.is_withdrawal(p) then 0
                     when v.takes_only_tokens then p.amount_minor else coalesce(c.claimed_minor, 0) end as claimed_minor
           from providers v
           join tekil.payout p using (provider_id)
@@ -44,16 +44,22 @@ as $$
               where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
              union all
              select * from tekil.settlement_line x
-              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('capture_reversal', 'void', 'chargeback_reversal')) l
+              where x.provider_id = v.provider_id and x.payment_id is null and x.kind in ('capture_reversal', 'void', 'chargeback_reversal')
+             union all
+             select * from tekil.settlement_line x
+              where x.provider_id = v.provider_id and x.withdrawal_id is null and x.kind in ('withdrawal', 'withdrawal_return')) l
          cross join lateral (select * from tekil.clearing_line x where x.line_id = l.line_id offset 0) c
-         where v.takes_only_tokens and c.claimed_minor <> 0
+         where (v.takes_only_tokens or l.kind in ('withdrawal', 'withdrawal_return')) and c.claimed_minor <> 0
         union all
         select b.provider_id, b.currency, coalesce(b.line_id, k.line_id), b.case_id, b.amount_minor, true, null, coalesce(l.provider_ref, b.reference)
           from tekil.case_booking b join tekil.reconciliation_case k using (case_id)
           left join tekil.settlement_line l on l.line_id = coalesce(b.line_id, k.line_id)
-         where b.operation_id is null)
+         where b.operation_id is null and b.movement not like 'withdrawal %')
     select i.provider_id, i.currency, i.kind, 'payment/' || i.operation_id, i.reference, i.amount_minor, i.since
       from tekil.payment_clearing_items(array(select c.operation_id from tekil.clearing_change c)) i
+    union all
+    select i.provider_id, i.currency, i.kind, 'withdrawal/' || i.operation_id, i.reference, i.amount_minor, i.since
+      from tekil.withdrawal_clearing_items(array(select c.operation_id from tekil.clearing_change c)) i
     union all
     select g.provider_id, g.currency, case when g.is_booking then 'booking' else 'unmatched_line' end,
            coalesce('line/' || g.line_id, 'case/' || g.case_id),

@@ -1,5 +1,5 @@
--- needs: clearing/report/payment_clearing_items
--- Stores the open items of a batch of changed payments. Returns whether more are queued. One engine does it at a time; readers and the
+-- needs: clearing/report/payment_clearing_items clearing/report/withdrawal_clearing_items settlement/withdrawals/name_late_withdrawals
+-- Stores the open items of a batch of changed payments and withdrawals. Returns whether more are queued. One engine does it at a time; readers and the
 -- queue's writers never wait for it.
 create or replace function tekil.refresh_clearing_items(most int) returns boolean
     language plpgsql
@@ -13,9 +13,10 @@ begin
     if cardinality(ids) = 0 or not pg_try_advisory_xact_lock('tekil.clearing_open_item'::regclass::oid::bigint) then
         return false;
     end if;
+    perform tekil.name_late_withdrawals(ids);
     delete from tekil.clearing_change c where c.operation_id = any (ids);
     delete from tekil.clearing_open_item i where i.operation_id = any (ids);
-    insert into tekil.clearing_open_item select * from tekil.payment_clearing_items(ids);
+    insert into tekil.clearing_open_item select * from tekil.payment_clearing_items(ids) union all select * from tekil.withdrawal_clearing_items(ids);
     return cardinality(ids) = most;
 end
 $$;

@@ -1,4 +1,4 @@
--- Queues a payment in tekil.clearing_change whenever a record behind its open items changes, and keeps tekil.clearing_file.
+-- Queues a payment or a withdrawal in tekil.clearing_change whenever a record behind its open items changes, and keeps tekil.clearing_file.
 create or replace function tekil.queue_clearing_change() returns trigger
     language plpgsql security definer
     set search_path = pg_catalog
@@ -16,6 +16,24 @@ create or replace trigger clearing_change after insert on tekil.ledger_transacti
     for each row when (new.kind <> 'charge' and new.operation_id is not null) execute function tekil.queue_clearing_change();
 create or replace trigger clearing_change after update of written_off_minor on tekil.reconciliation_case
     for each row when (new.written_off_minor <> old.written_off_minor) execute function tekil.queue_clearing_change();
+
+create or replace function tekil.queue_withdrawal_change() returns trigger
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+begin
+    insert into tekil.clearing_change (operation_id) values (new.withdrawal_id);
+    return null;
+end
+$$;
+revoke all on function tekil.queue_withdrawal_change from public;
+
+create or replace trigger clearing_change after insert on tekil.withdrawal_posting
+    for each row execute function tekil.queue_withdrawal_change();
+-- A report may have listed it under this reference already.
+create or replace trigger clearing_change after update of provider_reference on tekil.withdrawal
+    for each row when (new.provider_reference is distinct from old.provider_reference and new.status <> 'Completed')
+    execute function tekil.queue_withdrawal_change();
 
 create or replace function tekil.queue_renamed_lines() returns trigger
     language plpgsql security definer
@@ -41,7 +59,7 @@ create or replace function tekil.follow_clearing_lines() returns trigger
 as $$
 begin
     with lines as materialized (
-        select c.*, l.payment_id, coalesce(l.fee_currency, c.currency) as fee_currency
+        select c.*, coalesce(l.payment_id, l.withdrawal_id) as payment_id, coalesce(l.fee_currency, c.currency) as fee_currency
           from changed c cross join lateral (select * from tekil.settlement_line x where x.line_id = c.line_id offset 0) l),
     queued as (
         insert into tekil.clearing_change (operation_id)

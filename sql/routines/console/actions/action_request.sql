@@ -18,10 +18,10 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
             then r.evidence else r.evidence - 'text' - 'files' - 'owner' - 'customerId' end
            - case when (select pg_has_role(session_user, 'tekil_finance', 'member') or pg_has_role(session_user, 'tekil_admin', 'member'))
                   then '' else 'webhookUrl' end as evidence,
-       q.login as requested_by, q.disabled as requester_disabled,
-       r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user) as is_mine,
+       coalesce(q.login, n.name || ' (API)') as requested_by, q.disabled is true as requester_disabled,
+       (r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)) is true as is_mine,
        r.state = 'pending' and r.expires_at > statement_timestamp()
-           and r.requested_by <> (select m.operator_id from tekil.bound_operator m where m.login = session_user)
+           and r.requested_by is distinct from (select m.operator_id from tekil.bound_operator m where m.login = session_user)
            and exists (select from tekil.operator i join tekil.action_right t on t.kind = r.kind and t.role = i.role and t.may_decide
                         where i.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
                           and not i.disabled)
@@ -52,9 +52,10 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
             else r.effect -> 'setup' end as about
   from tekil.action_request r
   join tekil.action_state s on s.state = r.state
-  join tekil.operator q on q.operator_id = r.requested_by
+  left join tekil.operator q on q.operator_id = r.requested_by
   left join tekil.currency c on c.code = r.currency
   left join tekil.payment p on p.operation_id = r.operation_id
-  left join tekil.merchant n on n.merchant_id = p.merchant_id
-  left join tekil.provider v on v.provider_id = p.provider_id;
+  left join tekil.withdrawal y on y.withdrawal_id = case when r.kind in ('send_withdrawal', 'resolve_paid', 'resolve_not_paid') then r.object_id::uuid end
+  left join tekil.merchant n on n.merchant_id = coalesce(p.merchant_id, y.merchant_id)
+  left join tekil.provider v on v.provider_id = coalesce(p.provider_id, y.provider_id);
 grant select on console.action_request to tekil_support, tekil_auditor, tekil_admin;

@@ -1,4 +1,4 @@
--- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes
+-- needs: recovery/ask_for_aliases settlement/files/settlement_count settlement/matching/pair_refunds settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/judge_lines settlement/consequences/judge_absences settlement/consequences/complete_charged settlement/consequences/lock_for_ends settlement/consequences/end_by_evidence settlement/payouts/take_back_deposits settlement/consequences/end_consequences settlement/matching/propose_payments cases/open_subject_cases cases/close_given_back disputes/follow_disputes settlement/withdrawals/apply_withdrawal_line
 -- Applies what follows from settlement files: one batch of what is due, of one file or of all, in one transaction. Each is
 -- judged from its payment as it now is, and its own row says that it is done, so it happens once, whoever does it and
 -- however often it is begun. Returns what it came to, in numbers.
@@ -17,6 +17,7 @@ declare
     ending tekil.settlement_verdict[];
     completed uuid[];
     charged_back uuid[];
+    withdrawals uuid[];
 begin
     select coalesce(array_agg(t.consequence_id), '{}') into taken
       from (select c.consequence_id from tekil.settlement_consequence c
@@ -49,27 +50,31 @@ begin
     charged_back := array(select distinct t.payment_id from unnest(told) t
                            where t.payment_id is not null and t.facts ->> 'kind' in ('chargeback', 'chargeback_reversal'));
 
+    withdrawals := array(select t.subject from unnest(told) t where t.verdict in ('withdrawn', 'returned'));
     -- All records before the first account, whichever way each of these ends.
     perform from tekil.idempotency_record r
       where r.operation_id = any (array(select coalesce(t.refund_id, t.payment_id) from unnest(told) t
-                                         where t.verdict in ('charged', 'ask', 'refunded', 'not_charged', 'duplicate_charge')) || charged_back)
+                                         where t.verdict in ('charged', 'ask', 'refunded', 'not_charged', 'duplicate_charge'))
+                                  || charged_back || withdrawals)
       order by r.merchant_id, r.idempotency_key for no key update;
-    ending := array(select t from unnest(told) t where t.verdict in ('refunded', 'not_charged') order by t.consequence_id);
+    ending := array(select t from unnest(told) t where t.verdict in ('refunded', 'not_charged', 'withdrawn', 'returned') order by t.consequence_id);
     if cardinality(ending) + cardinality(charged_back) > 0 then
         perform tekil.lock_for_ends(
             array(select t.payment_id from unnest(told) t where t.verdict in ('refunded', 'not_charged', 'charged'))
                 || charged_back,
-            array(select t.refund_id from unnest(ending) t where t.refund_id is not null));
+            array(select t.refund_id from unnest(ending) t where t.refund_id is not null) || withdrawals);
         -- It may have been sent once more, or found, before the locks were had.
-        ending := array(select t from unnest(ending) t where t.verdict = 'refunded' order by t.consequence_id)
+        ending := array(select t from unnest(ending) t where t.verdict <> 'not_charged' order by t.consequence_id)
                   || array(select j from tekil.judge_absences(array(select t.consequence_id from unnest(ending) t where t.verdict = 'not_charged')) j
                             order by j.consequence_id);
         for at in 1 .. cardinality(ending) loop
             if ending[at].verdict in ('refunded', 'not_charged') then
                 ending[at].verdict := tekil.end_by_evidence(ending[at]);
+            elsif ending[at].verdict in ('withdrawn', 'returned') then
+                ending[at].verdict := tekil.apply_withdrawal_line(ending[at].line_id, instance);
             end if;
         end loop;
-        told := array(select t from unnest(told) t where t.verdict not in ('refunded', 'not_charged')) || ending;
+        told := array(select t from unnest(told) t where t.verdict not in ('refunded', 'not_charged', 'withdrawn', 'returned')) || ending;
     end if;
 
     -- Refunds need the prepared charge's id (pi_…), so an id of another type (ch_…) does not replace it.
@@ -98,6 +103,10 @@ begin
        from (select x.* from unnest(told) x join tekil.case_kind k on k.kind = x.verdict
               where x.verdict not in ('chargeback', 'chargeback_reversed') or x.payment_id is null order by x.consequence_id) t
      having count(*) > 0;
+    perform tekil.review_cases(array_agg(c.case_id))
+       from unnest(told) t
+       join tekil.reconciliation_case c on c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and c.subject = t.subject and c.state = 'open'
+      where t.facts ? 'withdrawalId' having count(*) > 0;
     if cardinality(charged_back) > 0 then
         perform tekil.follow_disputes(charged_back, instance);
     end if;

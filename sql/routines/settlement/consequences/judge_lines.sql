@@ -1,4 +1,4 @@
--- needs: settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference
+-- needs: settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -8,9 +8,10 @@ create or replace function tekil.judge_lines(consequence_ids bigint[]) returns s
     set enable_seqscan = off
     set jit = off
 as $$
-    select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, k.own_key),
+    select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, l.withdrawal_id, k.own_key),
            case when v.verdict = 'corrected_line' then l.line_key || ' ' || (c.facts ->> 'hash')
                 when v.verdict = 'unconfirmed_line' then 'line ' || l.line_id
+                when l.withdrawal_id is not null then 'line ' || k.own_key
                 when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
                 -- Several refunds of one payment may all carry the charge's reference.
                 when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)
@@ -20,7 +21,7 @@ as $$
            jsonb_strip_nulls(jsonb_build_object('fileId', l.file_id, 'file', f.name, 'physicalLine', l.physical_line,
                'kind', l.kind, 'providerReference', l.provider_ref, 'merchantReference', l.merchant_ref,
                'operationReference', l.operation_ref, 'amountMinor', l.amount_minor, 'currency', l.currency,
-               'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id,
+               'lineId', l.line_id, 'rule', m.rule, 'refundId', l.refund_id, 'withdrawalId', l.withdrawal_id,
                'unreadColumn', u.column_name, 'correction', case when c.is_corrected then c.facts - 'hash' end))
       from tekil.settlement_consequence c
       join tekil.settlement_line l on l.line_id = c.line_id
@@ -66,6 +67,7 @@ as $$
                where o.leg_id = l.payment_id and h.consequences = 'held' and h.file_id <> c.file_id) as needs_held) s
       cross join lateral (select case
           when c.is_corrected then 'corrected_line'
+          when l.withdrawal_id is not null or l.kind in ('withdrawal', 'withdrawal_return') then tekil.withdrawal_verdict(l)
           when s.is_told_again then 'settled'
           when l.kind = 'chargeback' then 'chargeback'
           when l.kind = 'chargeback_reversal' then case when exists (

@@ -1,5 +1,6 @@
 -- What a consequence comes to as things stand now (tekil.judge_lines, tekil.judge_absences). Verdicts that end something:
--- charged, refunded, not_charged; settled: nothing is left to do; wait: not yet; every other one is a kind of case.
+-- charged, refunded, not_charged, withdrawn, returned; settled: nothing is left to do; wait: not yet;
+-- every other one is a kind of case.
 do $$
 begin
     if to_regtype('tekil.settlement_verdict') is null then

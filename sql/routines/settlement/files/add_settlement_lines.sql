@@ -108,7 +108,7 @@ begin
                g.merchant_ref, g.provider_ref, g.original_ref, g.other_refs::jsonb, g.instalment, g.instalments,
                timestamptz 'epoch' + g.event_us * interval '1 microsecond', g.booking_date::date, g.value_date::date,
                g.payment_id, g.refund_id, g.named_by, g.net_remainder,
-               case when g.kind in ('sale', 'refund', 'void') then add_settlement_lines.unread_column end
+               case when g.kind in ('sale', 'refund', 'void', 'withdrawal', 'withdrawal_return') then add_settlement_lines.unread_column end
           from given g order by g.place
         on conflict (provider_id, line_key, occurrence) do nothing
         returning line_id, line_key, occurrence),
@@ -120,7 +120,7 @@ begin
                    'amount_minor', g.amount, 'settled_minor', g.settled, 'fee_minor', g.fee, 'net_minor', g.net, 'other_refs', g.other_refs::jsonb,
                    'operation_ref', case when g.own_id is null and g.refund_id is null then g.operation_ref end,
                    'event_at', timestamptz 'epoch' + g.event_us * interval '1 microsecond',
-                   'unread_column', case when g.kind in ('sale', 'refund', 'void') then add_settlement_lines.unread_column end)) end
+                   'unread_column', case when g.kind in ('sale', 'refund', 'void', 'withdrawal', 'withdrawal_return') then add_settlement_lines.unread_column end)) end
           from given g
          cross join lateral (select x.line_id, x.file_id, x.line_hash from tekil.settlement_line x
                               where x.provider_id = provider and x.line_key = g.line_key and x.occurrence = g.occurrence offset 0) l

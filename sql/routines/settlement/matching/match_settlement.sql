@@ -1,4 +1,4 @@
--- needs: settlement/files/learn_sizes settlement/matching/refuse_instalments settlement/consequences/check_fees settlement/matching/name_by_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/note_absences settlement/payouts/note_payouts settlement/consequences/review_chargebacks cases/close_explained_cases
+-- needs: settlement/files/learn_sizes settlement/matching/refuse_instalments settlement/consequences/check_fees settlement/matching/name_by_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/note_absences settlement/payouts/note_payouts settlement/consequences/review_chargebacks cases/close_explained_cases settlement/withdrawals/match_withdrawals
 -- Ends a file's matching once all of its lines are there: what only the provider's references name, what is settled by
 -- several lines, what it says of payouts, and what the file should have and has not. Returns the matches by rule; a row "held": the import is to
 -- be refused (tekil.give_way).
@@ -44,6 +44,7 @@ begin
        and (select coalesce((select r.status from tekil.refund r where r.refund_id = m.leg_id),
                             (select p.status from tekil.payment p where p.operation_id = m.leg_id))
               from tekil.settlement_match m where m.line_id = c.line_id) = 'Completed';
+    perform tekil.match_withdrawals(f) from tekil.settlement_file f where f.file_id = file;
     perform tekil.note_payouts(file);
     perform tekil.close_explained_cases((select f.provider_id from tekil.settlement_file f where f.file_id = file));
     return query select * from tekil.note_absences(file);

@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_sums settlement/payouts/merge_payouts settlement/payouts/change_payout settlement/payouts/offset_payouts settlement/payouts/fail_payouts
+-- needs: settlement/payouts/payout_sums settlement/payouts/merge_payouts settlement/payouts/change_payout settlement/payouts/offset_payouts settlement/payouts/fail_payouts settlement/withdrawals/return_failed_payouts
 -- Applies what a file says of the payouts of other files, once it takes effect: more lines, deductions and failures. Lines that belong to
 -- such a payout have none of their own. It runs as the owner: an engine changes no amounts.
 create or replace function tekil.grow_payouts(file_id bigint) returns void
@@ -25,6 +25,7 @@ begin
         perform tekil.offset_payouts(file.file_id);
     end if;
     perform tekil.fail_payouts(file.provider_id);
+    perform tekil.return_failed_payouts(file);
 end
 $$;
 revoke all on function tekil.grow_payouts(bigint) from public;

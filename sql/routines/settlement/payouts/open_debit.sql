@@ -2,7 +2,7 @@
 create or replace view tekil.open_debit as
     select d.line_id, d.amount_minor, d.currency, d.came_on
       from tekil.deposit d
-     where d.amount_minor < 0 and d.place > 0
+     where d.amount_minor < 0 and d.place > 0 and d.withdrawal_id is null
        and (select min(o.line_id) = d.line_id
                    and not bool_or(exists (select from tekil.deposit_arrival a where a.line_id = o.line_id)
                                    or exists (select from tekil.deposit r

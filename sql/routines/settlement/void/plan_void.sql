@@ -40,6 +40,9 @@ begin
         select o.line_id from unnest(plan.lines) i (line_id) join tekil.settlement_line l using (line_id)
           join tekil.settlement_line o on o.payment_id = l.payment_id and o.kind = l.kind and o.file_id <> l.file_id
         union
+        select o.line_id from unnest(plan.lines) i (line_id) join tekil.settlement_line l using (line_id)
+          join tekil.settlement_line o on o.withdrawal_id = l.withdrawal_id and o.file_id <> l.file_id
+        union
         select o.line_id from tekil.settlement_line o
          where o.provider_id = file.provider_id and o.payment_id is null and o.kind in ('sale', 'refund', 'refund_reversal', 'chargeback')
            and o.file_id <> file.file_id

@@ -1,4 +1,4 @@
--- needs: settlement/void/plan_void settlement/void/voided_bookings settlement/void/voided_outcomes disputes/dispute_entries actions/effect_json debts/debt_warning
+-- needs: settlement/void/plan_void settlement/void/voided_bookings settlement/void/voided_outcomes disputes/dispute_entries actions/effect_json debts/debt_warning settlement/withdrawals/voided_returns
 -- The effect of void_settlement. Entries are summed by account. Approval limits apply to the largest total of one currency.
 create or replace function tekil.preview_void(object_id text) returns tekil.action_look
     language plpgsql stable
@@ -31,6 +31,9 @@ begin
         select case when a.kind <> 'system' then a.account_id end as account_id, a.purpose, -e.amount_minor as minor, e.currency
           from unnest(plan.postings || array(select b.transaction_id from tekil.voided_bookings(plan) b)) t (transaction_id)
           join tekil.ledger_entry e using (transaction_id) join tekil.account a using (account_id)
+        union all
+        select s.account_id, s.purpose, s.sign * v.amount_minor, (v.w).currency
+          from tekil.voided_returns(plan) v, lateral (values ((v.w).account_id, null, -1), (null, 'clearing', 1)) s (account_id, purpose, sign)
         union all
         -- A dispute's fee that was posted with its line is among those, and in the dispute's entries too.
         select null, s.purpose, s.sign * c.fee_minor, l.fee_currency

@@ -1,4 +1,4 @@
--- needs: settlement/void/plan_void settlement/matching/name_by_reference settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/note_open_lines settlement/payouts/note_deposits
+-- needs: settlement/void/plan_void settlement/matching/name_by_reference settlement/matching/match_lines settlement/matching/match_rest settlement/consequences/note_open_lines settlement/payouts/note_deposits settlement/withdrawals/name_withdrawals
 -- Matches and judges the lines that take the place of a voided file's: `added` are new, and the plan's siblings start again.
 create or replace function tekil.rematch_after_void(plan tekil.void_plan, provider bigint, added bigint[]) returns void
     language plpgsql
@@ -20,6 +20,7 @@ begin
     perform tekil.match_lines(array(select x from unnest(loose) x where not exists (select from tekil.settlement_match m where m.line_id = x)), false);
     perform tekil.match_rest(loose);
     perform tekil.note_open_lines(added);
+    perform tekil.name_withdrawals(added);
     update tekil.settlement_consequence c set state = 'pending', outcome = null, ended_at = null, next_at = moment
       from tekil.settlement_line l
      where l.line_id = any (loose) and c.file_id = l.file_id and c.line_id = l.line_id and c.state = 'done' and not c.is_corrected;

@@ -1,4 +1,4 @@
--- needs: actions/action_run settlement/void/preview_void settlement/void/reverse_voided_postings settlement/void/drop_voided_payouts settlement/void/drop_voided_lines settlement/void/rematch_after_void settlement/payouts/note_payouts settlement/payouts/follow_payouts disputes/follow_disputes cases/close_explained_cases cost/review_refunds_due
+-- needs: actions/action_run settlement/void/preview_void settlement/void/reverse_voided_postings settlement/void/drop_voided_payouts settlement/void/drop_voided_lines settlement/void/rematch_after_void settlement/payouts/note_payouts settlement/payouts/follow_payouts disputes/follow_disputes cases/close_explained_cases cost/review_refunds_due settlement/withdrawals/void_withdrawal_lines
 -- Executes an approved void_settlement, so that the books are as if the file had never been imported. Final states stay, each with
 -- a case. Locks, as an engine's batches take them: the provider's turn to import, consequences, payouts, payments, accounts.
 create or replace function tekil.run_void(held tekil.action_request, posted_by text) returns tekil.action_run
@@ -30,6 +30,9 @@ begin
     disputed := array(select distinct l.payment_id from tekil.settlement_line l
                        where l.file_id = file.file_id and exists (select from tekil.dispute d where d.operation_id = l.payment_id));
     perform from tekil.payment p where p.operation_id = any (disputed) order by p.operation_id for no key update;
+    perform from tekil.withdrawal w
+      where w.withdrawal_id in (select l.withdrawal_id from tekil.settlement_line l where l.file_id = file.file_id)
+      order by w.withdrawal_id for no key update;
     if (tekil.preview_void(held.object_id)).effect <> held.effect then
         return row ('stale', 'stale', '{}')::tekil.action_run;
     end if;
@@ -46,6 +49,7 @@ begin
                 or f.file_id in (select l.file_id from name n join tekil.settlement_line l on n.reference in (l.provider_ref, l.other_refs ->> 'payout')
                                   where l.provider_id = file.provider_id and l.kind = 'payout'))
          order by f.file_id);
+    perform tekil.void_withdrawal_lines(plan, posted_by, held.lease_holder);
     payouts := tekil.drop_voided_payouts(plan, posted_by);
     added := tekil.drop_voided_lines(plan, posted_by);
     update tekil.payout p

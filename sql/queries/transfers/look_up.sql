@@ -1,0 +1,2 @@
+-- A merchant's transfer.
+select tekil.transfer_json(t) from tekil.merchant_transfer t where t.merchant_id = $1 and t.transfer_id = $2

@@ -1,0 +1,60 @@
+-- needs: accounts/account_problem ledger/post_transfer operations/claim_at_once operations/close_operations operations/decided_row operations/drop_claims transfers/transfer_json
+-- A merchant's transfer: claims the key, moves the money and stores the response, in one transaction. Too little money is a Failed
+-- transfer under its key. Outcomes are those of tekil.claim_at_once, and these, which leave the key free: reference_used (first_id
+-- is that transfer's), or no_account | other_currency, whose body is the request's member.
+-- Locks: key, reference, accounts in their order.
+create or replace function tekil.make_transfer(merchant bigint, key text, id uuid, version smallint, hash bytea, reference text,
+    source bigint, target bigint, amount_minor bigint, currency text, description text, metadata text, instance uuid,
+    out outcome text, out first_id uuid, out response_status smallint, out body text)
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+#variable_conflict use_variable
+declare
+    moment constant timestamptz := clock_timestamp();
+    made tekil.merchant_transfer;
+begin
+    select * into outcome, first_id, response_status, body
+      from tekil.claim_at_once(row (merchant, key, id, 'transfer', null, version, hash, source, null, null, null, reference, false,
+               amount_minor, currency, null, null, null, target, null, null, null)::tekil.claim_row, instance);
+    if outcome is not null then
+        return;
+    end if;
+    select x.problem, x.member into outcome, body
+      from (values (tekil.account_problem(merchant, source, currency), 'fromAccountId'),
+                   (tekil.account_problem(merchant, target, currency), 'toAccountId')) x (problem, member)
+     where x.problem is not null order by x.problem, x.member limit 1;
+    if outcome is null then
+        insert into tekil.merchant_transfer
+        values (id, merchant, key, reference, source, target, amount_minor, currency, description, metadata, 'Completed', moment)
+        on conflict do nothing returning * into made;
+        if not found then
+            outcome := 'reference_used';
+            first_id := (select t.transfer_id from tekil.merchant_transfer t
+                          where t.merchant_id = merchant and t.reference = reference and t.status = 'Completed');
+        end if;
+    end if;
+    if outcome is not null then
+        perform tekil.drop_claims(array[id], array[jsonb_strip_nulls(jsonb_build_object('firstOperationId', first_id,
+            'code', replace(outcome, 'reference_used', 'duplicate-operation')))], instance, moment);
+        return;
+    end if;
+
+    begin
+        if tekil.post_transfer(id, 'transfer', source, target, amount_minor, 'merchant ' || merchant) <> 'done' then
+            raise exception using errcode = 'TK002', message = 'too little'; -- rolls the ledger transaction back
+        end if;
+    exception when sqlstate 'TK002' then
+        update tekil.merchant_transfer t set status = 'Failed' where t.transfer_id = id returning * into made;
+    end;
+    outcome := 'done';
+    first_id := id;
+    response_status := case made.status when 'Completed' then 201 else 402 end;
+    body := tekil.transfer_json(made);
+    perform tekil.close_operations(array[tekil.decided_row(id, made.status, body)], moment);
+    insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
+    values (merchant, key, id, 'transfer', instance, jsonb_build_object('status', made.status, 'amountMinor', amount_minor), moment);
+end
+$$;
+revoke all on function tekil.make_transfer from public;
+grant execute on function tekil.make_transfer to tekil_engine;

@@ -1,0 +1,30 @@
+-- needs: bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
+-- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. `line` is the settlement
+-- line that says so. A Failed one only keeps the date, which explains a late report that it was paid.
+create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, line bigint default null)
+    returns void
+    language plpgsql security definer
+    set search_path = pg_catalog
+as $$
+declare
+    moment constant timestamptz := clock_timestamp();
+    made tekil.withdrawal;
+    posted bigint;
+begin
+    update tekil.withdrawal w set returned_at = moment, return_code = left(code, 64), return_line_id = line, version = w.version + 1
+     where w.withdrawal_id = id and w.completed_at is not null and w.returned_at is null
+    returning * into made;
+    if not found then
+        update tekil.withdrawal w set return_line_id = null where w.withdrawal_id = id and line is null and w.return_line_id is not null;
+        return;
+    end if;
+    posted := least(tekil.withdrawn_minor(id), made.amount_minor);
+    perform tekil.post_withdrawn(made, gen_random_uuid(), 'withdrawal_return', -posted, posted_by) where posted > 0;
+    perform tekil.note_withdrawal(made, case made.status when 'Completed' then 'Returned' end,
+        jsonb_build_object('step', 'returned', 'code', made.return_code, 'by', posted_by), instance, moment);
+    perform tekil.review_cases(array(select c.case_id from tekil.reconciliation_case c
+                                      where c.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and c.subject = id and c.state = 'open'));
+end
+$$;
+revoke all on function tekil.return_withdrawal from public;
+grant execute on function tekil.return_withdrawal to tekil_engine;
