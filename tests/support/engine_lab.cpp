@@ -323,6 +323,11 @@ std::vector<BankRefund> EngineLab::refunds() const
     return readBankRefunds(send("GET", "/ledger", {}, {}, m_bankPort).body);
 }
 
+std::vector<BankWithdrawal> EngineLab::withdrawals() const
+{
+    return readBankWithdrawals(send("GET", "/ledger", {}, {}, m_bankPort).body);
+}
+
 int EngineLab::chargesOf(std::string_view operationId) const
 {
     int times = 0;

@@ -114,6 +114,7 @@ public:
     std::uint16_t bankPort() const { return m_bankPort; }
     std::vector<BankCharge> charges() const;
     std::vector<BankRefund> refunds() const;
+    std::vector<BankWithdrawal> withdrawals() const;
     int chargesOf(std::string_view operationId) const;
     std::int64_t bankCount(std::string_view name) const;
     std::string bankUrl() const;

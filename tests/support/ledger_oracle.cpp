@@ -103,6 +103,12 @@ struct Refund {
     bool madeByProvider = false, reversed = false, ofExtraCharge = false;
 };
 
+struct Withdrawal {
+    std::string account, clearing, currency, status, destination;
+    std::int64_t amount = 0;
+    bool isReturned = false, isCorrected = false;
+};
+
 class Bookkeeper {
 public:
     explicit Bookkeeper(const std::string& dsn) : m_reader(dsn)
@@ -120,17 +126,27 @@ public:
                                             "charge_reference is not null from tekil.refund"))
             m_refunds[row[0]] = {row[0], row[1],         row[2],        row[3],        row[4],
                                  row[5], number(row[6]), row[7] == "t", row[8] == "t", row[9] == "t"};
+        for (const Row& row : m_reader.read(
+                 "select withdrawal_id, w.account_id, a.account_id, w.currency, w.status, destination, amount_minor, "
+                 "returned_at is not null, "
+                 "exists (select from tekil.case_booking b where b.movement = 'withdrawal ' || withdrawal_id) "
+                 "from tekil.withdrawal w join tekil.account a using (provider_id, currency)"))
+            m_withdrawals[row[0]] = {row[1], row[2],         row[3],        row[4],
+                                     row[5], number(row[6]), row[7] == "t", row[8] == "t"};
     }
 
     void judgeLedger();
     void judgeAccounts();
     void judgePayments();
     void judgeRefunds();
+    void judgeTransfers();
+    void judgeWithdrawals();
     void judgeHistories();
     void judgeRecords();
     void judgeMessages();
     void judgeBank(const std::vector<BankCharge>& bank);
     void judgeBankRefunds(const std::vector<BankRefund>& bank);
+    void judgeBankWithdrawals(const std::vector<BankWithdrawal>& bank);
     std::vector<std::string> complaints() && { return std::move(m_complaints); }
 
 private:
@@ -143,6 +159,7 @@ private:
     Reader m_reader;
     std::map<std::string, Payment> m_payments;
     std::map<std::string, Refund> m_refunds;
+    std::map<std::string, Withdrawal> m_withdrawals;
     std::map<std::string, std::set<std::tuple<std::string, std::int64_t, std::string>>> m_entriesOf; // by transaction
     std::map<std::string, bool> m_resolved; // transactions that people's evidence made
     std::map<std::string, Sum> m_posted;   // by account, credits positive
@@ -171,7 +188,7 @@ void Bookkeeper::judgeLedger()
         expect(lines[row[0]] >= 2, "transaction " + row[0] + " has fewer than two entries");
         if (row[1] == "funding" || row[1] == "transfer" || row[1] == "write_off" || row[1] == "adjustment"
             || row[1] == "chargeback" || row[1] == "refund_failure" || row[1] == "fee" || row[1] == "payout"
-            || row[1] == "debt" || row[1] == "suspense" || row[1] == "void")
+            || row[1] == "debt" || row[1] == "suspense" || row[1] == "void" || row[1].starts_with("withdrawal"))
             continue;
         if (row[1] == "reversal") {
             const auto refund = m_refunds.find(row[0]);
@@ -314,6 +331,55 @@ void Bookkeeper::judgeRefunds()
         expect(m_refunds.contains(id), "the reservation " + id + " is for no refund");
 }
 
+void Bookkeeper::judgeTransfers()
+{
+    std::set<std::pair<std::string, std::string>> references;
+    for (const Row& row : m_reader.read("select transfer_id, status, from_account_id, to_account_id, amount_minor, "
+                                        "currency, merchant_id, reference "
+                                        "from tekil.merchant_transfer")) {
+        decltype(m_entriesOf)::mapped_type wanted;
+        if (row[1] == "Completed") {
+            wanted = {{row[2], -number(row[4]), row[5]}, {row[3], number(row[4]), row[5]}};
+            expect(references.emplace(row[6], row[7]).second, "the reference " + row[7] + " was transferred twice");
+        }
+        expect(m_entriesOf[row[0]] == wanted, "transfer " + row[0] + " (" + row[1] + ") has other entries");
+    }
+}
+
+void Bookkeeper::judgeWithdrawals()
+{
+    std::map<std::string, std::string> reservations;
+    for (const Row& row : m_reader.read(
+             "select operation_id, concat_ws(' ', account_id, amount_minor, status) from tekil.balance_reservation "
+             "where holder = 'withdrawal'"))
+        reservations[row[0]] = row[1];
+    std::map<std::string, Sum> paid; // credited to clearing
+    for (const Row& row : m_reader.read(
+             "select transaction_id, withdrawal_id from tekil.ledger_transaction left join tekil.withdrawal_posting "
+             "using (transaction_id) where kind like 'withdrawal%'")) {
+        expect(m_withdrawals.contains(row[1]), "transaction " + row[0] + " belongs to no withdrawal");
+        for (const auto& [account, amount, currency] : m_entriesOf[row[0]])
+            paid[row[1]] += m_withdrawals.contains(row[1]) && account == m_withdrawals[row[1]].clearing ? amount : 0;
+    }
+    for (const auto& [id, withdrawal] : m_withdrawals) {
+        const std::string name = "withdrawal " + id + " (" + withdrawal.status + ")";
+        const bool isPaid = withdrawal.status == "Completed", hasFailed = withdrawal.status == "Failed";
+        const std::string wanted = withdrawal.account + " " + std::to_string(withdrawal.amount)
+                                   + (isPaid      ? " Finalized"
+                                      : hasFailed ? " Released"
+                                                  : " Active");
+        expect(reservations[id] == wanted || (hasFailed && reservations[id].empty()),
+               name + " has the reservation '" + reservations[id] + "'");
+        decltype(m_entriesOf)::mapped_type entries;
+        if (isPaid)
+            entries = {{withdrawal.account, -withdrawal.amount, withdrawal.currency},
+                       {withdrawal.clearing, withdrawal.amount, withdrawal.currency}};
+        expect(m_entriesOf[id] == entries, name + " has other entries");
+        expect(withdrawal.isCorrected || paid[id] == (isPaid && !withdrawal.isReturned ? withdrawal.amount : 0),
+               name + " has moved " + textOf(paid[id]));
+    }
+}
+
 void Bookkeeper::judgeHistories()
 {
     static const std::set<std::pair<std::string, std::string>> kWays{{"Processing", "Completed"},
@@ -341,7 +407,9 @@ void Bookkeeper::judgeRecords()
     for (const Row& row :
          m_reader.read("select operation_id, r.status, r.response_status, k.response_body, amount_minor, r.account_id, "
                        "r.merchant_id, currency, r.shrunk_at is not null, r.kind, "
-                       "(select s.status from tekil.payment_step s where s.operation_id = r.operation_id) "
+                       "(select s.status from tekil.payment_step s where s.operation_id = r.operation_id union all "
+                       "select w.status from tekil.withdrawal w where w.withdrawal_id = r.operation_id union all "
+                       "select t.status from tekil.merchant_transfer t where t.transfer_id = r.operation_id) "
                        "from tekil.idempotency_record r join tekil.key_response k using (operation_id)")) {
         if (row[9] == "account")
             continue;
@@ -413,7 +481,7 @@ void Bookkeeper::judgeMessages()
         expect(number(row[1]) == sequence + 1 || skipsRequest,
                "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
-        if (row[2].starts_with("Payment"))
+        if (row[2].starts_with("Payment") || row[2].starts_with("Withdrawal"))
             kind = row[2];
     }
     for (const auto& [id, payment] : m_payments) {
@@ -423,6 +491,12 @@ void Bookkeeper::judgeMessages()
         expect(last.contains(id) ? last[id].second == wanted
                                  : payment.status == "Processing" && maySkipRequest.contains(id),
                "payment " + id + " was not told as " + wanted);
+    }
+    for (const auto& [id, withdrawal] : m_withdrawals) {
+        const std::string shown = withdrawal.status == "Completed" && withdrawal.isReturned ? "Returned"
+                                                                                            : withdrawal.status;
+        expect(last[id].second == (shown == "Processing" ? "" : "Withdrawal" + shown),
+               "withdrawal " + id + " has no message for its status");
     }
 }
 
@@ -487,6 +561,24 @@ void Bookkeeper::judgeBankRefunds(const std::vector<BankRefund>& bank)
     }
 }
 
+void Bookkeeper::judgeBankWithdrawals(const std::vector<BankWithdrawal>& bank)
+{
+    std::map<std::string, int> times;
+    for (const BankWithdrawal& sent : bank) {
+        ++times[sent.withdrawalId];
+        const auto known = m_withdrawals.find(sent.withdrawalId);
+        expect(known != m_withdrawals.end() && withoutPoint(sent.amount) == std::to_string(known->second.amount)
+                   && sent.destination == known->second.destination && (sent.isReturned || !known->second.isReturned),
+               "the bank paid " + sent.amount + " to " + sent.destination + " for " + sent.withdrawalId);
+    }
+    for (const auto& [id, withdrawal] : m_withdrawals)
+        expect(withdrawal.status == "Completed" || withdrawal.isReturned
+                   ? times[id] == 1
+                   : times[id] <= (withdrawal.status == "Failed" ? 0 : 1),
+               "withdrawal " + id + " is " + withdrawal.status + " and was paid " + std::to_string(times[id])
+                   + " times");
+}
+
 Bookkeeper judged(const std::string& dsn)
 {
     Bookkeeper bookkeeper(dsn);
@@ -494,6 +586,8 @@ Bookkeeper judged(const std::string& dsn)
     bookkeeper.judgeAccounts();
     bookkeeper.judgePayments();
     bookkeeper.judgeRefunds();
+    bookkeeper.judgeTransfers();
+    bookkeeper.judgeWithdrawals();
     bookkeeper.judgeHistories();
     bookkeeper.judgeRecords();
     bookkeeper.judgeMessages();
@@ -525,6 +619,25 @@ std::vector<BankRefund> readBankRefunds(std::string_view json)
         out.push_back({refund.find("operationId")->text, refund.find("originalOperationId")->text,
                        refund.find("amount")->text, refund.find("currency")->text});
     return out;
+}
+
+std::vector<BankWithdrawal> readBankWithdrawals(std::string_view json)
+{
+    const auto ledger = parseJson(json);
+    if (!ledger || !ledger->at("withdrawals").isArray())
+        die("not a bank's ledger: " + std::string(json.substr(0, 200)));
+    std::vector<BankWithdrawal> out;
+    for (const JsonValue& sent : ledger->at("withdrawals").items)
+        out.push_back({sent.at("operationId").text, sent.at("amount").text, sent.at("destination").text,
+                       sent.at("returned").boolean});
+    return out;
+}
+
+std::vector<std::string> judgeWithdrawals(const std::string& dsn, const std::vector<BankWithdrawal>& bank)
+{
+    Bookkeeper bookkeeper(dsn);
+    bookkeeper.judgeBankWithdrawals(bank);
+    return std::move(bookkeeper).complaints();
 }
 
 std::vector<std::string> judgeBooks(const std::string& dsn)

@@ -23,9 +23,18 @@ struct BankRefund {
     std::string currency;
 };
 
+// One withdrawal as a bank has it.
+struct BankWithdrawal {
+    std::string withdrawalId;
+    std::string amount;
+    std::string destination;
+    bool isReturned = false;
+};
+
 // Reads tekil-bank's GET /ledger. Aborts where it is not one.
 std::vector<BankCharge> readBankLedger(std::string_view json);
 std::vector<BankRefund> readBankRefunds(std::string_view json);
+std::vector<BankWithdrawal> readBankWithdrawals(std::string_view json);
 
 // The relay deletes sent messages. Run as the owner, this keeps a copy of every later one in journal.outbox_message,
 // which the bookkeeper then reads instead of the outbox.
@@ -48,5 +57,7 @@ std::vector<std::string> judgeBooks(const std::string& dsn);
 // charged, Processing and Unknown at most once, and no charge is without its payment; refunds likewise.
 std::vector<std::string> judgeBooks(const std::string& dsn, const std::vector<BankCharge>& bank,
                                     const std::vector<BankRefund>& refunds = {});
+// Every withdrawal against the bank's books, by the same rule as payments. One that is Returned was returned there.
+std::vector<std::string> judgeWithdrawals(const std::string& dsn, const std::vector<BankWithdrawal>& bank);
 
 } // namespace tekil::test

@@ -47,7 +47,8 @@ public:
     void setRules(const std::string& rules) const;
     std::vector<BankCharge> charges() const;
     std::vector<BankRefund> refunds() const;
-    // The ids of the authorizations, checkouts, captures and cancellations that took effect, once for each time.
+    // The ids of the authorizations, checkouts, captures, cancellations and withdrawals that took effect, once for each
+    // time.
     std::vector<std::string> steps() const;
     // Whether it would find the operation: captured, declined or pending.
     bool knows(const ProviderClass& provider, const std::string& collection, const std::string& operationId) const;

@@ -87,7 +87,8 @@ constexpr std::array kOtherKinds{Kind{"refund", "/refunds", "refundId", "/refund
                                  Kind{"checkout", nullptr, "operationId", "/checkouts",
                                       "\"checkout\":{\"returnUrl\":\"https://shop.example\"}", 202},
                                  Kind{"capture", "/capture", nullptr, "/captures", kManual},
-                                 Kind{"cancellation", "/cancel", nullptr, "/cancellations", kManual}};
+                                 Kind{"cancellation", "/cancel", nullptr, "/cancellations", kManual},
+                                 Kind{"withdrawal", nullptr, "withdrawalId", "/withdrawals"}};
 
 // The ids of the operations that the banks have executed, once for each execution.
 std::vector<std::string> executed(const Banks& banks)
@@ -131,8 +132,11 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
             if (kind.name == "checkout" && providerClass(scenario.provider).name == "iyzico"sv
                 && kBehaviours[scenario.behaviour].name == "declined"sv)
                 continue; // a new form has no card to decline
-            if (kind.pathBelowPayment != nullptr ? !scenario.isWarm && !isPrepared
-                                                 : kind.name != "checkout" || !isPrepared)
+            const bool isWithdrawal = kind.name == "withdrawal";
+            if (isWithdrawal && providerClass(scenario.provider).hasAdapter)
+                continue;
+            if (kind.pathBelowPayment != nullptr || isWithdrawal ? !scenario.isWarm && !isPrepared
+                                                                 : kind.name != "checkout" || !isPrepared)
                 all.push_back(scenario);
         }
     return all;
@@ -266,7 +270,7 @@ Outcome outcomeOf(const Site& site, const std::string& key)
 std::unique_ptr<Site> makeSite(const Banks& banks, const std::string& timeout = "2s")
 {
     auto site = std::make_unique<Site>(banks, SiteOptions{.timeout = timeout, .hasAdapters = true});
-    site->sql("update tekil.merchant set refunds_allowed = true");
+    site->sql("update tekil.merchant set refunds_allowed = true, withdrawals_allowed = true");
     site->sql("update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}'");
     return site;
 }
@@ -283,6 +287,12 @@ public:
           m_body(paymentFor(m_provider, kBehaviours[m_scenario.behaviour].amount, m_scenario.kind.paymentMembers)),
           m_key(freshKey())
     {
+        if (m_scenario.kind.name != "withdrawal")
+            return;
+        m_path = "/withdrawals";
+        m_body = R"({"currency":"TRY","destination":{"token":"ba_1"},"reference":")" + m_key + R"(","amount":")"
+                 + kBehaviours[m_scenario.behaviour].amount + R"(","accountId":)"
+                 + site.sql("select min(default_account_id) from tekil.merchant") + "}";
     }
     // "" where all is well. `survivor` goes on; without one an engine is started. `shop` takes the payment that the
     // operation acts on.
@@ -486,7 +496,7 @@ std::string Run::judge(std::uint16_t port) const
         return "the client was told two ends: " + m_firstReply.body + " and " + m_lastReply.body;
     const bool hasEffect = std::ranges::count(executed(m_banks), end.operation) > 0;
     if (ended && !m_provider.hasAdapter && hasEffect != (end.status == "Completed")
-        && m_scenario.kind.paymentMembers != ""sv)
+        && (m_scenario.kind.paymentMembers != ""sv || m_scenario.kind.name == "withdrawal"))
         return "it is " + end.status + ", which the bank contradicts";
     const Reply again = post(port);
     if (ended

@@ -195,6 +195,7 @@ private:
     Reply head(const std::string& target) const;
     void pay();
     void payInStages();
+    void moveMoney();
     void payInVain();
     void askBadly();
     void ask();
@@ -211,13 +212,14 @@ private:
 void OpenApiTest::initTestCase()
 {
     m_lab = std::make_unique<EngineLab>(
-        LabOptions{.providerArguments = {"--timeout", kLongTimeout, "--features", "authorize,checkout"}});
+        LabOptions{.providerArguments = {"--timeout", kLongTimeout, "--features", "authorize,checkout,withdraw"}});
     m_document = parseJson(m_lab->send("GET", "/openapi.json", {}).body).value();
     const BankHold hold(*m_lab, R"({"rules":[{"when":{"amount":"41.00"},"do":"decline"},
                                              {"when":{"amount":"31.00"},"do":"capture","hold":"after"},
                                              {"when":{"amount":"32.00"},"do":"pending"}]})");
     pay();
     payInStages();
+    moveMoney();
     payInVain();
     askBadly();
     ask();
@@ -295,6 +297,46 @@ void OpenApiTest::payInStages()
     post("checkout, repeated", 202, checkout, key);
     step("canceled", 201, page, "/cancel", "");
     post("checkout, canceled", 402, checkout, key);
+}
+
+void OpenApiTest::moveMoney()
+{
+    const auto post = [this](const char* name, int status, const char* path, const std::string& key,
+                             const std::string& members) {
+        note(name, "post", path, status,
+             m_lab->send("POST", path, as(m_lab->apiKey(), key), "{\"currency\":\"TRY\"," + members + "}"));
+        return m_exchanges.back().reply.header("Location");
+    };
+    const std::string accounts = "\"fromAccountId\":" + m_lab->openAccount("TRY", "5.00") + ",\"toAccountId\":";
+    const std::string transfer = accounts + m_lab->account() + R"(,"description":"d","amount":3,"reference":)";
+    const std::string moved = post("transfer", 201, "/transfers", "t1", transfer + "\"T\"");
+    post("transfer, its reference again", 409, "/transfers", "t2", transfer + "\"T\"");
+    post("transfer, too little", 402, "/transfers", "t2", transfer + "\"U\"");
+    post("transfer, a foreign account", 404, "/transfers", "t3", accounts + R"(999999,"amount":1,"reference":"V")");
+    note("transfer, by id", "get", "/transfers/{transferId}", 200, m_lab->get(moved));
+    note("transfer, unknown", "get", "/transfers/{transferId}", 404, m_lab->get("/transfers/" + m_paid));
+
+    const auto withdraw = [&](const char* name, int status, const std::string& key, const std::string& amount) {
+        return post(name, status, "/withdrawals", key,
+                    R"("destination":{"token":"ba_1"},"accountId":)" + m_lab->account() + ",\"amount\":" + amount
+                        + R"(,"reference":")" + amount + "\"");
+    };
+    withdraw("withdrawal, off", 403, "w1", "1");
+    m_lab->admin({"merchant", "withdrawals", "--name", "shop", "--on", "--approve-above", "100"}, "merchantId");
+    const std::string paid = withdraw("withdrawal", 201, "w1", "1");
+    withdraw("withdrawal, its reference again", 409, "w2", "1");
+    withdraw("withdrawal, declined", 402, "w2", "41");
+    withdraw("withdrawal, pending", 202, "w3", "32");
+    withdraw("withdrawal, in flight", 409, "w3", "32");
+    withdraw("withdrawal, awaiting approval", 202, "w4", "101");
+    withdraw("withdrawal, still awaiting approval", 202, "w4", "101");
+    post("withdrawal, no destination", 400, "/withdrawals", "w5", R"("amount":1,"reference":"X")");
+    note("withdrawal, by id", "get", "/withdrawals/{withdrawalId}", 200, m_lab->get(paid));
+    const std::string other = m_lab->addMerchant("other", m_lab->account());
+    note("withdrawal, another merchant's", "get", "/withdrawals/{withdrawalId}", 404,
+         m_lab->send("GET", paid, {"Authorization: Bearer " + other}));
+    note("transfer, another merchant's", "get", "/transfers/{transferId}", 404,
+         m_lab->send("GET", moved, {"Authorization: Bearer " + other}));
 }
 
 void OpenApiTest::payInVain()

@@ -11,7 +11,7 @@ using Method = ServerCopy::Method;
 
 namespace {
 
-constexpr std::size_t kIdempotent = 2, kInquiry = 3, kNeither = 5; // in kProviderClasses
+constexpr std::size_t kIdempotent = 2, kInquiry = 3, kFinal = 4, kNeither = 5; // in kProviderClasses
 constexpr int kWait = 60'000;
 const std::string kPayments = "select string_agg(status, ' ' order by created_at) from tekil.payment";
 const std::string kRefunds = "select string_agg(status, ' ' order by created_at) from tekil.refund";
@@ -35,6 +35,14 @@ Reply hold(const Engine& engine)
     return Site::post(engine.port(), kInquiry, payment("10.00", "TRY", R"("capture":"manual")"), freshKey());
 }
 
+Reply withdraw(const Engine& engine, std::size_t provider, const std::string& key, const std::string& amount = "10.00")
+{
+    return exchange(engine.port(), "POST", "/withdrawals", Site::headers(provider, key),
+                    R"({"accountId":101,"currency":"TRY","destination":{"token":"ba_1"},"amount":")" + amount
+                        + R"(","reference":")" + key + "\"}");
+}
+const std::string kWithdrawals = "select string_agg(concat_ws(':', reference, status, failure_code), ' ' order by "
+                                 "created_at) from tekil.withdrawal";
 const std::string kCheckout = "\"checkout\":{\"returnUrl\":\"https://shop.example\"}";
 const std::string kStages
     = "select string_agg(concat_ws(':', stage, captured_minor), ' ' order by created_at) from tekil.payment";
@@ -80,7 +88,7 @@ private Q_SLOTS:
     {
         m_banks = std::make_unique<Banks>("");
         m_site = std::make_unique<Site>(*m_banks);
-        m_site->sql("update tekil.merchant set refunds_allowed = true");
+        m_site->sql("update tekil.merchant set refunds_allowed = true, withdrawals_allowed = true, approve_above = 50");
     }
     void cleanup() { m_site.reset(); }
 
@@ -160,6 +168,57 @@ private Q_SLOTS:
         checkLedger(restored);
     }
 
+    void aRestorePaysNoWithdrawalTwice_data() { aRestoreSendsNothingTwice_data(); }
+    void aRestorePaysNoWithdrawalTwice()
+    {
+        QFETCH(Method, method);
+        QFETCH(bool, isReported);
+        for (const auto& [provider, key] :
+             {std::pair(kIdempotent, "resent"), {kInquiry, "found"}, {kNeither, "unknown"}})
+            QCOMPARE(withdraw(*m_site->start("api", "attempt.before:crash"), provider, key).status, 0);
+        QCOMPARE(withdraw(*m_site->start("api", "accept.before:crash"), kInquiry, "claimed").status, 0);
+        auto engine = m_site->start("api");
+        const std::string approved = withdraw(*engine, kInquiry, "approved", "60.00").member("withdrawalId");
+        QCOMPARE(withdraw(*engine, kInquiry, "waiting", "60.00").status, 202);
+        QCOMPARE(withdraw(*engine, kFinal, "proved", "60.00").status, 202);
+        const ServerCopy restored = copy(method);
+
+        m_site->sql("select tekil.end_approval('" + approved + "', 'approved', false)");
+        engine = m_site->start();
+        QTRY_COMPARE_WITH_TIMEOUT(m_site->sql("select count(*) from tekil.withdrawal where status = 'Completed'"), "5"s,
+                                  kWait);
+        engine.reset();
+
+        if (isReported)
+            QCOMPARE(restored.tekild({"server", "restored"}).exitCode, 0);
+        engine = m_site->start({}, {}, restored.dsn());
+        QTRY_COMPARE_WITH_TIMEOUT(
+            restored.sql(kWithdrawals),
+            "resent:Completed found:Completed unknown:Unknown claimed:Completed approved:Completed waiting:Unknown "
+            "proved:Failed:not_approved"s,
+            kWait);
+        QCOMPARE(m_banks->steps().size(), 5U);
+        QCOMPARE(restored.sql("select reserved_minor from tekil.account where account_id = 101"), "7000"s);
+        checkLedger(restored);
+    }
+
+    void aRejectionAfterAnUndetectedSnapshotAsksTheProviderFirst()
+    {
+        auto engine = m_site->start("api");
+        const std::string paid = withdraw(*engine, kInquiry, "paid", "60.00").member("withdrawalId");
+        QCOMPARE(withdraw(*engine, kInquiry, "unpaid", "60.00").status, 202);
+        const ServerCopy restored = copy(Method::Snapshot);
+        m_site->sql("select tekil.end_approval('" + paid + "', 'approved', false)");
+        engine = m_site->start();
+        QTRY_COMPARE_WITH_TIMEOUT(m_banks->steps().size(), 1U, kWait);
+
+        engine = m_site->start({}, {}, restored.dsn());
+        restored.sql("select tekil.move_request(request_id, 'rejected', 'reject') from tekil.action_request");
+        QTRY_COMPARE_WITH_TIMEOUT(restored.sql(kWithdrawals), "paid:Completed unpaid:Failed:rejected"s, kWait);
+        QCOMPARE(m_banks->steps().size(), 1U);
+        checkLedger(restored);
+    }
+
     void aFailoverRewritesLostSteps()
     {
         ServerCopy primary = copy(Method::Snapshot);
@@ -174,13 +233,17 @@ private Q_SLOTS:
         QCOMPARE(step(*engine, hold(*engine), "/cancel", "cancel").status, 201);
         const std::string checkout = payment("10.00", "TRY", kCheckout);
         const std::string page = Site::post(engine->port(), kInquiry, checkout, "page").member("redirectUrl");
+        const Reply withdrawn = withdraw(*engine, kNeither, "out");
+        QCOMPARE(withdraw(*engine, kInquiry, "waiting", "60.00").status, 202);
 
         primary.crash();
         QTRY_COMPARE_WITH_TIMEOUT(standby.sql(kStages), "Completed:400 Canceled AwaitingCustomer"s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(Site::post(engine->port(), kInquiry, checkout, "page").member("redirectUrl"), page,
                                   kWait);
         QCOMPARE(step(*engine, captured, "/capture", "part", R"({"amount":4})").status, 201);
-        QCOMPARE(m_banks->steps().size(), 5U);
+        QCOMPARE(withdraw(*engine, kNeither, "out").member("withdrawalId"), withdrawn.member("withdrawalId"));
+        QTRY_COMPARE_WITH_TIMEOUT(standby.sql(kWithdrawals), "out:Completed waiting:Failed:not_approved"s, kWait);
+        QCOMPARE(m_banks->steps().size(), 6U);
         checkLedger(standby);
     }
 

@@ -34,7 +34,8 @@ Subject subjectOf(OperationKind kind)
                     .reference = "ref1",
                     .invoiceId = "A \"1\" & 2",
                     .paymentId = *Uuid::fromText(kPayment),
-                    .paymentReference = "pi_1"};
+                    .paymentReference = "pi_1",
+                    .destination = "ba_1"};
     subject.method.add("token", "tok&amount=1\r\n");
     subject.method.add("customer", "cus_1");
     for (const char* name :
