@@ -4,6 +4,7 @@ import { iyzicoRequests } from './suites/iyzico_requests.js';
 import { settlementFetch } from './suites/settlement_fetch.js';
 import { stripeEmulator } from './suites/stripe_emulator.js';
 import { stripeEvents } from './suites/stripe_events.js';
+import { stripePayouts } from './suites/stripe_payouts.js';
 import { stripeRequests } from './suites/stripe_requests.js';
 import { stripeRestore } from './suites/stripe_restore.js';
 import { stripeStages } from './suites/stripe_stages.js';
@@ -20,6 +21,7 @@ describe('Tekil', () => {
     'Stripe after a restore': stripeRestore, // first, so that its backup holds no other test's payment
     'Stripe requests': stripeRequests,
     'Stripe checkouts and authorizations': stripeStages,
+    'Stripe payouts': stripePayouts,
     'Stripe events': stripeEvents,
     'Stripe emulator': stripeEmulator,
     'iyzico requests': iyzicoRequests,

@@ -2,6 +2,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/digest.h"
+#include "core/providers/id_time.h"
 #include "core/providers/iyzico/iyzico_requests.h"
 
 #include <algorithm>
@@ -58,10 +59,7 @@ std::string endOfHold(const Uuid& payment)
     constexpr std::int64_t kHoldMs = 25 * 86'400'000LL;
     if (payment.bytes()[6] >> 4 != 7)
         return "";
-    std::int64_t madeMs = 0;
-    for (const std::uint8_t byte : std::span(payment.bytes()).first(6))
-        madeMs = madeMs << 8 | byte;
-    return rfc3339((madeMs + kHoldMs) * 1'000);
+    return rfc3339((timeOfId(payment) + kHoldMs) * 1'000);
 }
 
 // What an approved payment is, by its phase. Without one, it is what was asked for.

@@ -51,7 +51,7 @@ public:
         case OperationKind::Checkout: return &stripe::checkoutFlow();
         case OperationKind::Capture: return &stripe::captureFlow();
         case OperationKind::Cancellation: return &stripe::cancellationFlow();
-        case OperationKind::Withdrawal: return nullptr;
+        case OperationKind::Withdrawal: return &stripe::payoutFlow();
         }
         return nullptr;
     }
@@ -78,6 +78,8 @@ public:
                     .operationId = std::string(object.at("metadata").textOf("operation_id")),
                     .reference = std::string(object.textOf("id")),
                     .providerStatus = "session " + std::string(object.textOf("status"))};
+        if (object.textOf("object") == "payout")
+            return stripe::readPayout(object);
         return object.textOf("object") == "charge" ? readCharge(object) : stripe::readObject(object);
     }
 
@@ -95,7 +97,8 @@ public:
         if (type == "checkout.session" && !related.textOf("id").empty())
             return http::OutRequest{.method = "GET", .path = stripe::sessionPath(related.textOf("id"))};
         if (related.textOf("id").empty()
-            || (type != "payment_intent" && type != "charge" && type != "refund" && type != "dispute"))
+            || (type != "payment_intent" && type != "charge" && type != "refund" && type != "dispute"
+                && type != "payout"))
             return std::nullopt;
         return http::OutRequest{.method = "GET",
                                 .path = "/v1/" + type + "s/" + http::percentEncode(related.textOf("id"))};

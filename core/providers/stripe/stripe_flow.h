@@ -11,6 +11,7 @@ const Flow& checkoutFlow();
 const Flow& captureFlow();
 const Flow& cancellationFlow();
 const Flow& refundFlow();
+const Flow& payoutFlow();
 
 using Form = std::vector<std::pair<std::string_view, std::string>>;
 

@@ -66,6 +66,28 @@ Report readObject(const JsonValue& object)
     return report;
 }
 
+Report readPayout(const JsonValue& payout)
+{
+    if (payout.textOf("object") != "payout" || payout.at("automatic").boolean)
+        return {};
+    const std::string_view status = payout.textOf("status");
+    Report report{.kind = OperationKind::Withdrawal,
+                  .operationId = std::string(payout.at("metadata").textOf("operation_id")),
+                  .reference = std::string(payout.textOf("id")),
+                  .amount = amountOf(payout, "amount"),
+                  .currency = upperCaseCode(payout.textOf("currency")),
+                  .providerStatus = std::string(status)};
+    if (status == "paid") {
+        report.status = Status::Done;
+    } else if (status == "pending" || status == "in_transit") {
+        report.status = Status::Pending;
+    } else if (status == "failed" || status == "canceled") {
+        report.status = Status::Returned;
+        report.code = payout.textOf("failure_code").empty() ? status : payout.textOf("failure_code");
+    }
+    return report;
+}
+
 Report readStagedIntent(const JsonValue& intent, OperationKind kind)
 {
     if (intent.textOf("object") != "payment_intent")

@@ -88,7 +88,8 @@ StripeObject transactionOf(StripeObject object, const std::string& currency, con
 {
     JsonWriter json = startStripeObject(object, "balance_transaction", currency);
     json.number("amount", amounts.gross).number("fee", amounts.fee).number("net", amounts.gross - amounts.fee);
-    json.member("type", category).member("reporting_category", category).member("status", "available");
+    json.member("type", category == "payout_reversal" ? "payout_failure" : category);
+    json.member("reporting_category", category).member("status", "available");
     object.json = json.number("available_on", object.created).raw("source", source).take();
     return object;
 }
@@ -97,16 +98,64 @@ struct StripeAccount {
     std::vector<StripeObject> transactions, payouts;
 };
 
-// A day that has ended is one payout in each currency, unless its refunds outweigh its charges.
+using Nets = std::map<std::pair<std::int64_t, std::string>, std::int64_t>; // by day and currency
+
+std::string payoutId(std::int64_t day, const std::string& currency)
+{
+    return "po_" + std::to_string(day * kSecondsPerDay) + (currency == "TRY" ? "" : currency);
+}
+
+StripeObject manualPayoutOf(const BankEntry& entry)
+{
+    const BankOperation& operation = entry.operation;
+    const std::int64_t createdUs = entry.bookedAtUs > 0 ? entry.bookedAtUs : wallClockUs();
+    StripeObject payout{std::string(kStripePayoutMark) + std::to_string(entry.number()), {}, createdUs / 1'000'000, {}};
+    JsonWriter json = startStripeObject(payout, "payout", std::string(operation.currency.code()));
+    json.number("amount", providers::toStripeAmount(Money(operation.amountMinor, operation.currency)).value());
+    json.boolean("automatic", false).member("reconciliation_status", "not_applicable");
+    json.number("arrival_date", payout.created).member("balance_transaction", "txn_" + payout.id);
+    json.member("destination", operation.destination.empty() ? "ba_default" : operation.destination);
+    json.raw("metadata", JsonWriter().member("operation_id", operation.operationId).take());
+    if (entry.status == BankStatus::Declined || entry.returnedAtUs > 0)
+        json.member("status", "failed")
+            .member("failure_code", entry.returnedAtUs > 0 ? "account_closed" : entry.declineCode);
+    else
+        json.member("status", entry.status == BankStatus::Booked ? "paid" : "pending");
+    payout.json = json.take();
+    return payout;
+}
+
+// A withdrawal lowers the automatic payout of its day, and its return raises that of the day of the return.
+void addManualPayout(const BankEntry& entry, bool expands, StripeAccount& account, Nets& nets)
+{
+    const StripeObject payout = manualPayoutOf(entry);
+    if (bootTime() >= entry.hiddenUntil)
+        account.payouts.push_back(payout);
+    if (!entry.isInBooks())
+        return;
+    const std::string currency(entry.operation.currency.code());
+    const auto add = [&](const std::string& id, std::int64_t atUs, std::int64_t units, std::string_view category) {
+        const std::int64_t created = atUs / 1'000'000, day = created / kSecondsPerDay;
+        account.transactions.push_back(transactionOf({id, payoutId(day, currency), created, {}}, currency, {units, 0},
+                                                     category, expands ? payout.json : quoteJson(payout.id)));
+        nets[{day, currency}] += units;
+    };
+    const std::int64_t units = stripeAmountsOf(entry).gross;
+    add("txn_" + payout.id, entry.bookedAtUs, -units, "payout");
+    if (entry.returnedAtUs > 0)
+        add("txn_failure_" + payout.id, entry.returnedAtUs, units, "payout_reversal");
+}
+
+// A day that has ended is one payout in each currency, unless its refunds and withdrawals outweigh its charges.
 StripeAccount stripeAccountOf(const BankBooks& books, bool expands)
 {
     StripeAccount account;
-    std::map<std::pair<std::int64_t, std::string>, std::int64_t> nets; // by day and currency
-    const auto payoutId = [](std::int64_t day, const std::string& currency) {
-        return "po_" + std::to_string(day * kSecondsPerDay) + (currency == "TRY" ? "" : currency);
-    };
+    Nets nets;
     for (const BankEntry& entry : books.entries()) {
-        if (!entry.isInBooks() || !entry.merchantReference.starts_with("pi_"))
+        if (entry.operation.kind == BankKind::Withdrawal && entry.merchantReference == kStripePayoutMark)
+            addManualPayout(entry, expands, account, nets);
+        if (!entry.isInBooks() || entry.operation.kind == BankKind::Withdrawal
+            || !entry.merchantReference.starts_with("pi_"))
             continue;
         const std::string number = std::to_string(entry.number()), currency(entry.operation.currency.code());
         const std::int64_t created = entry.bookedAtUs / 1'000'000, day = created / kSecondsPerDay;
@@ -177,6 +226,11 @@ http::Response stripeBalanceTransactions(const BankBooks& books, const http::Req
         return parameter.first.starts_with("expand[") && parameter.second == "data.source";
     });
     return stripePage(stripeAccountOf(books, expands).transactions, request);
+}
+
+std::string stripePayoutJson(const BankEntry& withdrawal)
+{
+    return manualPayoutOf(withdrawal).json;
 }
 
 http::Response stripePayouts(const BankBooks& books, const http::Request& request)

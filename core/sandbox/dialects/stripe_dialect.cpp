@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::string_view kIntents = "/v1/payment_intents";
 constexpr std::string_view kSessions = "/v1/checkout/sessions";
+constexpr std::string_view kOfPayout = "/v1/payouts/po_";
 constexpr std::string_view kOfRefund = "/v1/refunds/re_";
 
 Response error(int status, std::string_view type, std::string_view code, const std::string& intent = {})
@@ -137,8 +138,8 @@ StripeDialect::Routed StripeDialect::dispatch(const Request& request)
         return error(501, "api_error", "no_inquiry");
     if (!isPost && path == "/v1/balance_transactions")
         return stripeBalanceTransactions(m_bank.books, request);
-    if (!isPost && path == "/v1/payouts")
-        return stripePayouts(m_bank.books, request);
+    if (path == "/v1/payouts" || (!isPost && path.starts_with(kOfPayout)))
+        return routePayout(request);
     if (path == "/v1/refunds")
         return isPost ? refund(request) : list(request);
     if (path.starts_with(kOfRefund)) {
@@ -336,6 +337,38 @@ StripeDialect::Routed StripeDialect::refund(const Request& request)
     call.respond = [this, request](const BankEntry& entry) {
         return entry.declineCode == "exceeds_capture" ? invalid("")
                                                       : store(request, http::jsonResponse(200, refundJson(entry)));
+    };
+    return call;
+}
+
+StripeDialect::Routed StripeDialect::routePayout(const Request& request)
+{
+    if (request.path.starts_with(kOfPayout)) {
+        const BankEntry* entry = m_bank.books.ofNumber(request.path.substr(kOfPayout.size()));
+        return entry && entry->merchantReference == kStripePayoutMark
+                   ? http::jsonResponse(200, stripePayoutJson(*entry))
+                   : invalid("resource_missing");
+    }
+    if (request.method != "POST")
+        return stripePayouts(m_bank.books, request);
+    const http::Query form = formOf(request);
+    const auto currency = Currency::fromCode(upperCaseCode(valueOf(form, "currency")));
+    const std::int64_t minor = currency ? minorOf(form, *currency) : 0;
+    const std::string id = valueOf(form, "metadata[operation_id]"), destination = valueOf(form, "destination");
+    if (minor == 0)
+        return invalid("parameter_invalid");
+    if (!destination.empty() && !destination.starts_with("ba_") && !destination.starts_with("card_"))
+        return error(400, "invalid_request_error", "resource_missing");
+    BankCall call = callOf(request, {.kind = BankKind::Withdrawal,
+                                     .idempotencyKey = "payout-" + hex(randomToken(9)),
+                                     .operationId = id.empty() ? "dashboard-" + hex(randomToken(6)) : id,
+                                     .originalOperationId = {},
+                                     .merchantReference = std::string(kStripePayoutMark),
+                                     .amountMinor = minor,
+                                     .currency = *currency,
+                                     .destination = destination});
+    call.respond = [this, request](const BankEntry& entry) {
+        return store(request, http::jsonResponse(200, stripePayoutJson(entry)));
     };
     return call;
 }

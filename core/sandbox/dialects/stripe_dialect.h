@@ -1,5 +1,5 @@
-// The simulated bank as Stripe: PaymentIntents, Checkout Sessions and refunds under /v1. Like Stripe, it ignores
-// Send-Before.
+// The simulated bank as Stripe: PaymentIntents, Checkout Sessions, refunds and payouts under /v1. Like Stripe, it
+// ignores Send-Before.
 #pragma once
 
 #include "core/sandbox/bank_core.h"
@@ -37,6 +37,7 @@ private:
     Routed createSession(const http::Request& request);
     BankCall endHold(const http::Request& request, BankKind kind, const BankEntry& payment, std::int64_t minor);
     Routed refund(const http::Request& request);
+    Routed routePayout(const http::Request& request);
     http::Response list(const http::Request& request) const;
     Intent* find(const std::string& id);
     static std::string intentJson(const Intent& intent, bool expands = false);

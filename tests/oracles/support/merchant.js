@@ -17,6 +17,7 @@ export class Merchant {
     const { apiKey } = await engine.command('admin', 'merchant', 'add', '--name', name,
       '--default-account', String(accountId), '--provider', provider);
     await engine.command('admin', 'merchant', 'refunds', '--name', name, '--on');
+    await engine.command('admin', 'merchant', 'withdrawals', '--name', name, '--on');
     return new Merchant(engine, apiKey);
   }
 
@@ -25,13 +26,14 @@ export class Merchant {
     if (body) Object.assign(headers, { 'Content-Type': 'application/json', 'Idempotency-Key': randomUUID() });
     const response = await fetch(this.engine.url + path, { method, headers, body: JSON.stringify(body) });
     const result = await response.json();
-    assert.ok(result.operationId, `${method} ${path}: ${JSON.stringify(result)}`);
+    assert.ok(result.operationId ?? result.withdrawalId, `${method} ${path}: ${JSON.stringify(result)}`);
     return result;
   }
 
-  /** Waits for the final state of a payment or refund, or for the status `wanted`, and returns it. */
-  async outcomeOf({ operationId, refundId }, wanted = 'Completed') {
-    const path = `/payments/${operationId}${refundId ? `/refunds/${refundId}` : ''}`;
+  /** Waits for the final state of a payment, refund or withdrawal, or for the status `wanted`, and returns it. */
+  async outcomeOf({ operationId, refundId, withdrawalId }, wanted = 'Completed') {
+    const path = withdrawalId ? `/withdrawals/${withdrawalId}`
+      : `/payments/${operationId}${refundId ? `/refunds/${refundId}` : ''}`;
     for (const deadline = Date.now() + PATIENCE_MS; ; await sleep(100)) {
       const state = await this.call('GET', path);
       if ([wanted, 'Completed', 'Failed', 'Canceled'].includes(state.status)) return state;
@@ -50,6 +52,10 @@ export class Merchant {
   /** `name` is capture or cancel. */
   async step({ operationId }, name, body = {}) {
     return this.outcomeOf(await this.call('POST', `/payments/${operationId}/${name}`, body));
+  }
+
+  async withdraw(withdrawal) {
+    return this.outcomeOf(await this.call('POST', '/withdrawals', { reference: 'W-1', ...withdrawal }));
   }
 
   async refund({ operationId, currency }, amount) {

@@ -58,6 +58,9 @@ export function stripeSdk(url) {
       { payment_intent: intent, amount, metadata: { operation_id: refundId } }, { idempotencyKey: refundId }),
     listRefunds: (intent) => refunds.list({ payment_intent: intent, limit: 100 }),
     retrieveRefund: (refund) => refunds.retrieve(refund),
+    payOut: (withdrawalId, { amount, currency, destination }) => payouts.create(
+      { amount, currency, destination, metadata: { operation_id: withdrawalId } }, { idempotencyKey: withdrawalId }),
+    retrievePayout: (payout) => payouts.retrieve(payout),
     listPayouts: (gte, lt) => payouts.list({ created: { gte, lt }, limit: 100 }),
     listPayoutLines: (payout) => balanceTransactions.list({ payout, expand: ['data.source'], limit: 100 }),
     listTransactions: (gte, lt, after) =>

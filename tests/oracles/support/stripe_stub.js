@@ -1,9 +1,10 @@
-// Just enough of Stripe to lead Tekil through each of its calls, for one payment and one refund.
+// Just enough of Stripe to lead Tekil through each of its calls, for one payment, one refund and one payout.
 import { DROP } from './recorder.js';
 
 export const INTENT = 'pi_oracle';
 export const SESSION = 'cs_oracle';
 export const REFUND = 're_oracle';
+export const PAYOUT = 'po_oracle';
 
 const CALLS = {
   'POST /v1/payment_intents': 'create',
@@ -18,6 +19,9 @@ const CALLS = {
   'POST /v1/refunds': 'refund',
   'GET /v1/refunds': 'listRefunds',
   [`GET /v1/refunds/${REFUND}`]: 'retrieveRefund',
+  'POST /v1/payouts': 'payOut',
+  'GET /v1/payouts': 'listPayouts',
+  [`GET /v1/payouts/${PAYOUT}`]: 'retrievePayout',
 };
 
 const MISSING = { status: 404, body: { error: { type: 'invalid_request_error', code: 'resource_missing' } } };
@@ -29,6 +33,7 @@ export function stripeStub(options = {}) {
   let { dropFirstResponse } = options;
   const session = { id: SESSION, object: 'checkout.session', status: 'open', url: 'https://pay.example/1' };
   const refund = { id: REFUND, object: 'refund', payment_intent: INTENT };
+  const payout = { id: PAYOUT, object: 'payout', automatic: false, status: options.payoutStatus ?? 'paid' };
   const membersOf = (form) => ({
     amount: Number(form.get('amount')),
     metadata: { operation_id: form.get('metadata[operation_id]') },
@@ -56,6 +61,9 @@ export function stripeStub(options = {}) {
     refund: (form) => Object.assign(refund, membersOf(form), { currency: intent.currency, status: refundStatus }),
     listRefunds: () => ({ object: 'list', data: [refund] }),
     retrieveRefund: () => ({ ...refund, status: 'succeeded' }),
+    payOut: (form) => Object.assign(payout, membersOf(form), { currency: form.get('currency') }),
+    listPayouts: () => ({ object: 'list', has_more: false, data: [payout] }),
+    retrievePayout: () => ({ ...payout, status: 'paid' }),
   };
   const respond = ({ method, path, body }) => {
     const call = CALLS[`${method} ${path}`];
