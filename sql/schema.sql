@@ -882,6 +882,7 @@ CREATE TABLE dispute (
     CONSTRAINT dispute_taken_minor_check CHECK (taken_minor >= 0)
 );
 CREATE INDEX dispute_merchant ON dispute USING btree (merchant_id, opened_at, dispute_id);
+CREATE INDEX dispute_merchant_status ON dispute USING btree (merchant_id, status, opened_at);
 CREATE INDEX dispute_open ON dispute USING btree (evidence_due_at) WHERE status = 'open'::text;
 CREATE INDEX dispute_payment ON dispute USING btree (operation_id);
 CREATE INDEX dispute_waiting ON dispute USING btree (operation_id) WHERE is_waiting;
@@ -1061,6 +1062,7 @@ CREATE TABLE idempotency_record (
 CREATE INDEX idempotency_record_expiry ON idempotency_record USING btree (expires_at) WHERE status = ANY (ARRAY['Completed'::text, 'Failed'::text]);
 CREATE INDEX idempotency_record_lease ON idempotency_record USING btree (status, provider_id, locked_until) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX idempotency_record_open ON idempotency_record USING btree (created_at, operation_id) WHERE status = 'Unknown'::text;
+CREATE INDEX idempotency_record_unknown ON idempotency_record USING btree (merchant_id, created_at NULLS FIRST) WHERE status = 'Unknown'::text AND kind = 'payment'::text AND isfinite(created_at);
 
 CREATE TABLE inquiry_allowance (
     provider_id bigint NOT NULL,
@@ -1271,9 +1273,25 @@ CREATE TABLE merchant_transfer (
     CONSTRAINT merchant_transfer_status_check CHECK (status = ANY (ARRAY['Completed'::text, 'Failed'::text]))
 );
 CREATE INDEX merchant_transfer_created ON merchant_transfer USING btree (created_at, transfer_id);
+CREATE INDEX merchant_transfer_failed ON merchant_transfer USING btree (merchant_id, created_at) WHERE status = 'Failed'::text;
 CREATE INDEX merchant_transfer_merchant ON merchant_transfer USING btree (merchant_id, created_at, transfer_id);
 CREATE INDEX merchant_transfer_reference ON merchant_transfer USING btree (reference text_pattern_ops);
+CREATE INDEX merchant_transfer_source ON merchant_transfer USING btree (from_account_id, created_at);
+CREATE INDEX merchant_transfer_target ON merchant_transfer USING btree (to_account_id, created_at);
+CREATE TRIGGER metadata_added AFTER INSERT ON merchant_transfer FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('transfer');
+CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON merchant_transfer FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('transfer');
 CREATE UNIQUE INDEX merchant_transfer_identity ON merchant_transfer USING btree (merchant_id, reference) WHERE status = 'Completed'::text;
+
+-- The search index of the metadata columns, which tekil.index_metadata keeps.
+CREATE TABLE metadata_pair (
+    value text COLLATE "C" NOT NULL,
+    name text COLLATE "C" NOT NULL,
+    merchant_id bigint NOT NULL,
+    kind text COLLATE "C" NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    id uuid NOT NULL,
+    CONSTRAINT metadata_pair_pkey PRIMARY KEY (value, name, merchant_id, kind, created_at, id)
+);
 
 CREATE TABLE metric (
     metric text NOT NULL,
@@ -1442,6 +1460,8 @@ CREATE TABLE payment (
     -- Null if the engine that claimed the key also accepted the payment.
     claimed_by uuid,
     stage text,
+    -- The merchant's names and values, as canonical JSON.
+    metadata text,
     CONSTRAINT payment_pkey PRIMARY KEY (operation_id),
     CONSTRAINT payment_given_back CHECK ((refund_held_minor + refunded_minor + charged_back_minor) <= COALESCE(captured_minor, amount_minor)),
     CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at)) NOT VALID
@@ -1450,8 +1470,13 @@ CREATE INDEX payment_created ON payment USING btree (created_at, operation_id);
 CREATE INDEX payment_customer ON payment USING btree (customer_id, created_at, operation_id) WHERE customer_id IS NOT NULL;
 CREATE INDEX payment_invoice ON payment USING btree (invoice_id text_pattern_ops, created_at);
 CREATE INDEX payment_key ON payment USING btree (idempotency_key);
+CREATE INDEX payment_merchant ON payment USING btree (merchant_id, created_at NULLS FIRST) WHERE isfinite(created_at);
+CREATE INDEX payment_merchant_failed ON payment USING btree (merchant_id, created_at NULLS FIRST) WHERE (decline_code IS NOT NULL OR failure_code IS NOT NULL) AND stage IS NULL;
+CREATE INDEX payment_merchant_stage ON payment USING btree (merchant_id, stage, created_at NULLS FIRST) WHERE stage <> 'Completed'::text;
 CREATE INDEX payment_stage ON payment USING btree (stage, created_at, operation_id) WHERE stage IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF status ON payment FOR EACH ROW WHEN (new.source <> 'account'::text AND new.status = 'Completed'::text) EXECUTE FUNCTION queue_clearing_change();
+CREATE TRIGGER metadata_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('payment');
+CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON payment FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('payment');
 CREATE TRIGGER other_parties AFTER UPDATE OF merchant_id, provider_id, account_id, collection_account_id, currency ON payment FOR EACH ROW EXECUTE FUNCTION check_parties();
 CREATE TRIGGER parties AFTER INSERT ON payment REFERENCING NEW TABLE AS fresh FOR EACH STATEMENT EXECUTE FUNCTION check_parties();
 
@@ -1995,6 +2020,7 @@ CREATE TABLE refund (
     reversed_at timestamp with time zone,
     -- The provider's reference of the extra charge that it returns. Null for a refund of the payment itself.
     charge_reference text,
+    metadata text,
     CONSTRAINT refund_pkey PRIMARY KEY (refund_id),
     CONSTRAINT refund_account_id_currency_fkey FOREIGN KEY (account_id, currency) REFERENCES account(account_id, currency),
     CONSTRAINT refund_case_id_fkey FOREIGN KEY (case_id) REFERENCES reconciliation_case(case_id),
@@ -2011,9 +2037,13 @@ CREATE TABLE refund (
     CONSTRAINT refund_requested_by_check CHECK (length(requested_by) >= 1 AND length(requested_by) <= 200)
 ) WITH (fillfactor=70);
 CREATE INDEX refund_made ON refund USING brin (created_at) WITH (autosummarize='on');
+CREATE INDEX refund_merchant ON refund USING btree (merchant_id, created_at) WHERE charge_reference IS NULL AND isfinite(created_at);
+CREATE INDEX refund_merchant_status ON refund USING btree (merchant_id, status, created_at) WHERE status <> 'Completed'::text AND charge_reference IS NULL AND isfinite(created_at);
 CREATE INDEX refund_open ON refund USING btree (created_at) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX refund_payment ON refund USING btree (operation_id, created_at);
 CREATE INDEX refund_reference ON refund USING btree (provider_reference) WHERE provider_reference IS NOT NULL;
+CREATE TRIGGER metadata_added AFTER INSERT ON refund FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
+CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON refund FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('refund');
 CREATE UNIQUE INDEX refund_extra_charge ON refund USING btree (operation_id, charge_reference) WHERE charge_reference IS NOT NULL AND status <> 'Failed'::text AND reversed_at IS NULL;
 CREATE UNIQUE INDEX refund_key ON refund USING btree (merchant_id, merchant_key) WHERE NOT key_reused;
 
@@ -2730,10 +2760,13 @@ CREATE TABLE withdrawal (
 CREATE INDEX withdrawal_account ON withdrawal USING btree (account_id, created_at);
 CREATE INDEX withdrawal_created ON withdrawal USING btree (created_at, withdrawal_id);
 CREATE INDEX withdrawal_merchant ON withdrawal USING btree (merchant_id, created_at, withdrawal_id);
+CREATE INDEX withdrawal_merchant_status ON withdrawal USING btree (merchant_id, status, created_at) WHERE status <> 'Completed'::text OR returned_at IS NOT NULL;
 CREATE INDEX withdrawal_open ON withdrawal USING btree (created_at) WHERE completed_at IS NULL;
 CREATE INDEX withdrawal_provider_reference ON withdrawal USING btree (provider_reference) WHERE provider_reference IS NOT NULL;
 CREATE INDEX withdrawal_reference ON withdrawal USING btree (reference text_pattern_ops);
 CREATE TRIGGER clearing_change AFTER UPDATE OF provider_reference ON withdrawal FOR EACH ROW WHEN (new.provider_reference IS DISTINCT FROM old.provider_reference AND new.status <> 'Completed'::text) EXECUTE FUNCTION queue_withdrawal_change();
+CREATE TRIGGER metadata_added AFTER INSERT ON withdrawal FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('withdrawal');
+CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON withdrawal FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('withdrawal');
 CREATE UNIQUE INDEX withdrawal_identity ON withdrawal USING btree (merchant_id, reference) WHERE status <> 'Failed'::text;
 
 CREATE TABLE withdrawal_posting (
@@ -2768,7 +2801,8 @@ CREATE TYPE accept_row AS (
     locked_until timestamp with time zone,
     lease_epoch bigint,
     claim_event bigint,
-    claimed_by uuid
+    claimed_by uuid,
+    metadata text
 );
 
 CREATE TYPE account_measure AS (

@@ -105,7 +105,7 @@ add_custom_target(schema
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent
   COMMENT "Writing sql/schema.sql")
 tekil_tests(db jobs tekil_jobs)
-tekil_tests(db payments tekil_sandbox tekil_refunds tekil_ledger tekil_test_lab)
+tekil_tests(db payments tekil_sandbox tekil_api tekil_ledger tekil_test_lab)
 tekil_tests(db stages tekil_recovery tekil_refunds tekil_reconciliation tekil_ledger tekil_test_lab)
 tekil_tests(db outgoing tekil_recovery tekil_refunds tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)

@@ -59,13 +59,23 @@ Result<void> getAccount(const Context& context)
 
 Result<void> listEntries(const Context& context)
 {
-    const auto page = pageOf(context.request.query);
+    const auto page = context.page({"entries", List::Cursor::IdAndLine});
     if (!page)
         return page.error();
     db::Params params;
     params.add(context.merchantId()).add(positiveNumberOf(context.path("{accountId}")));
-    params.add(page->after).add(page->line).add(page->limit + 1);
-    return context.sendPage("entries", sql::accounts::entries, params, *page, noSuch("account"));
+    params.add(page->after).add(page->number).add(page->limit + 1);
+    return context.sendPage(sql::accounts::entries, params, *page, noSuch("account"));
+}
+
+Result<void> listBalances(const Context& context)
+{
+    const auto page = context.page({"balances"});
+    if (!page)
+        return page.error();
+    return context.sendPage(sql::accounts::balances,
+                            db::Params().add(context.merchantId()).add(page->number).add(page->limit + 1), *page,
+                            noSuchPath());
 }
 
 } // namespace tekil::api

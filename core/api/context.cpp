@@ -4,6 +4,21 @@
 
 namespace tekil::api {
 
+namespace {
+
+jobs::Chore choreOf(std::function<Result<void>(db::Connection&, const Exchange&)> work, const Exchange& exchange)
+{
+    return {[work = std::move(work), exchange](db::Connection& connection) { return work(connection, exchange); },
+            [exchange](const Error& error) { exchange.refuse(error); }};
+}
+
+Result<void> checkQueued(bool isQueued)
+{
+    return isQueued ? Result<void>() : Error{ErrorCode::Overloaded, "too many requests are queued; retry later"};
+}
+
+} // namespace
+
 const std::string& Context::key() const
 {
     TEKIL_CHECK(exchange.postKey.has_value());
@@ -20,10 +35,7 @@ operations::OnResponse Context::onResponse(std::string collection) const
 
 Result<void> Context::onDatabase(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
 {
-    const bool queued = services.pipeline.pushLookUp(
-        {[work = std::move(work), pending = exchange](db::Connection& connection) { return work(connection, pending); },
-         [pending = exchange](const Error& error) { pending.refuse(error); }});
-    return queued ? Result<void>() : Error{ErrorCode::Overloaded, "too many requests are queued; retry later"};
+    return checkQueued(services.pipeline.pushLookUp(choreOf(std::move(work), exchange)));
 }
 
 Result<void> Context::onStoredPayment(std::function<Result<void>(db::Connection&, const Exchange&)> work) const
@@ -55,16 +67,18 @@ Result<void> Context::sendById(const sql::Statement& statement, std::string_view
     return id ? sendObject(statement, db::Params().add(merchantId()).add(*id), noSuch(noun)) : noSuch(noun);
 }
 
-Result<void> Context::sendPage(std::string name, const sql::Statement& statement, const db::Params& params,
-                               const Page& page, const Error& missing) const
+Result<void> Context::sendPage(const sql::Statement& statement, const db::Params& params, const Page& page,
+                               const Error& missing) const
 {
-    return onDatabase([=, name = std::move(name)](db::Connection& connection, const Exchange& pending) -> Result<void> {
-        auto body = listOf(name, connection.run(statement, params, db::Mode::Reads), page, missing);
+    const auto send = [=](db::Connection& connection, const Exchange& pending) -> Result<void> {
+        auto body = listOf(connection.run(statement, params, db::Mode::Reads), page, missing,
+                           pending.pipeline.context().options.secretsKey);
         if (!body)
             return body.error();
         pending.reply(http::jsonResponse(200, *std::move(body)));
         return {};
-    });
+    };
+    return checkQueued(services.pipeline.pushList(choreOf(send, exchange)));
 }
 
 Error noSuch(std::string_view noun)
@@ -74,8 +88,8 @@ Error noSuch(std::string_view noun)
 
 Error noSuchPath()
 {
-    return {ErrorCode::NotFound,
-            "the API has /payments, /accounts, /disputes, /transfers and /withdrawals; /openapi.json describes it"};
+    return {ErrorCode::NotFound, "the API has /payments, /refunds, /accounts, /balances, /disputes, /transfers and "
+                                 "/withdrawals; /openapi.json describes it"};
 }
 
 } // namespace tekil::api

@@ -43,8 +43,9 @@ struct Context {
     Result<void> sendObject(const sql::Statement& statement, const db::Params& params, const Error& missing) const;
     // The same for a statement that takes the merchant and the UUID in this path parameter.
     Result<void> sendById(const sql::Statement& statement, std::string_view parameter, std::string_view noun) const;
-    // Responds with the list of that name. listOf() describes the statement's rows.
-    Result<void> sendPage(std::string name, const sql::Statement& statement, const db::Params& params, const Page& page,
+    // The page that the request asks for, and the response with it. listOf() describes the statement's rows.
+    Result<Page> page(const List& list) const { return pageOf(list, merchantId(), request.query); }
+    Result<void> sendPage(const sql::Statement& statement, const db::Params& params, const Page& page,
                           const Error& missing) const;
 };
 

@@ -21,10 +21,13 @@ Result<void> listRefunds(const Context& context);
 Result<void> createAccount(const Context& context);
 Result<void> getAccount(const Context& context);
 Result<void> listEntries(const Context& context);
+Result<void> listBalances(const Context& context);
 
 // disputes.cpp
 Result<void> getDispute(const Context& context);
-Result<void> listDisputes(const Context& context);
+
+// lists.cpp
+Result<void> search(const Context& context); // in the list that the path names
 
 // transfers.cpp
 Result<void> createTransfer(const Context& context);

@@ -1,9 +1,9 @@
 #include "core/api/paging.h"
 
 #include "core/base/json.h"
+#include "core/operations/saved_method.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace tekil::api {
 
@@ -11,63 +11,95 @@ namespace {
 
 constexpr std::int64_t kLargestLimit = 200;
 
+enum Column : std::uint8_t { Json, Position, RefundedAmount };
+
 Error badCursor()
 {
     return {ErrorCode::RequestInvalid, "cursor: must be the nextCursor of an earlier page of this list"};
 }
 
-} // namespace
-
-std::int64_t positiveNumberOf(std::string_view text)
+// The checksum only catches mistakes. Every statement selects the merchant's rows by itself.
+std::string cursorOf(const Page& page, std::string_view position)
 {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    return error == std::errc() && end == text.data() + text.size() && number > 0 ? number : 0;
+    constexpr std::size_t kChecksumDigits = 12;
+    const std::string text(position);
+    if (page.list.cursor != List::Cursor::Position)
+        return std::string(position);
+    const Sha256 checksum = sha256(std::string(page.list.name) + " " + std::to_string(page.merchantId) + " " + text);
+    return text + "." + hex(checksum).substr(0, kChecksumDigits);
 }
 
-Result<Page> pageOf(const http::Query& query, const std::vector<std::string>& filters)
+bool readCursor(std::string_view cursor, Page& page)
 {
     constexpr std::int64_t kLastLine = 32'767;
-    Page page;
+    constexpr std::int64_t kLastPosition = std::int64_t{1} << 53;
+    const bool isPosition = page.list.cursor == List::Cursor::Position;
+    const std::string_view position = isPosition ? cursor.substr(0, cursor.rfind('.')) : cursor;
+    if (cursorOf(page, position) != cursor)
+        return false;
+    const std::size_t dot = page.list.cursor == List::Cursor::Id ? std::string_view::npos : position.find('.');
+    if (const auto id = Uuid::fromText(position.substr(0, dot)))
+        page.after = *id;
+    else if (!isPosition)
+        return false;
+    if (page.list.cursor == List::Cursor::Id)
+        return true;
+    const std::int64_t number = positiveNumberOf(page.after ? position.substr(dot + 1) : position);
+    page.number = number;
+    return number > 0 && number <= (isPosition ? kLastPosition : kLastLine);
+}
+
+} // namespace
+
+Result<Page> pageOf(const List& list, std::int64_t merchantId, const http::Query& query)
+{
+    auto filters = readFilters(list.filters, query);
+    if (!filters)
+        return filters.error();
+    Page page{.list = list, .merchantId = merchantId, .filters = *std::move(filters)};
     for (const auto& [name, value] : query) {
         if (name == "limit") {
             page.limit = positiveNumberOf(value);
             if (page.limit == 0 || page.limit > kLargestLimit)
                 return Error{ErrorCode::RequestInvalid, "limit: must be from 1 to " + std::to_string(kLargestLimit)};
-        } else if (name == "cursor") {
-            const std::size_t dot = value.find('.');
-            const auto id = Uuid::fromText(value.substr(0, dot));
-            page.line = dot == std::string::npos ? 0 : positiveNumberOf(value.substr(dot + 1));
-            if (!id || page.line > kLastLine)
-                return badCursor();
-            page.after = *id;
-        } else if (std::ranges::find(filters, name) != filters.end()) {
-            page.filters[name] = value;
-        } else {
-            std::string names;
-            for (const std::string& filter : filters)
-                names += filter + ", ";
-            return Error{ErrorCode::RequestInvalid,
-                         "the query parameters of this list are " + names + "limit and cursor"};
+        } else if (name == "cursor" && !readCursor(value, page)) {
+            return badCursor();
         }
     }
     return page;
 }
 
-Result<std::string> listOf(std::string_view name, const Result<db::Rows>& rows, const Page& page, const Error& missing)
+Result<std::string> listOf(const Result<db::Rows>& rows, const Page& page, const Error& missing,
+                           const std::optional<SecretsKey>& key)
 {
     if (!rows)
         return rows.error();
     if (rows->count() == 0)
         return page.after ? badCursor() : missing;
-    const int count = static_cast<int>(std::min<std::int64_t>(rows->isNull(0, 0) ? 0 : rows->count(), page.limit));
+    const int last = rows->count() - 1;
+    const int found = rows->isNull(last, Json) ? last : rows->count();
+    const int count = static_cast<int>(std::min<std::int64_t>(found, page.limit));
     std::string items;
-    for (int row = 0; row < count; ++row)
-        items.append(row == 0 ? "" : ",").append(rows->text(row, 0));
+    for (int row = 0; row < count; ++row) {
+        const auto refunded = rows->columns() > RefundedAmount ? rows->optionalText(row, RefundedAmount) : std::nullopt;
+        items.append(row == 0 ? "" : ",").append(currentJson(std::string(rows->text(row, Json)), refunded, key));
+    }
+    const auto next = found > count   ? rows->optionalText(count - 1, Position)
+                      : found == last ? rows->optionalText(last, Position)
+                                      : std::nullopt;
     return JsonWriter()
-        .raw(name, "[" + items + "]")
-        .raw("nextCursor", rows->count() > page.limit ? quoteJson(rows->text(count - 1, 1)) : "null")
+        .raw(page.list.name, "[" + items + "]")
+        .raw("nextCursor", next ? quoteJson(cursorOf(page, *next)) : "null")
         .take();
+}
+
+std::string currentJson(std::string stored, std::optional<std::string_view> refundedAmount,
+                        const std::optional<SecretsKey>& key)
+{
+    std::string json = operations::withSavedMethod(std::move(stored), key);
+    if (refundedAmount)
+        json.insert(json.size() - 1, ",\"refundedAmount\":" + quoteJson(*refundedAmount));
+    return json;
 }
 
 } // namespace tekil::api

@@ -1,8 +1,6 @@
 #include "core/api/cached_payments.h"
 #include "core/api/handlers.h"
 #include "core/api/idempotency_key.h"
-#include "core/base/json.h"
-#include "core/operations/saved_method.h"
 #include "core/payments/step_submission.h"
 #include "sql_queries.h"
 
@@ -12,14 +10,6 @@ using operations::Status;
 
 namespace {
 
-std::string bodyOf(const Status& view, const std::optional<SecretsKey>& key)
-{
-    std::string body = operations::withSavedMethod(view.body, key);
-    if (view.refundedAmount)
-        body.insert(body.size() - 1, ",\"refundedAmount\":" + quoteJson(*view.refundedAmount));
-    return body;
-}
-
 // By its id or by its idempotency key. Unlike other reads, these are batched, because clients poll them.
 Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::optional<std::string> key)
 {
@@ -27,7 +17,8 @@ Result<void> sendPayment(const Context& context, std::optional<Uuid> id, std::op
         if (!view)
             exchange.refuse(view.error());
         else if (const auto& payment = *view)
-            exchange.reply(http::jsonResponse(200, bodyOf(*payment, exchange.pipeline.context().options.secretsKey)));
+            exchange.reply(http::jsonResponse(200, currentJson(payment->body, payment->refundedAmount,
+                                                               exchange.pipeline.context().options.secretsKey)));
         else
             exchange.refuse(noSuch("payment"));
     };
@@ -136,8 +127,10 @@ Result<void> getPayment(const Context& context)
 Result<void> findPayment(const Context& context)
 {
     const auto keys = context.request.queryValues("idempotencyKey");
-    if (keys.size() != 1 || context.request.query.size() != 1)
-        return Error{ErrorCode::RequestInvalid, "send one query parameter: idempotencyKey=<key>"};
+    if (keys.empty())
+        return search(context);
+    if (context.request.query.size() != 1)
+        return Error{ErrorCode::RequestInvalid, "idempotencyKey: must be the only query parameter"};
     const auto key = readIdempotencyKey(keys);
     return key ? sendPayment(context, std::nullopt, *key) : key.error();
 }

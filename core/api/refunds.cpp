@@ -43,7 +43,7 @@ Result<void> getRefund(const Context& context)
 
 Result<void> listRefunds(const Context& context)
 {
-    const auto page = pageOf(context.request.query);
+    const auto page = context.page({"refunds", List::Cursor::Id});
     if (!page)
         return page.error();
     const auto payment = Uuid::fromText(context.path("{operationId}"));
@@ -51,7 +51,7 @@ Result<void> listRefunds(const Context& context)
         return noSuch("payment");
     db::Params params;
     params.add(context.merchantId()).add(*payment).add(page->after).add(page->limit + 1);
-    return context.sendPage("refunds", sql::refunds::page, params, *page, noSuch("payment"));
+    return context.sendPage(sql::refunds::page, params, *page, noSuch("payment"));
 }
 
 } // namespace tekil::api

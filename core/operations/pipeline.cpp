@@ -18,6 +18,7 @@ constexpr auto kUntilStopped = 0ms;
 constexpr auto kMaintenanceTick = 1s;
 constexpr auto kWaitTick = 20ms; // one sweep for all waits: a timer each would outlive its request
 constexpr std::size_t kReplays = 128; // what cannot be looked up at once is refused at once
+constexpr std::size_t kWaitingLists = 512; // pages; a few seconds of work
 constexpr std::size_t kWorthwhile = 48; // operations in a batch: with so many, most of its cost is in its rows
 constexpr std::size_t kMostFollowUps = 2'000; // in flight; the rest of the room is for new payments
 constexpr int kProviderTicks = 5; // between reloads of the providers' settings
@@ -34,6 +35,7 @@ jobs::LaneOptions with(jobs::LaneOptions options, std::size_t capacity, bool run
 Pipeline::Pipeline(http::Loop& loop, providers::ProviderRegistry& providers, Options options)
     : m_context(loop, providers, std::move(options)), m_admission(m_context.options.admission),
       m_chores(lane("chores", kClaimPatience)), m_lookUps(lane("lookups", kClaimPatience)),
+      m_lists(with(lane("lists", kClaimPatience, 1), kWaitingLists, false)),
       m_unbatched(with(lane("unbatched", kUntilStopped, 1), jobs::LaneOptions().capacity, true)),
       m_statuses(lane("statuses", kClaimPatience), std::bind_front(readStatuses, std::cref(m_context)),
                  [](const std::vector<StatusQuery>& queries, const Error& error) {
@@ -281,6 +283,7 @@ void Pipeline::stop()
     m_unbatched.stop();
     m_replays.stop();
     m_statuses.stop();
+    m_lists.stop();
     m_lookUps.stop();
     m_chores.stop();
 }

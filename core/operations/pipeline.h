@@ -24,6 +24,8 @@ public:
     void lookUp(StatusQuery query);
     // Database work for API requests, on its own worker, so that a flood of them delays no lease.
     [[nodiscard]] bool pushLookUp(jobs::Chore chore) { return m_lookUps.push(std::move(chore)); }
+    // The same for a page of a list, which takes longer and must not delay the look-ups.
+    [[nodiscard]] bool pushList(jobs::Chore chore) { return m_lists.push(std::move(chore)); }
 
     void advance(const OperationPtr& operation, Stage stage) override;
     void respondWithStatus(const OperationPtr& operation) override;
@@ -73,7 +75,7 @@ private:
     std::mutex m_unsentMutex;
     Batch m_unsent;
 
-    jobs::ChoreLane m_chores, m_lookUps;
+    jobs::ChoreLane m_chores, m_lookUps, m_lists;
     jobs::ChoreLane m_unbatched; // see enqueue()
     jobs::Lane<StatusQuery> m_statuses;
     jobs::Lane<OperationPtr> m_replays; // repeats, while the engine is too busy for anything new

@@ -1,6 +1,7 @@
 #include "core/payments/outgoing_request.h"
 
 #include "core/payments/hash_encoder.h"
+#include "core/payments/metadata.h"
 #include "core/payments/request_members.h"
 
 #include <array>
@@ -39,7 +40,13 @@ Result<Common> readCommon(const JsonValue& object)
     auto description = readOptionalText(object, "description", kMaxDescriptionLength);
     if (!description)
         return description.error();
-    return Common{.reference = *std::move(reference), .amount = *amount, .description = *std::move(description)};
+    auto metadata = readMetadata(object.at("metadata"));
+    if (!metadata)
+        return metadata.error();
+    return Common{.reference = *std::move(reference),
+                  .amount = *amount,
+                  .description = *std::move(description),
+                  .metadata = *std::move(metadata)};
 }
 
 HashEncoder encode(std::string_view kind, const Common& common)
@@ -61,7 +68,7 @@ Result<TransferRequest> readTransferRequest(std::string_view body)
 {
     constexpr std::array<std::string_view, 5> kRequired{"reference", "fromAccountId", "toAccountId", "amount",
                                                         "currency"};
-    constexpr std::array<std::string_view, 1> kOptional{"description"};
+    constexpr std::array<std::string_view, 2> kOptional{"description", "metadata"};
     const auto json = readObject(body, "a transfer", kRequired, kOptional);
     if (!json)
         return json.error();
@@ -96,7 +103,8 @@ Sha256 canonicalHash(const TransferRequest& request)
 Result<operations::Request> readWithdrawalRequest(std::string_view body)
 {
     constexpr std::array<std::string_view, 3> kRequired{"reference", "amount", "currency"};
-    constexpr std::array<std::string_view, 4> kOptional{"accountId", "provider", "destination", "description"};
+    constexpr std::array<std::string_view, 5> kOptional{"accountId", "provider", "destination", "description",
+                                                        "metadata"};
     const auto json = readObject(body, "a withdrawal", kRequired, kOptional);
     if (!json)
         return json.error();

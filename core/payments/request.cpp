@@ -1,6 +1,7 @@
 #include "core/payments/request.h"
 
 #include "core/payments/hash_encoder.h"
+#include "core/payments/metadata.h"
 #include "core/payments/request_members.h"
 #include "core/payments/stage_members.h"
 
@@ -122,9 +123,9 @@ Result<void> readTokenMembers(const JsonValue& object, PaymentRequest& request)
 Result<PaymentRequest> readPaymentRequest(std::string_view body)
 {
     constexpr std::array<std::string_view, 3> kRequired{"invoiceId", "amount", "currency"};
-    constexpr std::array<std::string_view, 10> kOptional{"accountId", "customerId",    "paymentType", "description",
+    constexpr std::array<std::string_view, 11> kOptional{"accountId", "customerId",    "paymentType", "description",
                                                          "provider",  "paymentMethod", "buyer",       "creditAccountId",
-                                                         "capture",   "checkout"};
+                                                         "capture",   "checkout",      "metadata"};
     const auto json = readObject(body, "a payment", kRequired, kOptional);
     if (!json)
         return json.error();
@@ -146,6 +147,10 @@ Result<PaymentRequest> readPaymentRequest(std::string_view body)
         return stages.error();
     if (const auto token = readTokenMembers(*json, request); !token)
         return token.error();
+    auto metadata = readMetadata(json->at("metadata"));
+    if (!metadata)
+        return metadata.error();
+    request.metadata = *std::move(metadata);
     return request;
 }
 
@@ -172,20 +177,24 @@ Sha256 canonicalHash(const PaymentRequest& request)
         encoder.field('H', "manual");
     if (request.checkout)
         encoder.field(request.checkout->saveMethod ? 'S' : 'R', request.checkout->returnUrl);
+    encoder.optionalField('x', request.metadata);
     return sha256(encoder.bytes());
 }
 
 Result<RefundRequest> readRefundRequest(std::string_view body)
 {
     constexpr std::array<std::string_view, 1> kRequired{"amount"};
-    constexpr std::array<std::string_view, 2> kOptional{"currency", "reason"};
+    constexpr std::array<std::string_view, 3> kOptional{"currency", "reason", "metadata"};
     const auto json = readObject(body, "a refund", kRequired, kOptional);
     if (!json)
         return json.error();
     const JsonValue* amount = json->find("amount");
     if (!amount->isNumber() && !amount->isString())
         return wrong("amount", "must be a number or a decimal string, in major units");
-    RefundRequest request{.amountText = amount->text, .currency = {}, .reason = {}};
+    auto metadata = readMetadata(json->at("metadata"));
+    if (!metadata)
+        return metadata.error();
+    RefundRequest request{.amountText = amount->text, .currency = {}, .reason = {}, .metadata = *std::move(metadata)};
     if (const JsonValue* currency = json->find("currency")) {
         if (!currency->isString())
             return wrong("currency", "must be a string: an ISO 4217 code such as \"TRY\"");
@@ -218,6 +227,7 @@ Sha256 canonicalHash(const RefundRequest& request, std::string_view paymentId, M
     encoder.field('m', std::to_string(amount.minor()));
     encoder.optionalField('c', request.currency);
     encoder.optionalField('r', request.reason);
+    encoder.optionalField('x', request.metadata);
     return sha256(encoder.bytes());
 }
 

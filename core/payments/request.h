@@ -25,6 +25,7 @@ struct RefundRequest {
     std::string amountText;
     std::optional<std::string> currency; // must be the payment's
     std::optional<std::string> reason; // up to 500 characters
+    std::optional<std::string> metadata = {}; // canonical JSON
 };
 
 // As readPaymentRequest.

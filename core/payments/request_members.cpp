@@ -106,15 +106,22 @@ Result<JsonValue> readObject(std::string_view body, std::string_view noun, std::
     return json;
 }
 
+Result<void> checkText(std::string_view member, std::string_view text, std::size_t maxLength)
+{
+    const std::size_t length = codePoints(text);
+    if (length == 0 || length > maxLength)
+        return wrong(member, "must have 1 to " + std::to_string(maxLength) + " characters");
+    if (hasControl(text))
+        return wrong(member, "must not contain control characters");
+    return {};
+}
+
 Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength)
 {
     if (!value.isString())
         return wrong(member, "must be a string");
-    const std::size_t length = codePoints(value.text);
-    if (length == 0 || length > maxLength)
-        return wrong(member, "must have 1 to " + std::to_string(maxLength) + " characters");
-    if (hasControl(value.text))
-        return wrong(member, "must not contain control characters");
+    if (const auto checked = checkText(member, value.text, maxLength); !checked)
+        return checked.error();
     return value.text;
 }
 

@@ -18,6 +18,8 @@ Error wrong(std::string_view member, std::string_view what, ErrorCode code = Err
 // A JSON object with only these members. An optional member that is null is removed. `noun` is "a payment".
 Result<JsonValue> readObject(std::string_view body, std::string_view noun, std::span<const std::string_view> required,
                              std::span<const std::string_view> optional);
+// 1 to maxLength characters, none of them a control character.
+Result<void> checkText(std::string_view member, std::string_view text, std::size_t maxLength);
 Result<std::string> readText(std::string_view member, const JsonValue& value, std::size_t maxLength);
 // Decimal text in major units, as minor units above zero.
 Result<Money> readMinor(std::string_view text, Currency currency);

@@ -30,7 +30,8 @@ Result<std::variant<Submission, Response>> submissionOf(db::Connection& connecti
 {
     using Found = std::variant<Submission, Response>;
     const auto rows = connection.run(
-        sql::refunds::target, db::Params().add(merchantId).add(paymentId).add(key).add(refund.reason), db::Mode::Reads);
+        sql::refunds::target,
+        db::Params().add(merchantId).add(paymentId).add(key).add(refund.reason).add(refund.metadata), db::Mode::Reads);
     if (!rows)
         return rows.error();
     if (rows->count() == 0 || !rows->boolean(0, IsAllowed))
@@ -57,7 +58,8 @@ Result<std::variant<Submission, Response>> submissionOf(db::Connection& connecti
                                         .description = refund.reason,
                                         .provider = std::string(rows->text(0, Provider)),
                                         .kind = OperationKind::Refund,
-                                        .paymentId = paymentId},
+                                        .paymentId = paymentId,
+                                        .metadata = refund.metadata},
                             .hash = canonicalHash(refund, paymentId.text(), *amount)});
 }
 

@@ -1,14 +1,13 @@
 #include "core/sandbox/bank_request.h"
 
 #include "core/base/clock.h"
+#include "core/base/instant.h"
 #include "core/base/json.h"
 #include "core/base/money.h"
 #include "core/sandbox/bank_page.h"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
-#include <chrono>
 #include <limits>
 #include <span>
 
@@ -32,49 +31,10 @@ Error invalid(std::string detail)
     return Error{ErrorCode::RequestInvalid, std::move(detail)};
 }
 
-// `text` has the shape where d stands for a digit and everything else for itself.
-bool hasShape(std::string_view text, std::string_view shape)
-{
-    if (text.size() != shape.size())
-        return false;
-    for (std::size_t i = 0; i < shape.size(); ++i)
-        if (shape[i] == 'd' ? text[i] < '0' || text[i] > '9' : text[i] != shape[i])
-            return false;
-    return true;
-}
-
-int fieldOf(std::string_view text, std::size_t at, std::size_t size)
-{
-    int value = 0;
-    std::from_chars(text.data() + at, text.data() + at + size, value);
-    return value;
-}
-
-// "2026-03-05T14:07:09.118000Z" as microseconds since 1970; up to nine decimals, UTC only.
+// In UTC only.
 std::optional<std::int64_t> parseInstant(std::string_view text)
 {
-    constexpr std::string_view kDay = "dddd-dd-dd";
-    constexpr std::string_view kTime = "Tdd:dd:dd";
-    constexpr std::size_t kSeconds = kDay.size() + kTime.size();
-    if (text.size() <= kSeconds || text.back() != 'Z' || !hasShape(text.substr(kDay.size(), kTime.size()), kTime))
-        return std::nullopt;
-    const auto day = parseDay(text.substr(0, kDay.size()));
-    const int hour = fieldOf(text, 11, 2);
-    const int minute = fieldOf(text, 14, 2);
-    const int second = fieldOf(text, 17, 2);
-    if (!day || hour > 23 || minute > 59 || second > 60)
-        return std::nullopt;
-    std::int64_t micros = 0;
-    if (const std::string_view rest = text.substr(kSeconds, text.size() - kSeconds - 1); !rest.empty()) {
-        constexpr std::size_t kMostDecimals = 9;
-        if (rest.front() != '.' || rest.size() < 2 || rest.size() > kMostDecimals + 1
-            || rest.find_first_not_of("0123456789", 1) != std::string_view::npos)
-            return std::nullopt;
-        std::string six(rest.substr(1, 6));
-        six.resize(6, '0');
-        std::from_chars(six.data(), six.data() + six.size(), micros);
-    }
-    return day->startUs + ((hour * 60 + minute) * 60 + second) * kSecondUs + micros;
+    return text.ends_with('Z') ? parseRfc3339(text) : std::nullopt;
 }
 
 // A day with its text, or an interval that has none yet.
@@ -245,15 +205,8 @@ Result<BankPeriod> readPeriod(const http::Request& request, std::int64_t nowUs)
 
 std::optional<BankPeriod> parseDay(std::string_view text)
 {
-    if (!hasShape(text, "dddd-dd-dd"))
-        return std::nullopt;
-    const std::chrono::year_month_day date{std::chrono::year(fieldOf(text, 0, 4)),
-                                           std::chrono::month(static_cast<unsigned>(fieldOf(text, 5, 2))),
-                                           std::chrono::day(static_cast<unsigned>(fieldOf(text, 8, 2)))};
-    if (!date.ok())
-        return std::nullopt;
-    const std::int64_t startUs = std::chrono::sys_days(date).time_since_epoch().count() * kDayUs;
-    return BankPeriod{std::string(text), startUs, startUs + kDayUs};
+    const auto startUs = parseRfc3339(std::string(text) + "T00:00:00Z");
+    return startUs ? std::optional(BankPeriod{std::string(text), *startUs, *startUs + kDayUs}) : std::nullopt;
 }
 
 } // namespace tekil::sandbox

@@ -1,2 +1,2 @@
--- An account that is granted to this merchant, as JSON; null for any other.
+-- An account that this merchant may use, as JSON; null for any other.
 select tekil.account_json($1, $2)

@@ -18,7 +18,8 @@ select r.ord, r.operation_id,
             when r.kind = 'withdrawal' then tekil.withdrawal_body(r.merchant_id, r.operation_id)
             when p.stage is not null then tekil.staged_json(p.operation_id)
             else tekil.with_charged(tekil.payment_body(r.operation_id, r.status, r.invoice_id, r.invoice_is_number, r.amount_minor,
-                     r.currency, p.provider_reference, p.decline_code, p.failure_code, r.created_at, r.completed_at),
+                     r.currency, p.provider_reference, p.decline_code, p.failure_code, r.created_at, r.completed_at,
+                     coalesce(p.metadata, r.metadata)),
                      p.captured_minor, r.currency) end,
        (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0),
        k.response_status, r.status, r.provider_id, (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
@@ -31,7 +32,7 @@ union all
 select i.ord, p.operation_id,
        case when p.stage is not null then tekil.staged_json(p.operation_id)
             else tekil.with_charged(tekil.payment_body(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor,
-                     p.currency, p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at),
+                     p.currency, p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at, p.metadata),
                      p.captured_minor, p.currency) end,
        (select tekil.amount_text(p.refunded_minor, c.exponent) from tekil.currency c where c.code = p.currency and p.refunded_minor > 0),
        null, p.status, p.provider_id, null, 0, false

@@ -1,9 +1,10 @@
--- The payment $2 that the merchant $1 wants to refund under the key $3 for the reason $4. Its columns are null if the merchant
--- has no such payment. A used key gets its response even if refunds are off by now.
+-- The payment $2 that the merchant $1 wants to refund under the key $3 with the reason $4 and the metadata $5. Its columns
+-- are null if the merchant has no such payment. A used key gets its response even if refunds are off by now.
 -- `earlier` is a refund that has the key, although the key's record is gone.
 select m.refunds_allowed or earlier.refund_id is not null or k.kind is not distinct from 'refund', p.currency, v.name, p.collection_account_id,
        p.payment_type, p.invoice_id, p.invoice_is_number, earlier.refund_id,
-       case when (earlier.operation_id, earlier.reason) is not distinct from ($2, $4::text) then earlier.amount_minor end
+       case when (earlier.operation_id, earlier.reason, earlier.metadata) is not distinct from ($2, $4::text, $5::text)
+            then earlier.amount_minor end
   from tekil.merchant m
   left join tekil.payment p on p.operation_id = $2 and p.merchant_id = m.merchant_id
   left join tekil.provider v on v.provider_id = p.provider_id

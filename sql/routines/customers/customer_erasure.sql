@@ -9,7 +9,8 @@ declare
     data constant record := tekil.customer_data(merchant, customer);
 begin
     select tekil.setup_problem('customerId', o.problem) || jsonb_build_object('id', o.id) into problem
-      from (select 1, 'open_payment', r.operation_id from tekil.idempotency_record r
+      from (select 1, case r.kind when 'withdrawal' then 'open_withdrawal' else 'open_payment' end, r.operation_id
+              from tekil.idempotency_record r
              where r.status in ('Processing', 'Unknown') and r.kind <> 'account' and r.payment_id is null and r.merchant_id = merchant
                and (r.customer_id = customer or r.account_id = any (data.wallets) or r.credit_account_id = any (data.wallets))
             union all
@@ -22,6 +23,7 @@ begin
             select 3, 'open_request', q.request_id from tekil.action_request q
              where q.state in ('pending', 'approved', 'executing', 'unknown')
                and (q.operation_id = any (data.payments)
+                    or q.object_id in (select w.withdrawal_id::text from tekil.withdrawal w where w.account_id = any (data.wallets))
                     or q.kind in ('change_account', 'fund_account') and q.object_id = any (data.wallets::text[]))) o (rank, problem, id)
      order by o.rank, o.id limit 1;
     if problem is null and data.payments = '{}' and data.wallets = '{}' then

@@ -1,7 +1,8 @@
--- needs: customers/customer_data customers/without_reason storage/key_refusal
--- Erases a customer's id, the merchant's free texts and the provider's bodies, after tekil.customer_erasure found nothing open.
+-- needs: customers/customer_data customers/without_texts storage/key_refusal
+-- Erases a customer's id, the merchant's free texts and metadata, destinations and the provider's bodies,
+-- after tekil.customer_erasure found nothing open.
 -- An operation that has begun since is new data, and is left alone. Amounts, references and the audit log stay.
--- The keys become tombstones that never expire. A hash that covers the customer id goes, because a guess could be checked against it.
+-- The keys become tombstones that never expire. A hash that covers such data goes, because a guess could be checked against it.
 create or replace function tekil.erase_customer(merchant bigint, customer text) returns jsonb
     language plpgsql
     set search_path = pg_catalog
@@ -18,7 +19,13 @@ declare
                                       where f.operation_id = any (payments) and f.status in ('Completed', 'Failed'));
     steps constant uuid[] := array(select s.operation_id from tekil.payment_step s
                                     where s.payment_id = any (payments) and s.operation_id <> s.payment_id and s.completed_at is not null);
-    operations uuid[] := payments || refunds || steps;
+    transfers constant uuid[] := array(select t.transfer_id from tekil.merchant_transfer t
+                                        where t.merchant_id = merchant and (t.from_account_id = any (data.wallets) or t.to_account_id = any (data.wallets)));
+    withdrawals constant uuid[] := array(select w.withdrawal_id from tekil.withdrawal w
+                                          where w.merchant_id = merchant and w.account_id = any (data.wallets) and w.completed_at is not null);
+    hashed constant uuid[] := steps || array(select f.refund_id from tekil.refund f where f.refund_id = any (refunds) and f.metadata is null);
+    announced constant uuid[] := payments || withdrawals;
+    operations uuid[] := payments || refunds || steps || transfers || withdrawals;
 begin
     if data.wallets <> '{}' then
         operations := operations || array(select r.operation_id from tekil.idempotency_record r
@@ -28,8 +35,8 @@ begin
     update tekil.idempotency_record r
        set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = never, response_status = null, response_body = null,
            description = null, customer_id = null, payment_method = null,
-           hash_version = case when r.payment_id is not null then r.hash_version else 0 end,
-           request_hash = case when r.payment_id is not null then r.request_hash else no_hash end
+           hash_version = case when r.operation_id = any (hashed) then r.hash_version else 0 end,
+           request_hash = case when r.operation_id = any (hashed) then r.request_hash else no_hash end
      where r.operation_id = any (operations);
     -- A payment's key that retention has freed gets its tombstone back, unless a later payment has used it.
     insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
@@ -44,25 +51,25 @@ begin
                         where o.idempotency_key = p.idempotency_key and o.merchant_id = merchant and o.created_at > p.created_at)
      order by p.idempotency_key
     on conflict do nothing;
-    update tekil.payment p set customer_id = null, description = null where p.operation_id = any (payments);
+    update tekil.payment p set customer_id = null, description = null, metadata = null where p.operation_id = any (payments);
     update tekil.staged_payment s set saved_method = null, return_url = case when s.return_url is not null then '' end
      where s.payment_id = any (payments);
-    update tekil.webhook_delivery m set body = regexp_replace(m.body, ',"encryptedPaymentMethod":"(?:[^"\\]|\\.)*"', '')
-     where m.operation_id = any (payments) and m.kind = 'PaymentCompleted';
     -- The reason of an operator's refund is a code.
-    update tekil.refund f set reason = null where f.refund_id = any (refunds) and f.merchant_key is not null;
+    update tekil.refund f set reason = null, metadata = null where f.refund_id = any (refunds) and f.merchant_key is not null;
+    update tekil.merchant_transfer t set description = null, metadata = null where t.transfer_id = any (transfers);
+    update tekil.withdrawal w set description = null, metadata = null, destination = null where w.withdrawal_id = any (withdrawals);
     update tekil.account a set owner_name = null where a.account_id = any (data.wallets);
 
     update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
-     where a.operation_id = any (payments || refunds || steps);
+     where a.operation_id = any (payments || refunds || steps || withdrawals);
     delete from tekil.provider_event e
-     where e.ended_at is not null and e.provider_id in (select p.provider_id from tekil.payment p where p.operation_id = any (payments))
-       and e.received_at >= (select min(p.created_at) from tekil.payment p where p.operation_id = any (payments))
+     where e.ended_at is not null and e.provider_id in (select o.provider_id from tekil.operation o where o.operation_id = any (announced))
+       and e.received_at >= (select min(o.created_at) from tekil.operation o where o.operation_id = any (announced))
        and lower(substring(e.body from '"operationId"\s*:\s*"([0-9A-Fa-f-]{36})"')) in (select unnest(operations)::text);
 
-    update tekil.outbox_message m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
-    update tekil.webhook_delivery m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
-    update tekil.queue_message m set body = tekil.without_reason(m.body) where m.operation_id = any (payments) and m.body like '%"reason":%';
+    update tekil.outbox_message m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
+    update tekil.webhook_delivery m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
+    update tekil.queue_message m set body = tekil.without_texts(m.body) where m.operation_id = any (announced) and m.body <> tekil.without_texts(m.body);
 
     -- The effect of a request names the holder of each account, and a wallet's holder is the customer id.
     update tekil.action_request q
@@ -73,6 +80,8 @@ begin
        and (q.kind in ('change_account', 'fund_account') and q.object_id = any (data.wallets::text[])
             or jsonb_path_query_array(q.effect, 'strict $.**.accountId', '{}', true) @> any (select to_jsonb(w) from unnest(data.wallets) w)
             or coalesce(q.evidence ->> 'accountId', q.evidence ->> 'defaultAccountId') = any (data.wallets::text[]));
+    update tekil.action_request q set effect = jsonb_set(q.effect, '{details,destination}', 'null', false)
+     where q.kind in ('send_withdrawal', 'resolve_paid', 'resolve_not_paid') and q.object_id = any (withdrawals::text[]) and q.ended_at is not null;
     update tekil.server_state set erased_at = moment;
     return jsonb_build_object('payments', cardinality(payments), 'refunds', cardinality(refunds), 'wallets', cardinality(data.wallets));
 end

@@ -7,7 +7,7 @@ begin
             provider_id bigint, account_id bigint, collection_account_id bigint, customer_id text, payment_type text,
             invoice_id text, invoice_is_number boolean, amount_minor bigint, currency text, exponent int,
             description text, created_at timestamptz, decline_code text, source text, locked_until timestamptz,
-            lease_epoch bigint, claim_event bigint, claimed_by uuid);
+            lease_epoch bigint, claim_event bigint, claimed_by uuid, metadata text);
     end if;
 end
 $$;

@@ -46,7 +46,7 @@ begin
         returning p.operation_id, p.status, p.version, p.message_sequence, p.provider_reference, d.was, coalesce(d.code, d.outcome) as cause,
                   tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency,
                       (select u.exponent from tekil.currency u where u.code = p.currency), p.provider_reference, p.decline_code,
-                      p.failure_code, p.created_at, p.completed_at) as body),
+                      p.failure_code, p.created_at, p.completed_at, p.metadata) as body),
     history as (
         insert into tekil.payment_state_change (operation_id, version, from_status, to_status, cause, instance_id, at, provider_reference)
         select c.operation_id, c.version, c.was, c.status, c.cause, instance, moment, c.provider_reference from changed c),

@@ -14,7 +14,7 @@ begin
                l.collection_id, l.customer_id, l.payment_type, l.invoice_id, l.invoice_is_number, l.amount_minor,
                l.currency, l.exponent, l.description, l.created_at, null,
                case when l.account_id is not null then 'account' when l.credit_account_id is null then 'token' else 'top_up' end,
-               l.locked_until, l.lease_epoch, l.claim_event, l.claimed_by)::tekil.accept_row),
+               l.locked_until, l.lease_epoch, l.claim_event, l.claimed_by, l.metadata)::tekil.accept_row),
            bool_or(l.collection_id is null), bool_or(l.payer_id is null)
       into held, without_account, without_clearing
       from (select i.arrival, r.*, coalesce(r.credit_account_id, c.account_id) as collection_id, u.exponent,

@@ -22,13 +22,13 @@ begin
         insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_id, collection_account_id,
             provider_id, customer_id, payment_type, invoice_id, invoice_is_number, amount_minor, currency, description,
             status, decline_code, message_sequence, created_at, updated_at, completed_at, source, claim_event, accept_event,
-            accepted_at, accepted_by, claimed_by)
+            accepted_at, accepted_by, claimed_by, metadata)
         select d.operation_id, d.merchant_id, d.idempotency_key, d.account_id, d.collection_account_id, d.provider_id,
                d.customer_id, d.payment_type, d.invoice_id, d.invoice_is_number, d.amount_minor, d.currency,
                d.description, case when d.decline_code is null then 'Processing' else 'Failed' end, d.decline_code, 1,
                d.created_at, moment, case when d.decline_code is not null then moment end, d.source, d.claim_event,
                d.accept_event, case when d.send_before is null then moment end, case when d.send_before is null then instance end,
-               nullif(d.claimed_by, instance)
+               nullif(d.claimed_by, instance), d.metadata
           from planned d),
     reserved as (
         insert into tekil.balance_reservation (operation_id, account_id, amount_minor, currency, status, created_at,

@@ -23,7 +23,8 @@ begin
      where becomes = 'Failed' and b.merchant_id = held.merchant_id and b.invoice_id = held.invoice_id
        and b.payment_type = held.payment_type and b.operation_id = held.operation_id;
     select tekil.with_charged(tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency,
-               c.exponent, p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at), p.captured_minor, p.currency) into body
+               c.exponent, p.provider_reference, p.decline_code, p.failure_code, p.created_at, p.completed_at, p.metadata),
+               p.captured_minor, p.currency) into body
       from tekil.payment p join tekil.currency c on c.code = p.currency where p.operation_id = held.operation_id;
     insert into tekil.outbox_message (operation_id, sequence, kind, body, next_at, created_at)
     values (held.operation_id, held.message_sequence + 1, 'Payment' || becomes, body, moment, moment);

@@ -20,9 +20,9 @@ begin
         return nullif(outcome, 'started');
     end if;
     insert into tekil.refund (refund_id, operation_id, merchant_id, merchant_key, provider_id, account_id, amount_minor, currency,
-        reason, requested_by, status, decline_code, created_at, updated_at, completed_at)
+        reason, requested_by, status, decline_code, created_at, updated_at, completed_at, metadata)
     values (claim.operation_id, claim.payment_id, claim.merchant_id, key, claim.provider_id, claim.account_id, claim.amount_minor,
-            claim.currency, claim.description, requester, 'Failed', 'insufficient_funds', moment, moment, moment)
+            claim.currency, claim.description, requester, 'Failed', 'insufficient_funds', moment, moment, moment, claim.metadata)
     returning * into declined;
     insert into tekil.refund_state_change (refund_id, version, from_status, to_status, cause, instance_id, at)
     values (declined.refund_id, 1, 'Processing', 'Failed', 'insufficient_funds', instance, moment);

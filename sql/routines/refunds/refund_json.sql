@@ -12,6 +12,7 @@ as $$
         || case when r.failure_code is not null then ',"failureCode":' || to_json(r.failure_code)::text else '' end
         || case when r.status = 'Failed' then ',"retry":"new-key"' else '' end
         || coalesce(',"reversedAt":"' || tekil.utc_text(r.reversed_at) || '"', '')
+        || coalesce(',"metadata":' || r.metadata, '')
         || ',"createdAt":"' || tekil.utc_text(r.created_at)
         || '","completedAt":' || coalesce('"' || tekil.utc_text(r.completed_at) || '"', 'null') || '}'
       from tekil.currency c where c.code = r.currency

@@ -51,10 +51,11 @@ begin
        set refund_held_minor = p.refund_held_minor + start_refund.amount_minor, version = p.version + 1, updated_at = moment
      where p.operation_id = start_refund.operation_id;
     insert into tekil.refund (refund_id, operation_id, merchant_id, merchant_key, provider_id, account_id, amount_minor,
-        currency, reason, requested_by, status, created_at, updated_at)
+        currency, reason, requested_by, status, created_at, updated_at, metadata)
     values (start_refund.refund_id, paid.operation_id, paid.merchant_id, start_refund.merchant_key, paid.provider_id,
             paid.collection_account_id, start_refund.amount_minor, paid.currency, start_refund.reason,
-            start_refund.requested_by, 'Processing', moment, moment)
+            start_refund.requested_by, 'Processing', moment, moment,
+            (select r.metadata from tekil.idempotency_record r where r.operation_id = start_refund.refund_id))
     returning * into made;
     perform tekil.schedule_operation(made.refund_id, made.account_id, made.reason) where made.merchant_key is null;
     perform tekil.tell_refund(made, null, jsonb_build_object('step', 'started', 'by', start_refund.requested_by), moment);

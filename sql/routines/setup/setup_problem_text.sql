@@ -35,6 +35,7 @@ select * from (values
     ('shared_provider', 'every merchant may use this provider until it is granted to one; grant it to its owner instead'),
     ('no_customer', 'this merchant has no payment or wallet with exactly this customer id'),
     ('open_payment', 'this customer has a payment that is still Processing or Unknown'),
+    ('open_withdrawal', 'this customer has a withdrawal that is still Processing or Unknown'),
     ('open_refund', 'this customer has a refund that is still Processing or Unknown'),
     ('open_request', 'an approval request about this customer''s payment or wallet is still open'),
     ('no_profile', 'there is no settlement profile with this name'),

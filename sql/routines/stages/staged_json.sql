@@ -8,7 +8,7 @@ as $$
 begin
     return (select left(tekil.payment_json(id, p.stage, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
                         p.provider_reference, p.decline_code, case p.stage when 'Failed' then p.failure_code end, p.created_at,
-                        p.completed_at), -1)
+                        p.completed_at, p.metadata), -1)
                || concat(
                    case s.reached when 'AwaitingCustomer' then
                        ',"redirectUrl":' || to_json(s.redirect_url) || ',"expiresAt":"' || tekil.utc_text(s.page_expires_at) || '"' end,

@@ -62,6 +62,30 @@ private Q_SLOTS:
         QCOMPARE(desk.judge(), ""s);
     }
 
+    void onlyOperatorsWhoReadCustomersSeeMetadata()
+    {
+        ErasureDesk desk("pairs");
+        desk.sql(R"(update tekil.payment set metadata = '{"a":"PRIVATE","b":"2"}')");
+        const auto read = [&desk](const char* who, const std::string& from) {
+            return std::string(
+                must(desk.as(who).exec("select coalesce(string_agg(r::text, ''), '') from console." + from + " r"))
+                    .text(0, 0));
+        };
+        const std::string id = desk.paid.id.text(), found = "(payment," + id + ")";
+        QCOMPARE(read("ops1", "with_metadata('a', 'PRIVATE')"), found);
+        QCOMPARE(read("ops1", "with_metadata(null, 'PRIVATE')"), found);
+        QCOMPARE(read("ops1", "with_metadata('b', 'PRIVATE')"), ""s);
+        QCOMPARE(read("ops1", "metadata_of('" + id + "')"), "(a,PRIVATE)(b,2)"s);
+        QCOMPARE(read("sup1", "with_metadata(null, 'PRIVATE')") + read("sup1", "metadata_of('" + id + "')"), ""s);
+        for (const char* stored : {"null", "(select response from tekil.payment_text)"}) {
+            desk.sql("update tekil.idempotency_record set response_body = "s + stored);
+            QVERIFY(read("ops1", "idempotency_record").find("PRIVATE") != std::string::npos);
+            QVERIFY(read("sup1", "idempotency_record").find("PRIVATE") == std::string::npos);
+        }
+        QCOMPARE(desk.asOwner(kErase), "done"s);
+        QCOMPARE(desk.sql(tablesWith("PRIVATE")), ""s);
+    }
+
     void anErasedKeyOutlivesRetention()
     {
         ErasureDesk desk("outlives");

@@ -338,7 +338,7 @@ void AnswersTest::aPaymentIsFoundByItsIdAndByItsKeyByItsMerchantOnly()
     for (const char* target : {"/payments/00000000-0000-7000-8000-000000000000", "/payments/1",
                                "/payments?idempotencyKey=never-used", "/elsewhere"})
         QCOMPARE(m_lab->get(target).status, 404);
-    QCOMPARE(m_lab->get("/payments").status, 400);
+    QCOMPARE(m_lab->get("/payments?idempotencyKey=" + key + "&limit=1").status, 400);
     const Reply deleted = m_lab->send("DELETE", paid.header("Location"), {"Authorization: Bearer " + m_lab->apiKey()});
     QCOMPARE(deleted.status, 405);
     QCOMPARE(deleted.header("Allow"), std::string("GET, HEAD"));

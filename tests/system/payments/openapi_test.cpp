@@ -374,7 +374,7 @@ void OpenApiTest::askBadly()
         note(name, "get", path, status, m_lab->send("GET", target, headers));
     };
     const Texts mine{"Authorization: Bearer " + m_lab->apiKey()};
-    get("by nothing", 400, "/payments", "/payments", mine);
+    get("by an unknown filter", 400, "/payments", "/payments?colour=red", mine);
     get("by an empty key", 400, "/payments", "/payments?idempotencyKey=", mine);
     get("by an unused key", 404, "/payments", "/payments?idempotencyKey=never", mine);
     get("by a key, as nobody", 401, "/payments", "/payments?idempotencyKey=never", {});
@@ -401,7 +401,7 @@ void OpenApiTest::ask()
     note("paid, by id, head", "head", byId, 200, head("/payments/" + m_paid));
     note("nothing, head", "head", byId, 404, head("/payments/1"));
     note("failed, by key, head", "head", "/payments", 200, head("/payments?idempotencyKey=" + key));
-    note("no query, head", "head", "/payments", 400, head("/payments"));
+    note("bad filter, head", "head", "/payments", 400, head("/payments?status=Paid"));
     note("description", "get", "/openapi.json", 200, m_lab->send("GET", "/openapi.json", {}));
     note("description, head", "head", "/openapi.json", 200, head("/openapi.json"));
 }

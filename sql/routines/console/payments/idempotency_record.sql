@@ -1,4 +1,4 @@
--- needs: console/people/reads_customers console/payments/derived_body
+-- needs: console/people/reads_customers console/payments/derived_body console/metadata/without_metadata
 -- What is stored under a key: the request's fingerprint, its lease, the answer that repeats get.
 create view console.idempotency_record as
 select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, r.hash_version,
@@ -9,11 +9,12 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
        case when console.reads_customers() then r.description end as description,
        r.lease_epoch, r.lease_holder, (extract(epoch from r.locked_until) * 1000000)::bigint as locked_until_us,
        r.response_status,
-       -- A refund's answer repeats its reason.
+       -- A response repeats the merchant's free texts.
        case when r.response_body is null and r.response_status is not null then console.derived_body(
                      case when r.kind in ('capture', 'cancellation') then r.payment_id else r.operation_id end, 'response')
-            when console.reads_customers() or r.kind not in ('refund', 'account') then r.response_body
-            else (r.response_body::jsonb - 'reason')::text end as response_body,
+            when console.reads_customers() then r.response_body
+            when r.kind not in ('refund', 'account', 'transfer', 'withdrawal') then console.without_metadata(r.response_body)
+            else (r.response_body::jsonb - '{reason,metadata,description,destination}'::text[])::text end as response_body,
        (extract(epoch from r.created_at) * 1000000)::bigint as created_us,
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us
   from tekil.idempotency_record r

@@ -1,0 +1,17 @@
+-- A page of a merchant's accounts as JSON with their cursors, after the account $2: its collection accounts, then those that are
+-- granted to it, each by id. An empty page is one row of nulls.
+with after as (
+    select coalesce($2::bigint, 0) as account_id,
+           $2::bigint is null or exists (select from tekil.account a where a.account_id = $2 and a.collection_of = $1) as is_collection),
+listed as (
+    select 1 as part, a.account_id from tekil.account a, after s where a.collection_of = $1 and s.is_collection and a.account_id > s.account_id
+    union all
+    (select 2, g.account_id from tekil.merchant_account g
+      cross join lateral (select x.kind, x.collection_of from tekil.account x where x.account_id = g.account_id offset 0) a
+      where g.merchant_id = $1 and g.account_id > (select case when s.is_collection then 0 else s.account_id end from after s)
+        and a.kind <> 'system' and a.collection_of is distinct from $1
+      order by g.account_id limit $3)
+    order by 1, 2 limit $3)
+select tekil.account_json($1, l.account_id), l.account_id::text
+  from (select) one left join listed l on true
+ order by l.part, l.account_id
