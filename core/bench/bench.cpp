@@ -33,6 +33,8 @@ constexpr std::array kMeasurements{
                 false},
     Measurement{"rows", "cost per payment at --payments rows against an empty table, v7 and v4 keys", measureRows,
                 false},
+    Measurement{"lists", "response times of the merchant API's lists and filters over --payments rows", measureLists,
+                false},
     Measurement{"hot", "payments a second into one merchant's account in each posting mode, against a spread load",
                 measureHot, false},
     Measurement{"settlement", "a settlement file of --payments lines, imported during payment traffic at --rate",

@@ -42,6 +42,7 @@ Result<void> measureSaturation(const Options& options, Report& report);
 Result<void> measureMemory(const Options& options, Report& report);
 Result<void> measureLeases(const Options& options, Report& report);
 Result<void> measureRows(const Options& options, Report& report);
+Result<void> measureLists(const Options& options, Report& report);
 Result<void> measureHot(const Options& options, Report& report);
 Result<void> measureSettlement(const Options& options, Report& report);
 Result<void> measureSampling(const Options& options, Report& report);

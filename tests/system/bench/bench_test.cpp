@@ -159,6 +159,7 @@ void BenchTest::aScenarioReportsItsFigure_data()
     QTest::addColumn<QString>("name");
     QTest::newRow("storm") << "storm" << "keys";
     QTest::newRow("checkouts") << "checkouts --payments 20 --rounds 1" << "openCheckouts";
+    QTest::newRow("lists") << "lists --payments 2000" << "slowest";
     QTest::newRow("payday") << "payday --payments 300" << "burstPerSecond";
     QTest::newRow("profiles") << "profiles --payments 50 --step-workers 2" << "timePurgingCompleted";
 }
