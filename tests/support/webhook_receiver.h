@@ -52,7 +52,7 @@ private:
                               .signature = head.header("webhook-signature"),
                               .body = bodyOf(request),
                               .type = json->find("type")->text,
-                              .operationId = json->find("data")->find("operationId")->text,
+                              .operationId = json->at("data").at("operationId").text,
                               .status = m_status});
         if (m_status == kNoResponse)
             m_waiting.push_back(std::move(peer));

@@ -50,9 +50,12 @@ public:
         for (const JsonMember& rule : schema.members)
             if (const std::string fault = breach(value, schema, rule); !fault.empty())
                 out.emplace_back(where).append(": ").append(fault);
+        if (const JsonValue* const items = schema.find("items"))
+            for (const JsonValue& item : value.items)
+                std::ranges::move(check(item, *items, where + "[]"), std::back_inserter(out));
+        const JsonValue& others = schema.at("additionalProperties");
         for (const JsonMember& member : value.members) {
-            const JsonValue* const properties = schema.find("properties");
-            const JsonValue* const property = properties != nullptr ? properties->find(member.name) : nullptr;
+            const JsonValue* const property = others.isObject() ? &others : schema.at("properties").find(member.name);
             std::string inside = where;
             inside.append(".").append(member.name);
             if (property != nullptr)
@@ -121,10 +124,13 @@ private:
         if (rule.name == "minimum")
             return std::stoll(value.text) >= std::stoll(wanted.text) ? "" : value.text + " is too small";
         if (rule.name == "additionalProperties")
-            return wanted.isBool() && !wanted.boolean ? "" : "additionalProperties is not false";
+            return wanted.boolean ? "additionalProperties is true" : "";
+        if (rule.name == "maxProperties")
+            return value.members.size() <= std::stoul(wanted.text) ? "" : "has too many members";
         if (rule.name == "properties")
             return schema.find("additionalProperties") != nullptr ? "" : "an object without additionalProperties";
-        return rule.name == "description" ? "" : "its schema has an unknown keyword " + rule.name;
+        return rule.name == "description" || rule.name == "items" ? ""
+                                                                  : "its schema has an unknown keyword " + rule.name;
     }
 
     std::string oneOf(const JsonValue& value, const JsonValue& schemas) const
@@ -243,7 +249,7 @@ void OpenApiTest::pay()
         return m_exchanges.back().reply;
     };
     const std::string key = freshKey();
-    const std::string body = payment("10.00");
+    const std::string body = payment("10.00", "TRY", R"("metadata":{"order":"A-7"})");
     const Reply paid = post("paid", 201, body, key);
     m_paid = paid.member("operationId");
     post("paid, replayed", 201, body, key);
@@ -283,7 +289,7 @@ void OpenApiTest::payInStages()
         note(name, "post", ("/payments/{operationId}" + path).c_str(), status,
              m_lab->send("POST", "/payments/" + id + path, as(m_lab->apiKey(), freshKey()), body));
     };
-    const std::string manual = R"("capture":"manual")";
+    const std::string manual = R"("capture":"manual","metadata":{"order":"A-8"})";
     const std::string held = post("authorized", 201, payment("50.00", "TRY", manual), freshKey());
     note("authorized, by id", "get", "/payments/{operationId}", 200, m_lab->get("/payments/" + held));
     step("capture, too much", 409, held, "/capture", R"({"amount":51})");
@@ -304,7 +310,8 @@ void OpenApiTest::moveMoney()
     const auto post = [this](const char* name, int status, const char* path, const std::string& key,
                              const std::string& members) {
         note(name, "post", path, status,
-             m_lab->send("POST", path, as(m_lab->apiKey(), key), "{\"currency\":\"TRY\"," + members + "}"));
+             m_lab->send("POST", path, as(m_lab->apiKey(), key),
+                         R"({"metadata":{"a":"b"},"currency":"TRY",)" + members + "}"));
         return m_exchanges.back().reply.header("Location");
     };
     const std::string accounts = "\"fromAccountId\":" + m_lab->openAccount("TRY", "5.00") + ",\"toAccountId\":";
@@ -332,6 +339,8 @@ void OpenApiTest::moveMoney()
     withdraw("withdrawal, still awaiting approval", 202, "w4", "101");
     post("withdrawal, no destination", 400, "/withdrawals", "w5", R"("amount":1,"reference":"X")");
     note("withdrawal, by id", "get", "/withdrawals/{withdrawalId}", 200, m_lab->get(paid));
+    note("entries", "get", "/accounts/{accountId}/entries", 200,
+         m_lab->get("/accounts/" + m_lab->account() + "/entries"));
     const std::string other = m_lab->addMerchant("other", m_lab->account());
     note("withdrawal, another merchant's", "get", "/withdrawals/{withdrawalId}", 404,
          m_lab->send("GET", paid, {"Authorization: Bearer " + other}));
@@ -401,7 +410,13 @@ void OpenApiTest::ask()
     note("paid, by id, head", "head", byId, 200, head("/payments/" + m_paid));
     note("nothing, head", "head", byId, 404, head("/payments/1"));
     note("failed, by key, head", "head", "/payments", 200, head("/payments?idempotencyKey=" + key));
+    note("list, head", "head", "/payments", 200, head("/payments"));
     note("bad filter, head", "head", "/payments", 400, head("/payments?status=Paid"));
+    for (const char* list : {"/payments", "/refunds", "/transfers", "/withdrawals", "/disputes", "/balances"}) {
+        note(list, "get", list, 200, m_lab->get(list));
+        note((list + std::string(", bad cursor")).c_str(), "get", list, 400,
+             m_lab->get(list + std::string("?cursor=1")));
+    }
     note("description", "get", "/openapi.json", 200, m_lab->send("GET", "/openapi.json", {}));
     note("description, head", "head", "/openapi.json", 200, head("/openapi.json"));
 }

@@ -19,8 +19,9 @@ namespace {
 
 // What a member of each name may be, as JSON without its quotes.
 const std::map<std::string, std::string> kSamples{
-    {"invoiceId", "\"A-1\""},  {"amount", "\"10.00\""},    {"currency", "\"TRY\""},  {"accountId", "101"},
-    {"customerId", "\"c-1\""}, {"paymentType", "\"fee\""}, {"description", "\"d\""}, {"provider", "\"bank\""}};
+    {"invoiceId", "\"A-1\""}, {"amount", "\"10.00\""},   {"currency", "\"TRY\""},
+    {"accountId", "101"},     {"customerId", "\"c-1\""}, {"paymentType", "\"fee\""},
+    {"description", "\"d\""}, {"provider", "\"bank\""},  {"metadata", R"({"a":"b"})"}};
 
 std::string bodyOf(const std::map<std::string, std::string>& members)
 {
@@ -147,11 +148,11 @@ void OpenApiTest::itKnowsTheMembersOfAPayment()
 void OpenApiTest::itKnowsTheMembersOfARefund()
 {
     for (const JsonMember& member : at({"components", "schemas", "RefundRequest", "properties"}).members) {
-        const std::string value = member.name == "currency" ? "\"TRY\"" : "\"10\"";
+        const std::string value = member.name == "currency" ? "\"TRY\"" : member.name == "metadata" ? "{}" : "\"10\"";
         const std::map<std::string, std::string> members{{"amount", "1"}, {member.name, value}};
         QVERIFY2(payments::readRefundRequest(bodyOf(members)).ok(), member.name.c_str());
     }
-    QCOMPARE(at({"components", "schemas", "RefundRequest", "properties"}).members.size(), std::size_t(3));
+    QCOMPARE(at({"components", "schemas", "RefundRequest", "properties"}).members.size(), std::size_t(4));
 }
 
 void OpenApiTest::itKnowsTheLongestTexts()
