@@ -33,11 +33,10 @@ Result<Envelope> readEnvelope(std::string_view body)
     const JsonValue* const type = json->find("type");
     if (type == nullptr || !type->isString())
         return invalid("the message has no type");
-    const JsonValue* const data = json->find("data");
-    const JsonValue* const id = data != nullptr ? data->find("operationId") : nullptr;
-    const auto operationId = Uuid::fromText(id != nullptr ? id->text : "");
+    const std::string member = type->text.starts_with("withdrawal.") ? "withdrawalId" : "operationId";
+    const auto operationId = Uuid::fromText(json->at("data").textOf(member));
     if (!operationId)
-        return invalid("the message's data.operationId is missing or not a UUID");
+        return invalid("the message's data." + member + " is missing or not a UUID");
     return Envelope{.type = type->text, .operationId = *operationId};
 }
 
