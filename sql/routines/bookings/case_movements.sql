@@ -21,8 +21,9 @@ begin
         return query select * from tekil.withdrawal_movement(c);
         return;
     elsif c.kind = 'unexpected_withdrawal' then
-        movements := array(select row ('line ' || c.subject, 'adjustment', l.amount_minor, l.currency, null, l.provider_ref, null)::tekil.movement
-                             from tekil.settlement_line l where l.line_id = c.line_id and l.withdrawal_id is null);
+        movements := array(select row (r.truth, 'adjustment', l.amount_minor, l.currency, null, l.provider_ref, l.line_id)::tekil.movement
+                             from tekil.case_report r join tekil.settlement_line l using (line_id)
+                            where r.case_id = c.case_id and l.withdrawal_id is null);
     elsif c.kind in ('refund_mismatch', 'refund_contradicted', 'missing_refund') then
         movements := array(select tekil.refund_movements(c));
     elsif c.kind <> 'unexpected_refund' then

@@ -1,5 +1,5 @@
 -- needs: cases/open_subject_cases bookings/reported_money people/uuid_of operations/open_outcome_cases
--- Applies a signed event whose operation id is no payment or refund of Tekil's: a capture or refund opens a case, unless its
+-- Applies a signed event whose operation id is none of Tekil's: a capture, a refund or a paid withdrawal opens a case, unless its
 -- reference is known. Returns the case's kind, 'known', or null for an event that moves no money.
 create or replace function tekil.apply_unmatched_event(event_id bigint, instance uuid) returns text
     language plpgsql
@@ -12,7 +12,8 @@ declare
     status constant text := body ->> 'status';
     id uuid := tekil.uuid_of(body ->> 'operationId');
     reference text := nullif(left(body ->> 'providerReference', 200), '');
-    kind constant text := case status when 'captured' then 'unexpected_charge' when 'refunded' then 'unexpected_refund' end;
+    kind constant text := case status when 'captured' then 'unexpected_charge' when 'refunded' then 'unexpected_refund'
+                                      when 'paid' then 'unexpected_withdrawal' end;
     money record;
     paid tekil.payment;
     refund tekil.refund;
@@ -61,7 +62,7 @@ begin
         array[coalesce(paid.operation_id, id, md5(event.provider_id || ' ' || truth)::uuid)], null, array[truth],
         array[jsonb_strip_nulls(jsonb_build_object('eventId', event.event_id, 'providerId', event.provider_id,
             'providerReference', reference, 'operationReference', id, 'merchantReference', left(body ->> 'merchantReference', 200),
-            'amountMinor', money.amount_minor * case status when 'refunded' then -1 else 1 end, 'atRiskMinor', money.amount_minor,
+            'amountMinor', money.amount_minor * case status when 'captured' then 1 else -1 end, 'atRiskMinor', money.amount_minor,
             'currency', money.currency, 'answer', left(event.body, 2000)))], instance);
     return kind;
 end

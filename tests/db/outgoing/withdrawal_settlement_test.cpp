@@ -130,6 +130,19 @@ private Q_SLOTS:
         QCOMPARE(state(), "44/0; reported -6300; suspense 700"s);
     }
 
+    void aWithdrawalThatARestoreLostIsOneCase()
+    {
+        m_shop->books.strayEvent("paid", "po_lost", "7.00");
+        QCOMPARE(m_shop->books.openCases(), "unexpected_withdrawal 700"s);
+        load({{"po_lost", m_shop->books.sql("select subject from tekil.reconciliation_case"), -700}});
+        QCOMPARE(m_shop->books.openCases(), "unexpected_withdrawal 700"s);
+        QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf("unexpected_withdrawal")), "executed"s);
+        QCOMPARE(m_shop->books.act("move_suspense", m_shop->books.caseOf("suspense"),
+                                   ",\"accountId\":" + m_shop->collection),
+                 "executed"s);
+        QCOMPARE(state(), "93/0; reported -700; "s);
+    }
+
     void aFailedOneThatWasPaidAndReturnedNeedsNoBooking()
     {
         const auto failed = m_shop->start("W", "5");

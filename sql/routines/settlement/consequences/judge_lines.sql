@@ -1,4 +1,4 @@
--- needs: settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
+-- needs: people/uuid_of settlement/consequences/settlement_verdict settlement/files/told_elsewhere settlement/matching/is_told_in_parts settlement/payouts/reversed_deposits bookings/refund_reference settlement/withdrawals/withdrawal_verdict
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
@@ -8,10 +8,12 @@ create or replace function tekil.judge_lines(consequence_ids bigint[]) returns s
     set enable_seqscan = off
     set jit = off
 as $$
-    select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict, coalesce(l.payment_id, l.withdrawal_id, k.own_key),
+    select c.consequence_id, c.file_id, l.line_id, l.payment_id, l.refund_id, v.verdict,
+           -- An event may have reported the same unknown withdrawal under its id.
+           coalesce(l.payment_id, l.withdrawal_id, case v.verdict when 'unexpected_withdrawal' then tekil.uuid_of(l.operation_ref) end, k.own_key),
            case when v.verdict = 'corrected_line' then l.line_key || ' ' || (c.facts ->> 'hash')
                 when v.verdict = 'unconfirmed_line' then 'line ' || l.line_id
-                when l.withdrawal_id is not null then 'line ' || k.own_key
+                when l.withdrawal_id is not null or v.verdict = 'unexpected_withdrawal' then 'line ' || k.own_key
                 when l.refund_id is not null then 'refund ' || l.refund_id || ' ' || coalesce(l.provider_ref, k.own_key::text)
                 -- Several refunds of one payment may all carry the charge's reference.
                 when v.verdict in ('unexpected_refund', 'refund_contradicted') then coalesce(tekil.refund_reference(l), k.own_key::text)

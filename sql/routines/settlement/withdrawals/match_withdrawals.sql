@@ -1,4 +1,4 @@
--- needs: settlement/withdrawals/name_withdrawals settlement/payouts/names_in_deposit
+-- needs: ledger/system_account settlement/withdrawals/name_withdrawals settlement/payouts/names_in_deposit
 -- Matches a file's lines to withdrawals. A bank entry matches a Completed one if it has its amount and names its id or the provider's
 -- reference; that moves no money. A withdrawal that the provider reports as a payout gets its bank entry as that payout.
 create or replace function tekil.match_withdrawals(file tekil.settlement_file) returns void
@@ -7,6 +7,12 @@ create or replace function tekil.match_withdrawals(file tekil.settlement_file) r
 as $$
 begin
     if file.kind <> 'statement' then
+        -- Only a provider with a clearing account has its lines cleared.
+        perform tekil.system_account('clearing', c.currency, file.provider_id)
+           from (select distinct l.currency from tekil.settlement_line l
+                  where l.provider_id = file.provider_id and l.withdrawal_id is null and l.kind in ('withdrawal', 'withdrawal_return')
+                    and l.amount_minor <> 0) c
+          where not exists (select from tekil.account a where a.kind = 'system' and a.provider_id = file.provider_id);
         perform tekil.name_withdrawals(array(
             select l.line_id from tekil.settlement_line l
              where l.file_id = file.file_id
