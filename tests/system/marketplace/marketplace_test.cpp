@@ -8,6 +8,7 @@
 #include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
+#include "tests/support/webhook_receiver.h"
 #include "tests/system/people/office.h"
 
 #include <QTest>
@@ -313,7 +314,9 @@ class MarketplaceTest : public QObject {
 private Q_SLOTS:
     void aMonthEndsWithNothingOpen()
     {
+        WebhookReceiver receiver;
         Marketplace shop;
+        shop.lab.admin({"merchant", "webhook", "--name", "shop", "--url", receiver.url(), "--allow-private"}, "secret");
         for (int day = 1; day <= kDays; ++day) {
             shop.liveDay(day);
             QCOMPARE(shop.reportedBalances(), shop.ownBalances());
@@ -327,6 +330,11 @@ private Q_SLOTS:
         }
 
         EngineLab& lab = shop.lab;
+        const auto received = [&](const char* type) {
+            return std::ranges::count(receiver.received(), type, &ReceivedWebhook::type);
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(received("withdrawal.completed"), lab.count("withdrawal"), 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(received("withdrawal.returned"), shop.seen["returns"], 60'000);
         QVERIFY(lab.becomes("select count(*) from tekil.settlement_consequence where state <> 'done'", "0"));
         QTRY_COMPARE_WITH_TIMEOUT(
             lab.sql("select string_agg(concat_ws(' ', kind, subject, amount_minor), ', ') from tekil.clearing_item"),
