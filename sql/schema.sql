@@ -187,6 +187,7 @@ CREATE TABLE action_request (
 CREATE INDEX action_request_created ON action_request USING btree (created_at, request_id);
 CREATE INDEX action_request_operation ON action_request USING btree (operation_id);
 CREATE INDEX action_request_rejected ON action_request USING btree (object_id) WHERE kind = 'apply_settlement'::text AND state = 'rejected'::text;
+CREATE INDEX action_request_withdrawal ON action_request USING btree (object_id) WHERE kind = ANY (ARRAY['send_withdrawal'::text, 'resolve_paid'::text, 'resolve_not_paid'::text]);
 CREATE INDEX action_request_work ON action_request USING btree (state, updated_at) WHERE state = ANY (ARRAY['pending'::text, 'approved'::text, 'executing'::text, 'unknown'::text]);
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE OF state, version ON action_request FOR EACH ROW EXECUTE FUNCTION notify_consoles('work');
 CREATE UNIQUE INDEX action_request_open ON action_request USING btree (kind, object_id) WHERE state = ANY (ARRAY['pending'::text, 'approved'::text, 'executing'::text, 'unknown'::text]);
@@ -345,7 +346,6 @@ CREATE TABLE ask_now (
     operator_id bigint NOT NULL,
     at timestamp with time zone NOT NULL,
     CONSTRAINT ask_now_pkey PRIMARY KEY (ask_id),
-    CONSTRAINT ask_now_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT ask_now_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id)
 );
 CREATE INDEX ask_now_operation ON ask_now USING btree (operation_id, at);
@@ -827,7 +827,7 @@ CREATE TABLE desk_note (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_note_pkey PRIMARY KEY (note_id),
     CONSTRAINT desk_note_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text, 'request'::text])),
+    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text, 'request'::text, 'withdrawal'::text])),
     CONSTRAINT desk_note_note_check CHECK (length(note) >= 1 AND length(note) <= 4000),
     CONSTRAINT desk_note_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
@@ -1272,6 +1272,7 @@ CREATE TABLE merchant_transfer (
     CONSTRAINT merchant_transfer_reference_check CHECK (length(reference) >= 1 AND length(reference) <= 64),
     CONSTRAINT merchant_transfer_status_check CHECK (status = ANY (ARRAY['Completed'::text, 'Failed'::text]))
 );
+CREATE INDEX merchant_transfer_by_key ON merchant_transfer USING btree (idempotency_key);
 CREATE INDEX merchant_transfer_created ON merchant_transfer USING btree (created_at, transfer_id);
 CREATE INDEX merchant_transfer_failed ON merchant_transfer USING btree (merchant_id, created_at) WHERE status = 'Failed'::text;
 CREATE INDEX merchant_transfer_merchant ON merchant_transfer USING btree (merchant_id, created_at, transfer_id);
@@ -1963,6 +1964,7 @@ CREATE TABLE reconciliation_case (
 );
 CREATE INDEX reconciliation_case_operation ON reconciliation_case USING btree (operation_id);
 CREATE INDEX reconciliation_case_pending ON reconciliation_case USING btree (case_id) WHERE state = 'open'::text OR is_refund_due;
+CREATE INDEX reconciliation_case_subject ON reconciliation_case USING btree (subject) WHERE operation_id IS NULL;
 CREATE INDEX reconciliation_case_written_off ON reconciliation_case USING btree (provider_id) WHERE written_off_minor <> 0;
 CREATE TRIGGER clearing_change AFTER UPDATE OF written_off_minor ON reconciliation_case FOR EACH ROW WHEN (new.written_off_minor <> old.written_off_minor) EXECUTE FUNCTION queue_clearing_change();
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE ON reconciliation_case FOR EACH ROW EXECUTE FUNCTION notify_consoles('work', 'alarms');
@@ -2758,7 +2760,9 @@ CREATE TABLE withdrawal (
     CONSTRAINT withdrawal_waiting CHECK (approval <> 'pending'::text OR status = 'Processing'::text)
 );
 CREATE INDEX withdrawal_account ON withdrawal USING btree (account_id, created_at);
+CREATE INDEX withdrawal_by_key ON withdrawal USING btree (idempotency_key);
 CREATE INDEX withdrawal_created ON withdrawal USING btree (created_at, withdrawal_id);
+CREATE INDEX withdrawal_destination ON withdrawal USING btree (merchant_id, COALESCE(destination, ''::text));
 CREATE INDEX withdrawal_merchant ON withdrawal USING btree (merchant_id, created_at, withdrawal_id);
 CREATE INDEX withdrawal_merchant_status ON withdrawal USING btree (merchant_id, status, created_at) WHERE status <> 'Completed'::text OR returned_at IS NOT NULL;
 CREATE INDEX withdrawal_open ON withdrawal USING btree (created_at) WHERE completed_at IS NULL;

@@ -75,6 +75,8 @@ public:
         addUnknownPayments();
         addCases();
         addDisputes();
+        addTransfers();
+        addWithdrawals();
         for (const auto& [age, step] : m_steps) {
             m_writer.beginStep(us(age));
             step();
@@ -145,6 +147,8 @@ private:
     void addUnknownPayments();
     void addCases();
     void addDisputes();
+    void addTransfers();
+    void addWithdrawals();
 
     HistoryWriter& m_writer;
     std::int64_t m_nowUs;
@@ -233,12 +237,12 @@ void Story::addRefunds()
         const Age age = Days(days) + 50min + days * 7 % 20 * 1h;
         at(age, [this, startRefund, days] {
             startRefund(std::nullopt, Days(days + 2), Days(days + 1));
-            m_writer.sendRefunds();
+            m_writer.sendWaiting();
         });
     }
     at(kUnknownRefund, [this, startRefund] {
         startRefund("unknown refund", {}, {});
-        m_writer.sendRefunds(false);
+        m_writer.sendWaiting(false);
     });
     approvedAt(Days(23), "finance1",
                refund("cancelled order", 100, "customer_request", "The order was never shipped."));
@@ -326,6 +330,46 @@ void Story::addDisputes()
     report(Days(2) + 5h, "TOP-7322", "dispute_lost", "fraudulent");
     pay(Days(8) + 9h, "WEB-7589", 289'000, {});
     report(Days(1) + 3h, "WEB-7589", "disputed", "product_unacceptable");
+}
+
+// The marketplace pays its sellers' wallets. One transfer is more than it has.
+void Story::addTransfers()
+{
+    int number = 0;
+    for (const auto& [age, minor] : {std::pair<Age, std::int64_t>(Days(20) + 3h, 84'000),
+                                     {Days(13) + 6h, 126'550},
+                                     {Days(6) + 2h, 97'500},
+                                     {Days(2) + 7h, 950'000'000},
+                                     {5h, 43'990}})
+        at(age, [this, seller = ++number, amountMinor = minor] {
+            m_writer.textOf(history::transfer, db::Params().add(m_writer.engine()).add(seller).add(amountMinor));
+        });
+}
+
+// Above 5,000 lira a withdrawal needs approval. The Unknown one never reached oldbank, so no file resolves it.
+void Story::addWithdrawals()
+{
+    using Then = std::function<void(const std::string& id)>;
+    const auto withdraw = [this](Age age, std::string_view merchant, std::int64_t minor, const char* destination,
+                                 Age after = {}, Then then = {}) {
+        const auto id = std::make_shared<std::string>();
+        at(age, [=, this] {
+            db::Params params;
+            params.add(m_writer.engine()).add(merchant).add("W-" + day(age)).add(minor).add(destination);
+            *id = m_writer.textOf(history::startWithdrawal, params);
+            m_writer.sendWaiting(merchant != kOldBanksMerchant);
+        });
+        if (then)
+            at(age - after, [id, then = std::move(then)] { then(*id); });
+    };
+    withdraw(Days(22) + 2h, "market", 150'000, "ba_market_main");
+    withdraw(Days(15) + 1h, "market", 620'000, "ba_market_main", 40min,
+             [this](const std::string& id) { m_writer.approve(id, "finance1"); });
+    withdraw(Days(11) + 3h, "market", 98'000, "ba_market_old", Days(2),
+             [this](const std::string& id) { m_writer.returnWithdrawal(kModernBank, id); });
+    withdraw(Days(5) + 4h, "market", 210'000, "ba_market_main");
+    withdraw(2h + 10min, kOldBanksMerchant, 75'000, "ba_kargo_main");
+    withdraw(25min, "market", 780'000, "ba_market_new");
 }
 
 // After the rows have been moved back in time, which a closed day would not survive. Yesterday stays open.

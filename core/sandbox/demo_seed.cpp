@@ -152,6 +152,8 @@ Result<DemoWorld> seedDemo(db::Connection& owner, const std::filesystem::path& d
         return customers.error();
     if (const auto seeded = seedMerchants(owner, *merchants, *customers); !seeded)
         return seeded.error();
+    if (const auto allowed = owner.run(sql::demo::stages::allowWithdrawals); !allowed)
+        return allowed.error();
     DemoWorld world{.banks = banks, .merchants = {}, .customers = *std::move(customers)};
     for (const Secret& merchant : *merchants)
         world.merchants.push_back({merchant.name, merchant.secret});

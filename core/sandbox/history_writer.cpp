@@ -113,23 +113,31 @@ void HistoryWriter::processBatch(std::int64_t first, std::int64_t last)
     run(sql::demo::history::finish, db::Params().add(ids).add(responses).add(m_engine));
 }
 
-void HistoryWriter::sendRefunds(bool areAnswered)
+void HistoryWriter::sendWaiting(bool areAnswered)
 {
-    const auto waiting = run(sql::demo::history::waitingRefunds);
+    const auto waiting = run(sql::demo::history::waitingOperations);
     for (int row = 0; waiting && row < waiting->count(); ++row) {
         const Uuid id = waiting->uuid(row, 0);
-        const BankOperation refund{.kind = BankKind::Refund,
-                                   .idempotencyKey = id.text(),
-                                   .operationId = id.text(),
-                                   .originalOperationId = waiting->uuid(row, 1).text(),
-                                   .merchantReference = {},
-                                   .amountMinor = waiting->int64(row, 3),
-                                   .currency = *Currency::fromCode(waiting->text(row, 4))};
+        const bool isRefund = !waiting->text(row, 1).empty();
+        const BankOperation operation{.kind = isRefund ? BankKind::Refund : BankKind::Withdrawal,
+                                      .idempotencyKey = id.text(),
+                                      .operationId = id.text(),
+                                      .originalOperationId = std::string(waiting->text(row, 1)),
+                                      .merchantReference = {},
+                                      .amountMinor = waiting->int64(row, 3),
+                                      .currency = *Currency::fromCode(waiting->text(row, 4)),
+                                      .destination = std::string(waiting->text(row, 5))};
         std::optional<std::string> response;
         if (areAnswered)
-            response = m_banks.at(std::string(waiting->text(row, 2)))->takePast(refund, {}, m_stepUs);
-        textOf(sql::demo::history::finishRefund, db::Params().add(id).add(response).add(m_engine));
+            response = m_banks.at(std::string(waiting->text(row, 2)))->takePast(operation, {}, m_stepUs);
+        textOf(sql::demo::history::finishOperation, db::Params().add(id).add(response).add(m_engine));
     }
+}
+
+void HistoryWriter::returnWithdrawal(const std::string& provider, const std::string& id)
+{
+    if (!m_error && !m_banks.at(provider)->returnWithdrawal(id, m_stepUs))
+        m_error = Error{ErrorCode::Refused, "the bank has not paid withdrawal " + id};
 }
 
 std::string HistoryWriter::settlementCsv(const std::string& provider, std::int64_t fromUs, std::int64_t untilUs)
@@ -203,7 +211,7 @@ void HistoryWriter::approve(const std::string& requestId, const std::string& by)
 {
     act(by, sql::demo::operators::decide, db::Params().add(requestId).add("approve").addNull());
     textOf(sql::demo::history::executeRequests, db::Params().add(m_engine));
-    sendRefunds();
+    sendWaiting();
     run(sql::actions::follow, db::Params().add(1));
 }
 

@@ -41,7 +41,8 @@ public:
     void beginStep(std::int64_t atUs);
 
     void processPlannedPayments();
-    void sendRefunds(bool areAnswered = true);
+    void sendWaiting(bool areAnswered = true); // refunds and withdrawals
+    void returnWithdrawal(const std::string& provider, const std::string& id); // its next file reports that
 
     std::string settlementCsv(const std::string& provider, std::int64_t fromUs, std::int64_t untilUs);
     std::string import(const HistoryFile& file); // also applies its effects; returns its id

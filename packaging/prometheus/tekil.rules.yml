@@ -154,6 +154,12 @@ groups:
         annotations:
           summary: A refund's outcome is unknown.
           next_step: Confirm the outcome with the provider, then resolve it on the Unknown page.
+      - alert: TekilOpenWithdrawals
+        expr: job:alarm_firing:max{alarm="withdrawal"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A withdrawal's outcome is unknown, or it is stuck in Processing.
+          next_step: Open the alarm in the console. Confirm the outcome with the provider before you resolve it.
       - alert: TekilDatabaseRestored
         expr: job:alarm_firing:max{alarm="restore"} == 1
         labels: {severity: warning}

@@ -277,6 +277,19 @@
         <source>move from suspense</source>
         <translation>askıdan aktarım</translation>
     </message>
+    <message>
+        <source>withdrawal</source>
+        <translation>para çekme</translation>
+    </message>
+    <message>
+        <source>returned withdrawal</source>
+        <translation>geri dönen para çekme</translation>
+    </message>
+    <message>
+        <source>withdrawal: %1</source>
+        <comment>its status</comment>
+        <translation>para çekme: %1</translation>
+    </message>
 </context>
 <context>
     <name>ActWords</name>
@@ -906,6 +919,14 @@
         <source>If this lasts, ask the administrator to end that transaction.</source>
         <translation>Uzun sürerse yöneticiden o işlemi sonlandırmasını isteyin.</translation>
     </message>
+    <message>
+        <source>%1 confirmed this withdrawal at %2.</source>
+        <translation>%1, bu para çekmeyi %2 tarihinde doğruladı.</translation>
+    </message>
+    <message>
+        <source>%1 established at %2 that this withdrawal was not paid.</source>
+        <translation>%1, bu para çekmenin ödenmediğini %2 tarihinde belirledi.</translation>
+    </message>
 </context>
 <context>
     <name>ActionKinds</name>
@@ -1356,6 +1377,39 @@
     <message>
         <source>Request cancellation of %1</source>
         <translation>%1 için iptal talep et</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Pay out %1 from account %2 through %3, for %4 (reference %5).</source>
+        <translation>%4 için %2 numaralı hesaptan %3 üzerinden %1 ödenecek (referans %5).</translation>
+    </message>
+    <message>
+        <source>withdrawal of %1, %2</source>
+        <comment>an amount, a reference</comment>
+        <translation>%1 para çekme, %2</translation>
+    </message>
+    <message>
+        <source>Withdrawal %1, sent to %2.</source>
+        <translation>Para çekme %1; sağlayıcı: %2.</translation>
+    </message>
+    <message>
+        <source>Mark as paid</source>
+        <translation>Ödendi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark the %1 withdrawal %2 as paid by %3, and post it.</source>
+        <translation>%2 referanslı %1 para çekme, %3 tarafından ödendi olarak işaretlenecek ve muhasebeleştirilecek.</translation>
+    </message>
+    <message>
+        <source>Mark as not paid</source>
+        <translation>Ödenmedi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark the %1 withdrawal %2 as not paid by %3. The amount is released and can be withdrawn again.</source>
+        <translation>%2 referanslı %1 para çekme, %3 tarafından ödenmedi olarak işaretlenecek. Bloke kalkar ve tutar yeniden çekilebilir.</translation>
     </message>
 </context>
 <context>
@@ -1898,6 +1952,50 @@
         <source>This payment only asked for a hold. Mark it as charged only if the provider has captured it. Otherwise release the hold there, and mark it as not charged.</source>
         <translation>Bu ödeme için yalnızca provizyon istendi. Yalnızca sağlayıcı tutarı tahsil ettiyse tahsil edildi olarak işaretleyin. Aksi hâlde provizyonu sağlayıcıda kaldırın ve tahsil edilmedi olarak işaretleyin.</translation>
     </message>
+    <message>
+        <source>withdrawal %1</source>
+        <translation>para çekme %1</translation>
+    </message>
+    <message>
+        <source>The withdrawal is not sent, and its amount is released.</source>
+        <translation>Para çekme gönderilmez ve blokesi kaldırılır.</translation>
+    </message>
+    <message>
+        <source>This request can no longer be approved. Open the withdrawal to see its outcome.</source>
+        <translation>Bu talep artık onaylanamaz. Sonucunu görmek için para çekmeyi açın.</translation>
+    </message>
+    <message>
+        <source>The withdrawal was not paid, and its amount is released.</source>
+        <translation>Para çekme ödenmedi ve blokesi kaldırıldı.</translation>
+    </message>
+    <message>
+        <source>Sent, but not confirmed as paid yet. The amount stays reserved.</source>
+        <translation>Gönderildi, ancak ödendiği henüz doğrulanmadı. Tutar blokede kalır.</translation>
+    </message>
+    <message>
+        <source>Above the merchant&apos;s threshold</source>
+        <translation>İşyerinin eşiğinin üzerinde</translation>
+    </message>
+    <message>
+        <source>Exceeds the merchant&apos;s daily limit</source>
+        <translation>İşyerinin günlük limitini aşıyor</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Returned withdrawal</source>
+        <translation>Geri dönen para çekme</translation>
+    </message>
+    <message>
+        <source>New destination</source>
+        <translation>Yeni alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Returned from this destination before</source>
+        <translation>Bu hesaptan daha önce geri döndü</translation>
+    </message>
 </context>
 <context>
     <name>Alarms</name>
@@ -2255,6 +2353,22 @@
         <translation>
             <numerusform>%1 işyerinin %n provizyonunun süresi dolmak üzere</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Withdrawals stuck in Processing: %1</source>
+        <translation>İşleniyor durumunda kalan para çekme: %1</translation>
+    </message>
+    <message>
+        <source>Overdue Unknown withdrawals: %1</source>
+        <translation>Süresi geçen belirsiz para çekme: %1</translation>
+    </message>
+    <message>
+        <source>Unknown withdrawals: %1</source>
+        <translation>Belirsiz para çekme: %1</translation>
+    </message>
+    <message>
+        <source>Check that engines with the actions and recovery roles run and can reach the provider.</source>
+        <translation>actions ve recovery rollü motorların çalıştığını ve sağlayıcıya erişebildiğini kontrol edin.</translation>
     </message>
 </context>
 <context>
@@ -2717,10 +2831,6 @@
     <message>
         <source>Compare the contract with the file, and claim the difference.</source>
         <translation>Dosyayı sözleşmeyle karşılaştırıp farkı talep edin.</translation>
-    </message>
-    <message>
-        <source>A charge or refund was sent after its deadline.</source>
-        <translation>Bir tahsilat veya iade, süresi geçtikten sonra gönderildi.</translation>
     </message>
     <message>
         <source>Check with the provider whether it was processed, and how often.</source>
@@ -3190,6 +3300,58 @@
         <source>Cancel the authorization at the provider, then close the case.</source>
         <translation>Provizyonu sağlayıcıda iptal edin, ardından vakayı kapatın.</translation>
     </message>
+    <message>
+        <source>paid</source>
+        <translation>ödendi</translation>
+    </message>
+    <message>
+        <source>A charge, refund or withdrawal was sent after its deadline.</source>
+        <translation>Bir tahsilat, iade veya para çekme, süresi geçtikten sonra gönderildi.</translation>
+    </message>
+    <message>
+        <source>Withdrawal amount mismatch</source>
+        <translation>Para çekme tutarı farklı</translation>
+    </message>
+    <message>
+        <source>The provider reports a different amount for a withdrawal.</source>
+        <translation>Sağlayıcı bir para çekme için farklı bir tutar bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Resolve the withdrawal if it is Unknown, then post the difference.</source>
+        <translation>Para çekme belirsizse sonuçlandırın, sonra farkı muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>Withdrawal outcome mismatch</source>
+        <translation>Para çekme sonucu farklı</translation>
+    </message>
+    <message>
+        <source>The provider&apos;s withdrawal outcome contradicts the ledger.</source>
+        <translation>Sağlayıcının bildirdiği para çekme sonucu defterle çelişiyor.</translation>
+    </message>
+    <message>
+        <source>Withdrawal in doubt</source>
+        <translation>Şüpheli para çekme</translation>
+    </message>
+    <message>
+        <source>A withdrawal may have been paid before a restore, and cannot be accepted now.</source>
+        <translation>Bir para çekme, geri yüklemeden önce ödenmiş olabilir ve şu anda kabul edilemiyor.</translation>
+    </message>
+    <message>
+        <source>Check it at the provider, and import its settlement file. Closing the case lets the merchant retry.</source>
+        <translation>Sağlayıcıda kontrol edin ve mutabakat dosyasını içe aktarın. Vaka kapanınca işyeri yeniden deneyebilir.</translation>
+    </message>
+    <message>
+        <source>Unrequested withdrawal</source>
+        <translation>Talep edilmemiş para çekme</translation>
+    </message>
+    <message>
+        <source>The provider reports a withdrawal or a return that Tekil did not request.</source>
+        <translation>Sağlayıcı, Tekil&apos;in istemediği bir para çekme veya geri dönüş bildiriyor.</translation>
+    </message>
+    <message>
+        <source>Find out who requested it at the provider. If the money moved, post the difference.</source>
+        <translation>Sağlayıcıda kimin istediğini öğrenin. Para hareketi olduysa farkı muhasebeleştirin.</translation>
+    </message>
 </context>
 <context>
     <name>ChainCheck</name>
@@ -3384,6 +3546,14 @@
     <message>
         <source>Payouts differ from what the imported reports list. Import the missing reports.</source>
         <translation>Hakedişler, aktarılan raporlardaki tutardan farklı. Eksik raporları aktarın.</translation>
+    </message>
+    <message>
+        <source>Withdrawal not reported</source>
+        <translation>Raporlanmamış para çekme</translation>
+    </message>
+    <message>
+        <source>No settlement report lists this withdrawal or its return as it is posted.</source>
+        <translation>Hiçbir mutabakat raporu bu para çekmeyi veya geri dönüşünü defterdeki gibi göstermiyor.</translation>
     </message>
 </context>
 <context>
@@ -3690,6 +3860,10 @@
     <message>
         <source>This is the first close. All earlier entries become its opening balances, and earlier days cannot be closed separately.</source>
         <translation>Bu ilk kapanıştır. Önceki tüm kayıtlar açılış bakiyesi olur; önceki günler ayrıca kapatılamaz.</translation>
+    </message>
+    <message>
+        <source>Unknown withdrawal</source>
+        <translation>Belirsiz para çekme</translation>
     </message>
 </context>
 <context>
@@ -4315,6 +4489,22 @@
         <source>The provider is not called. Confirm that it no longer holds this money.</source>
         <translation>Sağlayıcı çağrılmaz. Bu tutarı artık provizyonda tutmadığını teyit edin.</translation>
     </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>withdrawal …%1</source>
+        <translation>para çekme …%1</translation>
+    </message>
+    <message>
+        <source>Paid withdrawals</source>
+        <translation>Ödenen para çekmeler</translation>
+    </message>
+    <message>
+        <source>Returned withdrawals</source>
+        <translation>Geri dönen para çekmeler</translation>
+    </message>
 </context>
 <context>
     <name>EngineTables</name>
@@ -4482,10 +4672,6 @@
         <translation>Kayıt</translation>
     </message>
     <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
-    <message>
         <source>Debit</source>
         <translation>Borç</translation>
     </message>
@@ -4500,6 +4686,10 @@
     <message>
         <source>Counterparty</source>
         <translation>Karşı hesap</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Kayıt</translation>
     </message>
 </context>
 <context>
@@ -5008,6 +5198,22 @@
         <source>Voided</source>
         <translation>İptal edildi</translation>
     </message>
+    <message>
+        <source>withdrawals marked as paid</source>
+        <translation>para çekme ödendi olarak işaretlenir</translation>
+    </message>
+    <message>
+        <source>withdrawals marked as returned</source>
+        <translation>para çekme geri döndü olarak işaretlenir</translation>
+    </message>
+    <message>
+        <source>withdrawal</source>
+        <translation>para çekme</translation>
+    </message>
+    <message>
+        <source>returned withdrawal</source>
+        <translation>geri dönen para çekme</translation>
+    </message>
 </context>
 <context>
     <name>ImportJob</name>
@@ -5382,6 +5588,14 @@
         <source>End-to-end ID</source>
         <translation>Uçtan uca kimlik</translation>
     </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Returned withdrawal</source>
+        <translation>Geri dönen para çekme</translation>
+    </message>
 </context>
 <context>
     <name>MappingRules</name>
@@ -5748,6 +5962,172 @@
     <message>
         <source>Requests refused without a payment, by the merchant that sent them.</source>
         <translation>Ödeme oluşmadan reddedilen istekler, gönderen işyerine göre.</translation>
+    </message>
+</context>
+<context>
+    <name>MovementText</name>
+    <message>
+        <source>Paid by %1</source>
+        <comment>a provider</comment>
+        <translation>%1 ödedi</translation>
+    </message>
+    <message>
+        <source>Resolved by a settlement file</source>
+        <translation>Mutabakat dosyasıyla sonuçlandı</translation>
+    </message>
+    <message>
+        <source>Not sent, and the amount was released</source>
+        <translation>Gönderilmedi, bloke kaldırıldı</translation>
+    </message>
+    <message>
+        <source>Marked as paid, with maker-checker approval</source>
+        <translation>Çift onayla ödendi olarak işaretlendi</translation>
+    </message>
+    <message>
+        <source>Marked as not paid, with maker-checker approval</source>
+        <translation>Çift onayla ödenmedi olarak işaretlendi</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Returned</source>
+        <comment>a withdrawal, by the bank</comment>
+        <translation>Geri döndü</translation>
+    </message>
+    <message>
+        <source>Withdrawal %1</source>
+        <translation>Para çekme %1</translation>
+    </message>
+    <message>
+        <source>Transfer %1</source>
+        <translation>Virman %1</translation>
+    </message>
+    <message>
+        <source>Default bank account</source>
+        <translation>Varsayılan banka hesabı</translation>
+    </message>
+    <message>
+        <source>Rejected by an approver</source>
+        <translation>Onaycı reddetti</translation>
+    </message>
+    <message>
+        <source>Not approved in time</source>
+        <translation>Süresinde onaylanmadı</translation>
+    </message>
+    <message>
+        <source>The approval request became outdated</source>
+        <translation>Onay talebi geçerliliğini yitirdi</translation>
+    </message>
+    <message>
+        <source>Not paid by the provider</source>
+        <translation>Sağlayıcı ödemedi</translation>
+    </message>
+    <message>
+        <source>Returned by the bank</source>
+        <translation>Bankadan geri döndü</translation>
+    </message>
+    <message>
+        <source>Resolution requested</source>
+        <translation>Onaya gönderildi</translation>
+    </message>
+    <message>
+        <source>Contact the provider</source>
+        <translation>Sağlayıcıyla görüşün</translation>
+    </message>
+    <message>
+        <source>Inquiry at %1</source>
+        <translation>Sorgu: %1</translation>
+    </message>
+    <message>
+        <source>The amount is reserved. Nothing is sent until finance approves.</source>
+        <translation>Tutar blokede. Finans onaylayana kadar hiçbir şey gönderilmez.</translation>
+    </message>
+    <message>
+        <source>The amount is reserved while the provider is called.</source>
+        <translation>Sağlayıcı çağrılırken tutar blokede tutulur.</translation>
+    </message>
+    <message>
+        <source>In transit: the provider reports it as pending, which can take several days. The amount stays reserved.</source>
+        <translation>Yolda: sağlayıcı işlemi beklemede bildiriyor; bu birkaç gün sürebilir. Tutar blokede kalır.</translation>
+    </message>
+    <message>
+        <source>The provider may have paid it, so the amount stays reserved. Do not send it again. Confirm the outcome with the provider.</source>
+        <translation>Sağlayıcı ödemiş olabilir; bu yüzden tutar blokede kalır. Yeniden göndermeyin. Sonucu sağlayıcıyla doğrulayın.</translation>
+    </message>
+    <message>
+        <source>The bank returned it, and its entries were reversed.</source>
+        <translation>Bankadan geri döndü ve kayıtları ters çevrildi.</translation>
+    </message>
+    <message>
+        <source>%1. No money was moved.</source>
+        <comment>why it failed</comment>
+        <translation>%1. Para hareketi olmadı.</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Sonraki adım</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Açıklama</translation>
+    </message>
+    <message>
+        <source>Provider reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Ended</source>
+        <translation>Sonuçlanma</translation>
+    </message>
+    <message>
+        <source>Returned on</source>
+        <translation>Geri dönüş</translation>
+    </message>
+    <message>
+        <source>Return code</source>
+        <translation>Geri dönüş kodu</translation>
+    </message>
+    <message>
+        <source>Transfer posted</source>
+        <translation>Virman muhasebeleştirildi</translation>
+    </message>
+    <message>
+        <source>Amount reserved, approval required</source>
+        <translation>Tutar bloke edildi, onay gerekiyor</translation>
+    </message>
+    <message>
+        <source>Amount reserved</source>
+        <translation>Tutar bloke edildi</translation>
+    </message>
+    <message>
+        <source>Approved for sending</source>
+        <translation>Gönderim onaylandı</translation>
+    </message>
+    <message>
+        <source>The return was undone, because its file was voided</source>
+        <translation>Dosyası iptal edildiği için geri dönüş geri alındı</translation>
     </message>
 </context>
 <context>
@@ -6515,10 +6895,6 @@
         <translation>“%1” geçerli bir hesap numarası değil. Örnek: 101 veya 101..199.</translation>
     </message>
     <message>
-        <source>“%1” is not a complete payment ID.</source>
-        <translation>“%1” tam bir ödeme kimliği değil.</translation>
-    </message>
-    <message>
         <source>“%1” repeats an earlier filter term.</source>
         <translation>“%1” filtredeki başka bir koşulu tekrarlıyor.</translation>
     </message>
@@ -6892,6 +7268,14 @@
     <message>
         <source>checkout</source>
         <translation>ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>Its invoice or reference was already used, returned 409</source>
+        <translation>Faturası veya referansı daha önce kullanılmış, 409 döndü</translation>
+    </message>
+    <message>
+        <source>“%1” is not a complete ID.</source>
+        <translation>“%1” tam bir kimlik değil.</translation>
     </message>
 </context>
 <context>
@@ -8553,6 +8937,21 @@
     </message>
 </context>
 <context>
+    <name>RecordLink</name>
+    <message>
+        <source>Open withdrawal</source>
+        <translation>Para çekmeyi aç</translation>
+    </message>
+    <message>
+        <source>Open transfer</source>
+        <translation>Virmanı aç</translation>
+    </message>
+    <message>
+        <source>Open payment</source>
+        <translation>Ödemeyi aç</translation>
+    </message>
+</context>
+<context>
     <name>RecordModel</name>
     <message>
         <source>loading</source>
@@ -8687,10 +9086,6 @@
     <message>
         <source>Transaction</source>
         <translation>İşlem kimliği</translation>
-    </message>
-    <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
     </message>
     <message>
         <source>Account</source>
@@ -8860,6 +9255,46 @@
         <source>Receivables</source>
         <translation>Alacaklar</translation>
     </message>
+    <message>
+        <source>Invoice or reference</source>
+        <translation>Fatura veya referans</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Virmanlar</translation>
+    </message>
+    <message>
+        <source>Transferred</source>
+        <translation>Virman tutarı</translation>
+    </message>
+    <message>
+        <source>Withdrawals</source>
+        <translation>Para çekmeler</translation>
+    </message>
+    <message>
+        <source>Withdrawn amount</source>
+        <translation>Çekilen tutar</translation>
+    </message>
+    <message>
+        <source>Returns</source>
+        <translation>Geri dönenler</translation>
+    </message>
+    <message>
+        <source>Returned amount</source>
+        <translation>Geri dönen tutar</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Transfers and withdrawals</source>
+        <translation>Virman ve para çekme</translation>
+    </message>
+    <message>
+        <source>Each merchant&apos;s transfers, withdrawals and returns, by the day of posting.</source>
+        <translation>Muhasebeleştiği güne göre her işyerinin virmanları, para çekmeleri ve geri dönenleri.</translation>
+    </message>
 </context>
 <context>
     <name>RequestColumns</name>
@@ -8938,16 +9373,16 @@
         <translation>Fatura</translation>
     </message>
     <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Durum</translation>
     </message>
     <message>
         <source>Outcome</source>
         <translation>Sonuç</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Kayıt</translation>
     </message>
 </context>
 <context>
@@ -10022,6 +10457,26 @@
         <source>An open authorization or checkout will credit this account. Capture or cancel it first.</source>
         <translation>Açık bir provizyon veya ödeme sayfası bu hesaba alacak kaydedecek. Önce onu kapatın veya iptal edin.</translation>
     </message>
+    <message>
+        <source>May withdraw through the API</source>
+        <translation>API ile para çekebilir</translation>
+    </message>
+    <message>
+        <source>Approve withdrawals above</source>
+        <translation>Para çekme onay eşiği</translation>
+    </message>
+    <message>
+        <source>In any currency. Leave empty for no threshold.</source>
+        <translation>Her para biriminde geçerlidir. Eşik istemiyorsanız boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Daily withdrawal limit</source>
+        <translation>Günlük para çekme limiti</translation>
+    </message>
+    <message>
+        <source>The most that leaves without approval in 24 hours. If empty, the threshold applies.</source>
+        <translation>24 saatte onaysız çekilebilecek en yüksek tutar. Boşsa eşik geçerlidir.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -10719,6 +11174,61 @@
     </message>
 </context>
 <context>
+    <name>WithdrawalReview</name>
+    <message>
+        <source>Never</source>
+        <translation>Hiç</translation>
+    </message>
+    <message>
+        <source>%1×, first on %2</source>
+        <translation>%1 kez, ilki %2</translation>
+    </message>
+    <message>
+        <source>%1; returned %2×</source>
+        <translation>%1; %2 kez geri döndü</translation>
+    </message>
+    <message>
+        <source>No limit</source>
+        <translation>Limitsiz</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Paid there before</source>
+        <translation>Önceki ödemeler</translation>
+    </message>
+    <message>
+        <source>Account %1 now</source>
+        <translation>Hesap %1, şu an</translation>
+    </message>
+    <message>
+        <source>%1 available, %2 reserved</source>
+        <translation>%1 kullanılabilir, %2 bloke</translation>
+    </message>
+    <message>
+        <source>Approval above</source>
+        <translation>Onay eşiği</translation>
+    </message>
+    <message>
+        <source>Daily limit</source>
+        <translation>Günlük limit</translation>
+    </message>
+    <message>
+        <source>Daily limit used</source>
+        <translation>Kullanılan limit</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>Açıklama</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Yok</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ActBand</name>
     <message>
         <source>Dismiss</source>
@@ -11330,6 +11840,17 @@
     <message>
         <source>Workspace settings…</source>
         <translation>Çalışma alanı ayarları…</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::MetadataBlock</name>
+    <message>
+        <source>Metadata</source>
+        <translation>Üst veri</translation>
+    </message>
+    <message>
+        <source>Metadata of refund …%1</source>
+        <translation>İadenin üst verisi (…%1)</translation>
     </message>
 </context>
 <context>
@@ -12418,8 +12939,12 @@
         <translation>Geri gönder: %1</translation>
     </message>
     <message>
-        <source>Enter a comment for the requester.</source>
-        <translation>Talep eden için açıklama girin.</translation>
+        <source>%1, requested by %2. It fails, and its amount is released.</source>
+        <translation>%1, talep eden: %2. İşlem başarısız olur ve blokesi kaldırılır.</translation>
+    </message>
+    <message>
+        <source>Enter a comment.</source>
+        <translation>Açıklama girin.</translation>
     </message>
 </context>
 <context>
@@ -12589,6 +13114,23 @@
     <message>
         <source>Open day</source>
         <translation>Günü aç</translation>
+    </message>
+    <message>
+        <source>The merchant is disabled, or may no longer withdraw. Reject the request.</source>
+        <translation>İşyeri devre dışı veya artık para çekemiyor. Talebi reddedin.</translation>
+    </message>
+    <message>
+        <source>Recent withdrawals of %1</source>
+        <comment>a merchant</comment>
+        <translation>Son para çekmeler: %1</translation>
+    </message>
+    <message>
+        <source>Open withdrawal</source>
+        <translation>Para çekmeyi aç</translation>
+    </message>
+    <message>
+        <source>Same withdrawal</source>
+        <translation>Aynı para çekme</translation>
     </message>
 </context>
 <context>
@@ -13488,10 +14030,6 @@
         <translation>Bakiye tarihi</translation>
     </message>
     <message>
-        <source>Open payment</source>
-        <translation>Ödemeyi aç</translation>
-    </message>
-    <message>
         <source>No account selected.</source>
         <translation>Hesap seçilmedi.</translation>
     </message>
@@ -13679,10 +14217,6 @@
         <translation>Seçili: %1</translation>
     </message>
     <message>
-        <source>A discarded message is never delivered and cannot be restored. Later messages of its payment are then sent. No money moves.</source>
-        <translation>Silinen mesaj hiçbir zaman iletilmez ve geri getirilemez. Ardından aynı ödemenin sonraki mesajları gönderilir. Para hareketi olmaz.</translation>
-    </message>
-    <message>
         <source>Discard %1</source>
         <comment>a number of messages</comment>
         <translation>%1 mesajı sil</translation>
@@ -13691,24 +14225,16 @@
         <source>Enter a reason of at most %1 characters.</source>
         <translation>En çok %1 karakterlik bir gerekçe girin.</translation>
     </message>
+    <message>
+        <source>A discarded message is never delivered and cannot be restored. Later messages of its payment or withdrawal are then sent. No money moves.</source>
+        <translation>Silinen mesaj hiçbir zaman iletilmez ve geri getirilemez. Ardından aynı ödemenin veya para çekmenin sonraki mesajları gönderilir. Para hareketi olmaz.</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::messages::MessageDetail</name>
     <message>
-        <source>The endpoint did not accept this webhook. Later webhooks of this payment wait until you retry or discard it.</source>
-        <translation>İşyerinin sunucusu bu webhook&apos;u kabul etmedi. Siz yeniden deneyene veya silene kadar bu ödemenin sonraki webhook&apos;ları bekler.</translation>
-    </message>
-    <message>
         <source>The worker rejected this message. It stays here until you retry or discard it.</source>
         <translation>İşleyici bu mesajı reddetti. Siz yeniden deneyene veya silene kadar burada kalır.</translation>
-    </message>
-    <message>
-        <source>The relay could not send this message. Later messages of this payment wait until you retry or discard it.</source>
-        <translation>Aktarıcı bu mesajı gönderemedi. Siz yeniden deneyene veya silene kadar bu ödemenin sonraki mesajları bekler.</translation>
-    </message>
-    <message>
-        <source>An earlier message of this payment must be delivered or discarded first.</source>
-        <translation>Önce bu ödemenin daha eski bir mesajı iletilmeli veya silinmeli.</translation>
     </message>
     <message>
         <source>This webhook is waiting for the merchant&apos;s endpoint to accept it.</source>
@@ -13797,6 +14323,22 @@
     <message>
         <source>No message selected.</source>
         <translation>Mesaj seçilmedi.</translation>
+    </message>
+    <message>
+        <source>The endpoint did not accept this webhook. Later webhooks of this payment or withdrawal wait until you retry or discard it.</source>
+        <translation>İşyerinin sunucusu bu webhook&apos;u kabul etmedi. Siz yeniden deneyene veya silene kadar bu ödemenin veya para çekmenin sonraki webhook&apos;ları bekler.</translation>
+    </message>
+    <message>
+        <source>The relay could not send this message. Later messages of this payment or withdrawal wait until you retry or discard it.</source>
+        <translation>Aktarıcı bu mesajı gönderemedi. Siz yeniden deneyene veya silene kadar bu ödemenin veya para çekmenin sonraki mesajları bekler.</translation>
+    </message>
+    <message>
+        <source>An earlier message of this payment or withdrawal must be delivered or discarded first.</source>
+        <translation>Önce bu ödemenin veya para çekmenin daha eski bir mesajı iletilmeli veya silinmeli.</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
     </message>
 </context>
 <context>
@@ -14668,10 +15210,6 @@
         <translation>alan:değer, örneğin state:belirsiz veya amount&gt;%1</translation>
     </message>
     <message>
-        <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case:</source>
-        <translation>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case:</translation>
-    </message>
-    <message>
         <source>refund</source>
         <translation>iade</translation>
     </message>
@@ -14740,6 +15278,14 @@
     <message>
         <source>capture or cancellation</source>
         <translation>provizyon kapama veya iptal</translation>
+    </message>
+    <message>
+        <source>metadata</source>
+        <translation>üst veri</translation>
+    </message>
+    <message>
+        <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: metadata.NAME:</source>
+        <translation>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: metadata.AD:</translation>
     </message>
 </context>
 <context>
@@ -14874,6 +15420,10 @@
     <message>
         <source>Show account</source>
         <translation>Hesabı göster</translation>
+    </message>
+    <message>
+        <source>withdrawal %1</source>
+        <translation>para çekme %1</translation>
     </message>
 </context>
 <context>
@@ -15037,6 +15587,10 @@
     <message>
         <source>No item selected.</source>
         <translation>Kalem seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Open withdrawal</source>
+        <translation>Para çekmeyi aç</translation>
     </message>
 </context>
 <context>
@@ -16541,6 +17095,57 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::recovery::WithdrawalsPanel</name>
+    <message>
+        <source>Age</source>
+        <translation>Süre</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Sonraki adım</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>In transit</source>
+        <translation>Yolda</translation>
+    </message>
+    <message>
+        <source>Withdrawals shown: %1 of %2</source>
+        <translation>Gösterilen para çekme: %1 / %2</translation>
+    </message>
+    <message>
+        <source>No Unknown withdrawals.</source>
+        <translation>Belirsiz para çekme yok.</translation>
+    </message>
+    <message>
+        <source>Every withdrawal has a known outcome.</source>
+        <translation>Tüm para çekmelerin sonucu belli.</translation>
+    </message>
+    <message>
+        <source>Withdrawals</source>
+        <translation>Para çekmeler</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::reports::ReportForm</name>
     <message>
         <source>Account number</source>
@@ -16784,6 +17389,219 @@
     <message>
         <source>Fetch requested.</source>
         <translation>Veri çekme istendi.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::transfers::LinkList</name>
+    <message>
+        <source>From account %1 · %2</source>
+        <translation>Gönderen hesap %1 · %2</translation>
+    </message>
+    <message>
+        <source>To account %1 · %2</source>
+        <translation>Alıcı hesap %1 · %2</translation>
+    </message>
+    <message>
+        <source>Approval request: %1 · %2</source>
+        <translation>Onay talebi: %1 · %2</translation>
+    </message>
+    <message>
+        <source>Case %1, open: %2</source>
+        <translation>Vaka %1, açık: %2</translation>
+    </message>
+    <message>
+        <source>Case %1, resolved: %2</source>
+        <translation>Vaka %1, çözüldü: %2</translation>
+    </message>
+    <message>
+        <source>Message %1 is parked</source>
+        <translation>%1 mesajı askıda</translation>
+    </message>
+    <message>
+        <source>Message %1 is not delivered yet</source>
+        <translation>%1 mesajı henüz iletilmedi</translation>
+    </message>
+    <message>
+        <source>Settlement line of %1: %2, line %3</source>
+        <translation>%1 mutabakat satırı: %2, satır %3</translation>
+    </message>
+    <message>
+        <source>Bank entry of %1: %2, line %3</source>
+        <translation>%1 banka hareketi: %2, satır %3</translation>
+    </message>
+    <message>
+        <source>Open: %1</source>
+        <translation>Aç: %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::transfers::MovementDetail</name>
+    <message>
+        <source>No transfer or withdrawal has this ID.</source>
+        <translation>Bu kimlikte bir virman veya para çekme yok.</translation>
+    </message>
+    <message>
+        <source>none posted</source>
+        <translation>kayıt yok</translation>
+    </message>
+    <message>
+        <source>Not connected. Actions are unavailable.</source>
+        <translation>Bağlantı yok. Şu anda işlem yapılamaz.</translation>
+    </message>
+    <message>
+        <source>A request for this withdrawal is already open.</source>
+        <translation>Bu para çekme için zaten açık bir talep var.</translation>
+    </message>
+    <message>
+        <source>Note added.</source>
+        <translation>Not eklendi.</translation>
+    </message>
+    <message>
+        <source>Status inquiry queued.</source>
+        <translation>Durum sorgusu kuyruğa alındı.</translation>
+    </message>
+    <message>
+        <source>Attempts</source>
+        <translation>Denemeler</translation>
+    </message>
+    <message>
+        <source>Inquire now</source>
+        <translation>Sorgula</translation>
+    </message>
+    <message>
+        <source>Add note…</source>
+        <translation>Not ekle…</translation>
+    </message>
+    <message>
+        <source>Nothing selected.</source>
+        <translation>Kayıt seçilmedi.</translation>
+    </message>
+    <message>
+        <source>Select one in the list, or search with Ctrl+K.</source>
+        <translation>Listeden seçin veya Ctrl+K ile arayın.</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::transfers::MovementPanel</name>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>From account</source>
+        <translation>Gönderen hesap</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Provider reference</source>
+        <translation>Sağlayıcı referansı</translation>
+    </message>
+    <message>
+        <source>To account</source>
+        <translation>Alıcı hesap</translation>
+    </message>
+    <message>
+        <source>Nothing matches %1.</source>
+        <translation>%1 ile eşleşen kayıt yok.</translation>
+    </message>
+    <message>
+        <source>Press Esc to clear the filter.</source>
+        <translation>Filtreyi temizlemek için Esc&apos;ye basın.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>No transfers yet.</source>
+        <translation>Henüz virman yok.</translation>
+    </message>
+    <message>
+        <source>Transfers appear here when a merchant moves money between its accounts.</source>
+        <translation>Bir işyeri hesapları arasında para aktardığında virman burada görünür.</translation>
+    </message>
+    <message>
+        <source>No withdrawals yet.</source>
+        <translation>Henüz para çekme yok.</translation>
+    </message>
+    <message>
+        <source>Withdrawals are off by default. An admin allows them for each merchant in Setup.</source>
+        <translation>Para çekme varsayılan olarak kapalıdır. Yönetici, Tanımlar sayfasında her işyeri için ayrı açar.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a list, its rows</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 or more</source>
+        <translation>%1: en az %2</translation>
+    </message>
+    <message>
+        <source>field:value, for example state:failed or metadata.order:A-7</source>
+        <translation>alan:değer, örneğin state:failed veya metadata.order:A-7</translation>
+    </message>
+    <message>
+        <source>Withdrawals</source>
+        <translation>Para çekmeler</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Virmanlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::transfers::TransfersPage</name>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message>
+        <source>idempotency key</source>
+        <translation>idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>referans</translation>
+    </message>
+    <message>
+        <source>metadata</source>
+        <translation>üst veri</translation>
+    </message>
+    <message>
+        <source>already used this key&apos;s reference</source>
+        <translation>bu anahtarın referansını daha önce kullandı</translation>
+    </message>
+    <message>
+        <source>Transfers</source>
+        <translation>Transferler</translation>
     </message>
 </context>
 </TS>

@@ -8,6 +8,7 @@
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_store.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/panels/message_band.h"
@@ -227,7 +228,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_sendBack(new Button({})), m_reject(new Button({})), m_withdraw(new Button({})),
       m_note(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second))
+      m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
+      m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList)
 {
     build();
     connectParts();
@@ -293,6 +295,11 @@ QWidget* RequestDetail::buildMiddle()
     auto* main = new QVBoxLayout;
     main->setContentsMargins(0, px(12), 0, px(16));
     main->setSpacing(px(8));
+    for (FactsList* facts : {m_review, m_recent})
+        facts->setContentsMargins(0, 0, 0, px(8));
+    main->addWidget(m_review);
+    main->addWidget(m_recentTitle);
+    main->addWidget(m_recent);
     main->addWidget(m_changesTitle);
     main->addWidget(m_changes);
     main->addSpacing(px(12));
@@ -373,6 +380,8 @@ void RequestDetail::connectParts()
             Q_EMIT recordWanted(u"reconciliation"_s, u"file/"_s + head.objectId);
         else if (actionKind(head.kind).object == ActionObject::Day)
             Q_EMIT recordWanted(u"days"_s, head.objectId);
+        else if (actionKind(head.kind).object == ActionObject::Withdrawal)
+            Q_EMIT recordWanted(u"transfers"_s, transfers::withdrawalLink(head.objectId));
         else if (isAboutCase(head))
             Q_EMIT recordWanted(u"reconciliation"_s, u"case/"_s + head.objectId);
         else
@@ -452,7 +461,9 @@ void RequestDetail::showRecord()
     m_stack->setCurrentIndex(1);
     m_sentence->setText(effectSentence(m_record->head));
     showMarks();
+    showReview();
     showEffect();
+    showLink();
     showFooter();
     tick();
 }
@@ -485,10 +496,11 @@ void RequestDetail::showEffect()
     const bool changed = open && !isSameEffect(m_record->head, m_record->now);
     m_changed->setVisible(changed);
     const QJsonObject factsNow = m_record->now.value(u"facts"_s).toObject();
-    m_changed->setText(factsNow.contains(u"endedUs"_s)
-                           ? refusalWords(m_record->now.value(u"code"_s).toString(), factsNow).sentence
-                           : tr("The record has changed since this request was made."),
-                       tr("Approving it would have a different effect. Reject it or send it back."));
+    m_changed->setText(
+        factsNow.contains(u"endedUs"_s) ? refusalWords(m_record->now.value(u"code"_s).toString(), factsNow).sentence
+                                        : tr("The record has changed since this request was made."),
+        m_record->head.isMerchants() ? tr("The merchant is disabled, or may no longer withdraw. Reject the request.")
+                                     : tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
     const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
@@ -514,14 +526,32 @@ void RequestDetail::showEffect()
                             : view.postings.isEmpty() ? tr("No entries are posted")
                                                       : entriesTitle(tense));
     m_entriesWhen->setText(tense == Tense::Ahead ? view.when : QString());
+}
+
+void RequestDetail::showReview()
+{
+    const std::optional<transfers::WithdrawalReview>& review = m_record->review;
+    const bool showsRecent = review && m_record->head.isMerchants();
+    m_review->setFacts(review ? transfers::reviewFacts(*review) : QVector<Fact>());
+    m_review->setVisible(review.has_value());
+    m_recentTitle->setText(tr("Recent withdrawals of %1", "a merchant").arg(m_record->head.merchant));
+    m_recentTitle->setVisible(showsRecent);
+    m_recent->setFacts(showsRecent ? transfers::recentFacts(*review) : QVector<Fact>());
+    m_recent->setVisible(showsRecent);
+}
+
+void RequestDetail::showLink()
+{
     const QString& kind = m_record->head.kind;
+    const bool isWithdrawal = actionKind(kind).object == ActionObject::Withdrawal;
     const bool isFile = actionKind(kind).object == ActionObject::File, isCase = isAboutCase(m_record->head);
     const bool isDay = actionKind(kind).object == ActionObject::Day;
-    m_openPayment->setText(isFile   ? tr("Open file")
-                           : isDay  ? tr("Open day")
-                           : isCase ? tr("Open case")
-                                    : tr("Open payment"));
-    m_openPayment->setVisible(isFile || isDay || isCase || !m_record->head.invoice.isEmpty());
+    m_openPayment->setText(isFile         ? tr("Open file")
+                           : isDay        ? tr("Open day")
+                           : isCase       ? tr("Open case")
+                           : isWithdrawal ? tr("Open withdrawal")
+                                          : tr("Open payment"));
+    m_openPayment->setVisible(isFile || isDay || isCase || isWithdrawal || !m_record->head.invoice.isEmpty());
 }
 
 void RequestDetail::showSide()
@@ -535,13 +565,16 @@ void RequestDetail::showSide()
     heading(tr("Reason"));
     if (!m_record->reasonCode.isEmpty())
         m_side->addWidget(wrapped(reasonWord(m_record->reasonCode), Face::Second, QFont::DemiBold));
-    m_side->addWidget(wrapped(m_record->reason, Face::Second, QFont::Normal, Ink::Second));
-    heading(tr("Evidence"));
+    const bool isMerchants = m_record->head.isMerchants(); // its reason is only the reference, and it has no evidence
+    if (!isMerchants) {
+        m_side->addWidget(wrapped(m_record->reason, Face::Second, QFont::Normal, Ink::Second));
+        heading(tr("Evidence"));
+    }
     if (!m_record->evidenceKind.isEmpty())
         m_side->addWidget(wrapped(evidenceWord(m_record->evidenceKind), Face::Second, QFont::DemiBold));
     if (!m_record->evidenceText.isEmpty())
         m_side->addWidget(wrapped(m_record->evidenceText, Face::Second, QFont::Normal, Ink::Second));
-    if (m_record->evidenceKind.isEmpty())
+    if (m_record->evidenceKind.isEmpty() && !isMerchants)
         m_side->addWidget(wrapped(tr("None attached."), Face::Second, QFont::Normal, Ink::Second));
     for (const EvidenceFile& file : m_record->files) {
         auto* card = new EvidenceCard(file);
@@ -549,8 +582,8 @@ void RequestDetail::showSide()
         m_side->addWidget(card);
         m_side->addWidget(wrapped(u"SHA-256 "_s + shortHash(file.sha256), Face::Mono, QFont::Normal, Ink::Third));
     }
-    if (!m_record->head.invoice.isEmpty()) {
-        heading(tr("Same payment"));
+    if (!m_record->head.invoice.isEmpty() || !m_record->others.isEmpty()) {
+        heading(m_record->review ? tr("Same withdrawal") : tr("Same payment"));
         for (const RequestHead& other : m_record->others)
             m_side->addWidget(wrapped(otherLine(other), Face::Second, QFont::Normal, Ink::Second));
         if (m_record->others.isEmpty())
@@ -598,7 +631,7 @@ void RequestDetail::showFooter()
     const bool open = waitsForDecision(head.state);
     m_approve->setText(tr("Approve %1", "what is approved, with amount and object").arg(actOn(head)));
     for (Button* button : {m_approve, m_sendBack, m_reject}) {
-        button->setVisible(open && !head.isMine);
+        button->setVisible(open && !head.isMine && !(button == m_sendBack && head.isMerchants()));
         button->setEnabled(blocked.isEmpty() && !underWay);
         button->setAccessibleDescription(blocked);
     }

@@ -14,6 +14,7 @@ class QVBoxLayout;
 
 namespace tekil::ui {
 class ChangeTable;
+class FactsList;
 class MessageBand;
 class PostingTable;
 } // namespace tekil::ui
@@ -65,6 +66,8 @@ private:
     void answer(const QString& requestId, const Answer& got);
     void showRecord();
     void showEffect();
+    void showReview();
+    void showLink();
     void showSide();
     void showFooter();
     void showMarks();
@@ -97,6 +100,8 @@ private:
     QVBoxLayout* m_side;
     Button *m_openPayment, *m_approve, *m_sendBack, *m_reject, *m_withdraw;
     Label *m_note, *m_unchanged, *m_hash;
+    Label* m_recentTitle;
+    FactsList *m_review, *m_recent;
 };
 
 } // namespace tekil::ui::actions

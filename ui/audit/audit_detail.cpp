@@ -6,6 +6,7 @@
 #include "ui/audit/audit_sentence.h"
 #include "ui/audit/audit_source.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 
@@ -96,7 +97,7 @@ void AuditDetail::act(const QString& action)
     } else if (action == u"request"_s) {
         Q_EMIT recordWanted(u"approvals"_s, requestOf(*m_entry));
     } else if (action == u"payment"_s) {
-        Q_EMIT recordWanted(u"payments"_s, paymentOf(*m_entry));
+        Q_EMIT recordWanted(transfers::pageOfLink(paymentOf(*m_entry)), paymentOf(*m_entry));
     } else {
         Q_EMIT listWanted(u"audit"_s, filterTerm(action, m_entry->text(action == u"person"_s ? Actor : Subject)));
     }
@@ -160,6 +161,7 @@ void AuditDetail::showEntry(const Row& entry)
                      {}});
     const QString kind = entry.text(ActorKind);
     m_actions->setOffered(u"request"_s, !requestOf(entry).isEmpty());
+    m_actions->button(u"payment"_s)->setText(transfers::openLinkText(paymentOf(entry)));
     m_actions->setOffered(u"payment"_s, !paymentOf(entry).isEmpty());
     if (m_showsRaw || kind != u"engine"_s)
         addLine(tr("Person"), {entry.text(Actor)});

@@ -263,6 +263,8 @@ void DayDetail::openItem(const QString& id)
         Q_EMIT listWanted(u"reconciliation"_s, u"tab:files"_s);
     else if (kind == u"clearing"_s)
         Q_EMIT listWanted(u"reconciliation"_s, u"tab:clearing"_s);
+    else if (kind == u"unknown_withdrawal"_s)
+        Q_EMIT recordWanted(u"transfers"_s, id);
     else if (kind.startsWith(u"unknown_"_s))
         Q_EMIT recordWanted(u"payments"_s, item->text(ItemObject));
     else

@@ -9,6 +9,7 @@
 #include "ui/ledger/balance_block.h"
 #include "ui/ledger/entry_source.h"
 #include "ui/ledger/reservation_model.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/inputs/field.h"
 #include "ui/widgets/panels/entries_block.h"
@@ -116,7 +117,8 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
     connect(&m_later, &QTimer::timeout, this, &AccountDetail::refresh);
     connect(m_asOf, &Field::settled, this, &AccountDetail::applyAsOf);
     connect(m_export, &Button::clicked, this, &AccountDetail::exportEntries);
-    connect(m_toPayment, &Button::clicked, this, [this] { Q_EMIT recordWanted(u"payments"_s, m_payment); });
+    connect(m_toPayment, &Button::clicked, this,
+            [this] { Q_EMIT recordWanted(transfers::pageOfLink(m_payment), m_payment); });
     connect(m_toOther, &Button::clicked, this,
             [this] { Q_EMIT recordWanted(u"accounts"_s, QString::number(m_other)); });
     retranslate();
@@ -233,15 +235,17 @@ void AccountDetail::makeTables()
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
         const QVariant payment = m_model->raw(m_model->rowOf(id), m_model->columnOf(u"payment"_s));
         if (payment.isValid())
-            Q_EMIT recordWanted(u"payments"_s, payment.toString());
+            Q_EMIT recordWanted(transfers::pageOfLink(payment.toString()), payment.toString());
     });
     connect(m_table, &RecordTable::emptyActionRequested, this, [this] {
         m_asOf->clear();
         applyAsOf({});
         m_asOf->setFocus();
     });
-    connect(m_holds, &RecordTable::activated, this,
-            [this](const QString& id) { Q_EMIT recordWanted(u"payments"_s, m_held->paymentOf(id)); });
+    connect(m_holds, &RecordTable::activated, this, [this](const QString& id) {
+        const QString link = m_held->paymentOf(id);
+        Q_EMIT recordWanted(transfers::pageOfLink(link), link);
+    });
     for (const auto signal : {&RecordModel::statusChanged, &RecordModel::totalChanged})
         connect(m_model, signal, this, [this] {
             showAsOf();
@@ -461,6 +465,7 @@ void AccountDetail::showLegs(const Rows& rows)
     m_legs->setEntries(lines, tr("posted by %1").arg(rows.front().text(7)));
     const QVariant payment = m_model->raw(m_model->rowOf(m_entry), m_model->columnOf(u"payment"_s));
     m_payment = payment.toString();
+    m_toPayment->setText(transfers::openLinkText(m_payment));
     m_toPayment->setVisible(payment.isValid());
     m_other = others.size() == 1 ? others.front() : 0;
     m_toOther->setText(tr("View account %1").arg(m_other));
@@ -506,7 +511,7 @@ void AccountDetail::retranslate()
     m_asOf->setAccessibleName(tr("As of"));
     m_asOf->setToolTip(tr("A date, with an optional time: 2026-03-04 14:00, today, yesterday"));
     m_export->setText(tr("Export"));
-    m_toPayment->setText(tr("Open payment"));
+    m_toPayment->setText(transfers::openLinkText(m_payment));
 }
 
 void AccountDetail::changeEvent(QEvent* event)

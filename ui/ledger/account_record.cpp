@@ -15,11 +15,20 @@ constexpr qsizetype kMostHeld = 100; // one more is read, to know that there are
 Hold holdOf(const Row& row)
 {
     const std::optional<ReservationState> state = reservationStateFromName(row.text(4).toStdString());
-    const std::optional<Shape> holder = statusFromName(row.text(8));
+    const bool isWithdrawal = row.text(2) == u"withdrawal"_s;
+    const std::optional<Shape> holder = isWithdrawal ? Shape::Processing : statusFromName(row.text(8));
     TEKIL_CHECK(state.has_value() && holder.has_value());
-    return {row.text(0), row.text(1),  row.text(2) == u"refund"_s, row.int64(3),
-            *state,      row.int64(5), row.int64Or(6, 0),          row.text(7),
-            *holder,     row.text(9)};
+    return {row.text(0),
+            row.text(1),
+            row.text(2) == u"refund"_s,
+            row.int64(3),
+            *state,
+            row.int64(5),
+            row.int64Or(6, 0),
+            row.text(7),
+            *holder,
+            row.text(9),
+            isWithdrawal ? row.text(8) : QString()};
 }
 
 PostingMode modeOf(const QString& name)

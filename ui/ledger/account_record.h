@@ -13,7 +13,7 @@ enum class PostingMode : std::uint8_t { Plain, Sharded, AppendOnly };
 
 struct Hold {
     QString operationId; // the payment's, or the refund's own
-    QString paymentId;
+    QString paymentId; // or a withdrawal's link
     bool isRefund = false;
     std::int64_t amountMinor = 0;
     ReservationState state = ReservationState::Active;
@@ -21,6 +21,7 @@ struct Hold {
     QString invoice;
     Shape holder = Shape::Processing; // of what it is held for
     QString failure; // the decline's or the failure's code
+    QString withdrawalStatus = {}; // if it is held for a withdrawal
     friend bool operator==(const Hold&, const Hold&) = default;
 };
 

@@ -3,6 +3,7 @@
 
 #include "ui/records/overview/overview_words.h"
 #include "ui/records/payments/payment_words.h"
+#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 #include "ui/widgets/theme/state_shape.h"
@@ -99,6 +100,10 @@ QString entryWord(const QString& kind)
         return Words::tr("resolution");
     if (kind == u"transfer"_s)
         return Words::tr("transfer");
+    if (kind == u"withdrawal"_s)
+        return Words::tr("withdrawal");
+    if (kind == u"withdrawal_return"_s)
+        return Words::tr("returned withdrawal");
     if (kind == u"adjustment"_s)
         return Words::tr("adjustment");
     if (kind == u"chargeback"_s)
@@ -165,6 +170,10 @@ QString holdsOf(const AccountRecord& record)
 
 QString outcomeOf(const Hold& hold, std::int64_t nowUs)
 {
+    if (!hold.withdrawalStatus.isEmpty())
+        return Words::tr("withdrawal: %1", "its status")
+            .arg(hold.failure.isEmpty() ? transfers::movementState(hold.withdrawalStatus).word
+                                        : transfers::withdrawalFailure(hold.failure));
     const QString state = wordOf(hold.holder), moment = momentText(hold.endedUs, nowUs);
     switch (hold.state) {
     case ReservationState::Active:

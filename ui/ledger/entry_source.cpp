@@ -19,7 +19,7 @@ QVector<Column> entryColumns()
     QVector<Column> columns{
         {u"time"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Time")), ColumnKind::Time, 164, false, true, false},
         {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 84},
-        {u"payment"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Payment")), ColumnKind::Id, 88},
+        {u"payment"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Record")), ColumnKind::Id, 88},
         {u"other"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Counterparty")), ColumnKind::Text, 150},
         {u"debit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Debit")), ColumnKind::Money, 96},
         {u"credit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Credit")), ColumnKind::Money, 96},

@@ -26,7 +26,7 @@ QVector<Column> reservationColumns()
         {u"currency"_s, {}, ColumnKind::Currency, 44},
         {u"age"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Age")), ColumnKind::Age, 104},
         {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice")), ColumnKind::Text, 110},
-        {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Payment")), ColumnKind::Id, 88},
+        {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Record")), ColumnKind::Id, 88},
         {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 200},
     };
     columns[InvoiceAt].dropOrder = 2;

@@ -4,6 +4,7 @@
 #include "ui/db/list_query.h"
 #include "ui/lists/record_head.h"
 #include "ui/records/actions/reason_dialog.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/panels/facts_list.h"
 #include "ui/widgets/text/format.h"
@@ -20,21 +21,34 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+bool isOfWithdrawal(const Message& message)
+{
+    return message.type.startsWith(u"withdrawal."_s);
+}
+
+QString ownerLink(const Message& message)
+{
+    return isOfWithdrawal(message) ? transfers::withdrawalLink(message.operationId) : message.operationId;
+}
+
 enum Field : std::uint8_t { RetryUntil = kMessageColumns, Payload, PayloadBytes, Endpoint };
 
 QString explanationOf(const Message& message)
 {
     const bool isWebhook = message.stage == u"webhook"_s, isQueued = message.stage == u"queue"_s;
     if (message.isParked && isWebhook)
-        return MessageDetail::tr("The endpoint did not accept this webhook. Later webhooks of this payment wait until "
-                                 "you retry or discard it.");
+        return MessageDetail::tr(
+            "The endpoint did not accept this webhook. Later webhooks of this payment or withdrawal wait until "
+            "you retry or discard it.");
     if (message.isParked && isQueued)
         return MessageDetail::tr("The worker rejected this message. It stays here until you retry or discard it.");
     if (message.isParked)
-        return MessageDetail::tr("The relay could not send this message. Later messages of this payment wait until "
-                                 "you retry or discard it.");
+        return MessageDetail::tr(
+            "The relay could not send this message. Later messages of this payment or withdrawal wait until "
+            "you retry or discard it.");
     if (message.isBlocked)
-        return MessageDetail::tr("An earlier message of this payment must be delivered or discarded first.");
+        return MessageDetail::tr(
+            "An earlier message of this payment or withdrawal must be delivered or discarded first.");
     if (isWebhook)
         return MessageDetail::tr("This webhook is waiting for the merchant's endpoint to accept it.");
     return isQueued ? MessageDetail::tr("This message is waiting for a worker.")
@@ -75,7 +89,7 @@ MessageDetail::MessageDetail(Session* session)
     connect(m_head, &RecordHead::closeRequested, this, &MessageDetail::closeRequested);
     connect(m_actions, &ActionBar::triggered, this, [this] {
         if (m_record)
-            Q_EMIT recordWanted(u"payments"_s, m_record->message.operationId);
+            Q_EMIT recordWanted(transfers::pageOfLink(ownerLink(m_record->message)), ownerLink(m_record->message));
     });
     MessageDetail::retranslate();
 }
@@ -126,6 +140,7 @@ void MessageDetail::showRecord(const Record& record)
         label->setVisible(!message.lastError.isEmpty());
     showFacts(record);
     showPayload(record);
+    m_actions->button(u"payment"_s)->setText(transfers::openLinkText(ownerLink(message)));
     m_actions->setAllowed(u"payment"_s, !message.merchant.isEmpty());
     m_actions->setReason(message.merchant.isEmpty() ? tr("This message belongs to no known payment.") : QString());
     showBody();
@@ -137,7 +152,8 @@ void MessageDetail::showFacts(const Record& record)
     const std::int64_t nowUs = session()->serverNowUs();
     QVector<Fact> facts;
     if (!message.merchant.isEmpty())
-        facts << Fact{tr("Merchant"), message.merchant} << Fact{tr("Invoice"), message.invoice};
+        facts << Fact{tr("Merchant"), message.merchant}
+              << Fact{isOfWithdrawal(message) ? tr("Reference") : tr("Invoice"), message.invoice};
     if (!record.endpoint.isEmpty())
         facts << Fact{tr("Endpoint"), record.endpoint, false, true};
     facts << Fact{tr("Created"), formatter().full(message.createdUs)};

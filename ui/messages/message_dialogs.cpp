@@ -60,7 +60,7 @@ DiscardDialog::DiscardDialog(QWidget* over, qsizetype messages)
     const QString count = formatter().count(messages);
     setHeading(tr("Discard parked messages"), tr("Selected: %1").arg(count));
     auto* effect = new Label(tr("A discarded message is never delivered and cannot be restored. Later messages of its "
-                                "payment are then sent. No money moves."),
+                                "payment or withdrawal are then sent. No money moves."),
                              Face::Body);
     effect->setWordWrap(true);
     body()->addWidget(effect);

@@ -30,6 +30,10 @@ QStringList types()
         for (const QString& event : {u"requested"_s, u"completed"_s, u"failed"_s, u"unknown"_s})
             all << subject + event;
     all << u"payment.authorized"_s << u"payment.canceled"_s;
+    for (const QString& event : {u"opened"_s, u"won"_s, u"lost"_s, u"voided"_s})
+        all << u"dispute."_s + event;
+    for (const QString& event : {u"completed"_s, u"failed"_s, u"unknown"_s, u"returned"_s})
+        all << u"withdrawal."_s + event;
     return all;
 }
 

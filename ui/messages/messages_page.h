@@ -17,6 +17,7 @@ public:
     Icon icon() const override { return Icon::Messages; }
     void refreshNow() override;
     void tick() override;
+    void open(const QString& messageId) override { current()->open(messageId); }
     // A leading "tab:parked" or "tab:waiting" chooses the list.
     void showFiltered(const QString& filter) override;
 

@@ -15,24 +15,19 @@
 #include "ui/recovery/unknown_page.h"
 #include "ui/reports/reports_page.h"
 #include "ui/setup/setup_page.h"
+#include "ui/transfers/transfers_page.h"
 
 namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
-    return {pageMaker<overview::OverviewPage>(),
-            pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(),
-            pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(),
-            pageMaker<ledger::AccountsPage>(),
-            pageMaker<disputes::DisputesPage>(),
-            pageMaker<messages::MessagesPage>(),
-            pageMaker<engine::EnginesPage>(),
-            pageMaker<metrics::MetricsPage>(),
-            pageMaker<days::DaysPage>(),
-            pageMaker<reports::ReportsPage>(),
-            audit::makeAuditPage,
+    return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
+            pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
+            pageMaker<disputes::DisputesPage>(), pageMaker<transfers::TransfersPage>(),
+            pageMaker<messages::MessagesPage>(), pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>(),   pageMaker<days::DaysPage>(),
+            pageMaker<reports::ReportsPage>(),   audit::makeAuditPage,
             pageMaker<setup::SetupPage>()};
 }
 

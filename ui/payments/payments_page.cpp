@@ -157,8 +157,9 @@ void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer
     queries << statement(sql::console::payments::findInvoice,
                          {{u":prefix"_s, likeEscaped(wanted) + u'%'}, {u":exact"_s, wanted}});
     queries += kept({statement(sql::console::payments::findCustomer, {{u":customer"_s, wanted}})});
+    queries << statement(sql::console::payments::findMetadata, metadataSearch(wanted));
     queries += kept({statement(sql::console::payments::findRefused, {{u":key"_s, wanted}})});
-    by << tr("idempotency key") << tr("invoice") << tr("customer");
+    by << tr("idempotency key") << tr("invoice") << tr("customer") << tr("metadata");
     m_find = session()->ask(Lane::Inspector, queries, this, [this, wanted, by, then](const Answer& got) {
         FindAnswer answer;
         if (got.failed()) {
@@ -228,7 +229,7 @@ void PaymentsPage::retranslate()
         tr("field:value, for example state:unknown or amount>%1").arg(formatter().amount(100'000, 2)));
     filterField()->setToolTip(
         tr("state: invoice: key: merchant: account: amount> created: id: currency: type: provider: customer: "
-           "reference: case:"));
+           "reference: case: metadata.NAME:"));
 }
 
 } // namespace tekil::ui::payments

@@ -84,7 +84,7 @@ void requestEnd(Session* session, const QString& act, const QString& objectId, c
         return requestOfPayment(session, act, objectId, over, then);
     const auto facts = [=] {
         return ActionFacts{.money = moneyOf(about.atRisk),
-                           .invoice = about.invoice,
+                           .invoice = about.invoice.isEmpty() ? about.withdrawalReference : about.invoice,
                            .provider = about.provider,
                            .objectId = objectId,
                            .object = caseSubject(about),

@@ -2,15 +2,16 @@
 
 namespace tekil::ui::recovery {
 
-constexpr int kPaymentsTab = 0, kRefundsTab = 1;
+constexpr int kPaymentsTab = 0, kRefundsTab = 1, kWithdrawalsTab = 2;
 
 UnknownPage::UnknownPage(Session* session)
-    : m_payments(new PaymentsPanel(session)), m_refunds(new RefundsPanel(session))
+    : m_payments(new PaymentsPanel(session)), m_refunds(new RefundsPanel(session)),
+      m_withdrawals(new WithdrawalsPanel(session))
 {
     header().row->insertWidget(1, tabs());
-    setTabs({m_payments, m_refunds});
+    setTabs({m_payments, m_refunds, m_withdrawals});
     connect(this, &DeskPage::statusChanged, this, &UnknownPage::showCounts);
-    connect(session, &Session::changedThrottled, this, &UnknownPage::refreshOtherTab);
+    connect(session, &Session::changedThrottled, this, &UnknownPage::refreshOtherTabs);
     connect(tabs(), &QTabBar::currentChanged, this, [this] { Q_EMIT inspectorWanted(false); });
 }
 
@@ -23,12 +24,14 @@ void UnknownPage::focusFilter()
 void UnknownPage::refreshNow()
 {
     TabbedPage::refreshNow();
-    refreshOtherTab();
+    refreshOtherTabs();
 }
 
 void UnknownPage::showFiltered(const QString& filter)
 {
-    tabs()->setCurrentIndex(filter == u"tab:refunds" ? kRefundsTab : kPaymentsTab);
+    tabs()->setCurrentIndex(filter == u"tab:refunds"       ? kRefundsTab
+                            : filter == u"tab:withdrawals" ? kWithdrawalsTab
+                                                           : kPaymentsTab);
     current()->showFiltered(filter);
 }
 
@@ -41,16 +44,19 @@ void UnknownPage::open(const QString& operationId)
 void UnknownPage::showEvent(QShowEvent* event)
 {
     TabbedPage::showEvent(event);
-    refreshOtherTab();
+    refreshOtherTabs();
 }
 
-// Its count is on the tab bar.
-void UnknownPage::refreshOtherTab()
+// Their counts are on the tab bar.
+void UnknownPage::refreshOtherTabs()
 {
-    if (isVisible() && current() == m_payments)
-        m_refunds->model()->readAgain();
-    else if (isVisible())
+    if (!isVisible())
+        return;
+    if (current() != m_payments)
         m_payments->readSummary();
+    for (const ListPage* list : std::initializer_list<ListPage*>{m_refunds, m_withdrawals})
+        if (current() != list)
+            list->model()->readAgain();
 }
 
 void UnknownPage::showCounts()
@@ -58,6 +64,7 @@ void UnknownPage::showCounts()
     const int count = m_payments->reading().isRead ? static_cast<int>(m_payments->reading().all.payments) : -1;
     tabs()->setCount(kPaymentsTab, count);
     tabs()->setCount(kRefundsTab, m_refunds->count());
+    tabs()->setCount(kWithdrawalsTab, m_withdrawals->count());
     header().subtitle->setText(
         count > 0 && current() == m_payments ? tr("%n payments awaiting an outcome", nullptr, count) : QString());
 }

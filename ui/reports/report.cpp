@@ -56,7 +56,7 @@ void addEntryHead(TableExport& table)
         Text::tr("Type"));
     table.useField(u"transaction"_s, ColumnKind::Id, 2, Text::tr("Transaction"));
     table.columns.back().dropOrder = 1; // in a narrow preview
-    table.useField(u"invoice"_s, ColumnKind::Text, 3, Text::tr("Invoice"));
+    table.useField(u"invoice"_s, ColumnKind::Text, 3, Text::tr("Invoice or reference"));
 }
 
 void addTrialBalanceColumns(TableExport& table)
@@ -120,6 +120,21 @@ void addReconciliationColumns(TableExport& table)
     table.useField(u"currency"_s, ColumnKind::Currency, 2);
 }
 
+void addMovementColumns(TableExport& table)
+{
+    table.useField(u"day"_s, ColumnKind::Text, 0, Text::tr("Day"));
+    table.columns.back().whole = true;
+    table.useField(u"merchant"_s, ColumnKind::Text, 1, Text::tr("Merchant"));
+    table.useField(u"transfers"_s, ColumnKind::Number, 4, Text::tr("Transfers"));
+    addMoney(table, u"transferred"_s, 5, 2, Text::tr("Transferred"));
+    table.useField(u"withdrawals"_s, ColumnKind::Number, 6, Text::tr("Withdrawals"));
+    addMoney(table, u"withdrawn"_s, 7, 2, Text::tr("Withdrawn amount"));
+    table.useField(u"returns"_s, ColumnKind::Number, 8, Text::tr("Returns"));
+    addMoney(table, u"returned"_s, 9, 2, Text::tr("Returned amount"));
+    table.useField(u"currency"_s, ColumnKind::Currency, 2);
+    table.useField(u"failed"_s, ColumnKind::Number, 10, Text::tr("Failed"));
+}
+
 QString dayStarts(const Parameters& parameters)
 {
     QStringList starts;
@@ -144,6 +159,7 @@ QString titleOf(Report report)
     case Report::Statement: return Text::tr("Account statement");
     case Report::Corrections: return Text::tr("Refunds and adjustments");
     case Report::Reconciliation: return Text::tr("Daily reconciliation");
+    case Report::Movements: return Text::tr("Transfers and withdrawals");
     }
     return {};
 }
@@ -156,6 +172,8 @@ QString descriptionOf(Report report)
     case Report::Corrections:
         return Text::tr("Posted refunds, write-offs, adjustments and chargebacks, with their approvers.");
     case Report::Reconciliation: return Text::tr("Each day's completed payments, compared with the settlement files.");
+    case Report::Movements:
+        return Text::tr("Each merchant's transfers, withdrawals and returns, by the day of posting.");
     }
     return {};
 }
@@ -201,6 +219,13 @@ TableExport reportTable(Report report, const Parameters& parameters)
         values.append({u":day_starts"_s, dayStarts(parameters)});
         table.query = statement(sql::console::reports::reconciliation, values);
         addReconciliationColumns(table);
+        break;
+    case Report::Movements:
+        table.subject = u"report transfers_and_withdrawals"_s;
+        values.append({u":first_day"_s, first});
+        values.append({u":day_starts"_s, dayStarts(parameters)});
+        table.query = statement(sql::console::reports::movements, values);
+        addMovementColumns(table);
         break;
     }
     return table;

@@ -1,4 +1,4 @@
-// The four reports: their statements, columns and headings.
+// The reports: their statements, columns and headings.
 #pragma once
 
 #include "ui/exports/table_export.h"
@@ -9,9 +9,9 @@
 
 namespace tekil::ui::reports {
 
-enum class Report : std::uint8_t { TrialBalance, Statement, Corrections, Reconciliation };
+enum class Report : std::uint8_t { TrialBalance, Statement, Corrections, Reconciliation, Movements };
 inline constexpr std::array kReports{Report::TrialBalance, Report::Statement, Report::Corrections,
-                                     Report::Reconciliation};
+                                     Report::Reconciliation, Report::Movements};
 
 // Both days are included. The trial balance uses only the last.
 struct Parameters {

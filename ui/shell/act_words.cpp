@@ -190,7 +190,10 @@ QString outcomeSentence(const QJsonObject& facts)
                            : by == u"operators"_s ? Words::tr("An approved request")
                                                   : Words::tr("The provider");
     const bool isCompleted = facts.value(u"status"_s) == u"Completed"_s;
-    const QString sentence = facts.value(u"object"_s) == u"refund"_s
+    const QString sentence = facts.value(u"object"_s) == u"withdrawal"_s
+                                 ? (isCompleted ? Words::tr("%1 confirmed this withdrawal at %2.")
+                                                : Words::tr("%1 established at %2 that this withdrawal was not paid."))
+                             : facts.value(u"object"_s) == u"refund"_s
                                  ? (isCompleted ? Words::tr("%1 confirmed this refund at %2.")
                                                 : Words::tr("%1 established at %2 that this refund was not made."))
                                  : (isCompleted ? Words::tr("%1 confirmed this charge at %2.")

@@ -54,6 +54,14 @@ QString parkedAlarmTitle(const QString& stage, int items)
                                : Words::tr("Parked outbox messages: %1").arg(count);
 }
 
+QString withdrawalAlarmTitle(const QString& subject, int items)
+{
+    if (subject == u"processing"_s)
+        return Words::tr("Withdrawals stuck in Processing: %1").arg(items);
+    return subject == u"overdue"_s ? Words::tr("Overdue Unknown withdrawals: %1").arg(items)
+                                   : Words::tr("Unknown withdrawals: %1").arg(items);
+}
+
 QString refusalCause(const QString& cause)
 {
     if (cause == u"disabled"_s)
@@ -179,6 +187,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
     if (alarm.kind == u"refund"_s)
         return alarm.subject == u"overdue"_s ? Words::tr("Overdue Unknown refunds: %1").arg(items)
                                              : Words::tr("Unknown refunds: %1").arg(items);
+    if (alarm.kind == u"withdrawal"_s)
+        return withdrawalAlarmTitle(alarm.subject, items);
     if (alarm.kind == u"restore"_s)
         return Words::tr("The database was restored or promoted");
     if (alarm.kind == u"override"_s)
@@ -250,7 +260,9 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("Run tekild verify and escalate the rows that it lists.");
     if (alarm.kind == u"case"_s)
         return Words::tr("Review the cases on the Reconciliation page.");
-    if (alarm.kind == u"refund"_s)
+    if (alarm.kind == u"withdrawal"_s && alarm.subject == u"processing"_s)
+        return Words::tr("Check that engines with the actions and recovery roles run and can reach the provider.");
+    if (alarm.kind == u"refund"_s || alarm.kind == u"withdrawal"_s)
         return Words::tr("Confirm the outcome with the provider, then resolve it on the Unknown page.");
     if (alarm.kind == u"restore"_s)
         return Words::tr("Review Unknown payments and import the latest settlement files.");
@@ -318,6 +330,9 @@ AlarmPlace placeOf(const Alarm& alarm)
 {
     if (alarm.kind == u"refund"_s)
         return {u"unknown"_s, u"tab:refunds"_s};
+    if (alarm.kind == u"withdrawal"_s)
+        return alarm.subject == u"processing"_s ? AlarmPlace{u"transfers"_s, {}}
+                                                : AlarmPlace{u"unknown"_s, u"tab:withdrawals"_s};
     if (alarm.kind == u"unknown"_s || alarm.kind == u"restore"_s)
         return {u"unknown"_s, {}};
     if (alarm.kind == u"case"_s)

@@ -16,8 +16,8 @@ QStringList pageIds()
 {
     return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
            u"approvals "
-           "reconciliation settlement profiles payments refunds accounts disputes messages engines metrics days reports audit setup workspace"_s
-               .split(u' ');
+           "reconciliation settlement profiles payments refunds accounts disputes transfers messages "
+           u"engines metrics days reports audit setup workspace"_s.split(u' ');
 }
 
 // "İADE", "iade" and "ıade" are the same word, as are "ödeme" and "odeme".

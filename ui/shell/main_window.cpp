@@ -42,11 +42,12 @@ constexpr std::int64_t kLongReadUs = 1'000'000; // a list that takes longer is t
 // Pages that belong together stand together in the rail.
 int railGroupOf(const QString& page)
 {
-    static const QVector<QStringList> groups{{u"overview"_s},
-                                             {u"unknown"_s, u"approvals"_s, u"reconciliation"_s},
-                                             {u"payments"_s, u"accounts"_s, u"disputes"_s, u"messages"_s},
-                                             {u"engines"_s, u"metrics"_s},
-                                             {u"days"_s, u"reports"_s, u"audit"_s}};
+    static const QVector<QStringList> groups{
+        {u"overview"_s},
+        {u"unknown"_s, u"approvals"_s, u"reconciliation"_s},
+        {u"payments"_s, u"accounts"_s, u"disputes"_s, u"transfers"_s, u"messages"_s},
+        {u"engines"_s, u"metrics"_s},
+        {u"days"_s, u"reports"_s, u"audit"_s}};
     for (int i = 0; i < groups.size(); ++i)
         if (groups.at(i).contains(page))
             return i;

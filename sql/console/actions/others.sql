@@ -1,7 +1,11 @@
--- What else was asked for of the same payment, the newest first.
+-- What else was asked for of the same payment or withdrawal, the newest first.
 select o.request_id::text, o.kind, o.object_id, o.state, o.version, o.effect_hash, o.object_version, o.amount_minor, o.currency,
        o.exponent, o.requested_by, o.is_mine, o.may_decide, o.created_us, o.expires_us, o.ended_us, o.deciders_needed, o.approvals,
        o.invoice_id, o.merchant, o.provider, o.account_id, o.collection_account_id, o.payment_minor, o.about::text
-  from console.action_request r join console.action_request o on o.operation_id = r.operation_id and o.request_id <> r.request_id
- where r.request_id = :request_id::uuid
+  from console.action_request r
+ cross join lateral (select * from console.action_request x where x.operation_id = r.operation_id
+                     union all
+                     select * from console.action_request x
+                      where x.kind in ('send_withdrawal', 'resolve_paid', 'resolve_not_paid') and x.object_id = r.withdrawal_id::text offset 0) o
+ where r.request_id = :request_id::uuid and o.request_id <> r.request_id
  order by o.created_at desc, o.request_id desc limit 10

@@ -1,13 +1,16 @@
--- A page of the audit log by (at, entry_id), with the request or payment that each entry is about.
+-- A page of the audit log by (at, entry_id), with the request, payment or withdrawal that each entry is about.
 select l.entry_id, l.at_us, l.number, l.actor_kind, l.actor, l.act, l.object, l.facts::text, l.client_action_id::text,
        coalesce((select jsonb_strip_nulls(jsonb_build_object('requestId', r.request_id, 'kind', r.kind, 'objectId', r.object_id,
                             'amountMinor', r.amount_minor, 'currency', r.currency, 'exponent', r.exponent, 'invoice', r.invoice_id,
-                            'payment', r.operation_id, 'about', r.about))
+                            'payment', coalesce(r.operation_id::text, 'withdrawal/' || r.withdrawal_id), 'about', r.about))
                    from console.action_request r
                   where r.request_id = substring(coalesce('request ' || (l.facts ->> 'requestId'), l.object)
                                                  from '^request ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid),
                 (select jsonb_build_object('payment', p.operation_id, 'invoice', p.invoice_id) from console.payment p
-                  where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid))::text
+                  where p.operation_id = substring(l.object from '^payment ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid),
+                case when starts_with(l.object, 'withdrawal ') then (
+                    select jsonb_build_object('payment', 'withdrawal/' || m.movement_id) from console.movement m
+                     where m.movement_id = substring(l.object from '^withdrawal ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$')::uuid) end)::text
   from console.audit_log l
  where true
 {{where}}

@@ -48,6 +48,8 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ where reference
    and p.operation_id = any (array(select c.operation_id from console.payments_known_as(:reference) c
                                     where c.known_as <> 'refused_key'))
+--@ where metadata
+   and p.operation_id = any (array(select m.operation_id from console.payments_with_metadata(nullif(:metadata_name, ''), :metadata) m))
 --@ where case
    and p.operation_id = any (array(select c.operation_id from console.reconciliation_case c
                                     where c.is_pending and :case in ('open', c.severity, c.kind)))

@@ -15,7 +15,11 @@ select w.act, w.object_id, console.preview_action(w.act, w.object_id, null, '{}'
        union all
        select v.act, u.refund_id::text, v.place
          from console.unknown_refund u, (values ('resolve_refunded', 13), ('resolve_not_refunded', 14)) v (act, place)
-        where u.operation_id = c.operation_id and u.refund_id::text = c.facts ->> 'refundId') w
+        where u.operation_id = c.operation_id and u.refund_id::text = c.facts ->> 'refundId'
+       union all
+       select v.act, u.withdrawal_id::text, v.place
+         from console.unknown_withdrawal u, (values ('resolve_paid', 15), ('resolve_not_paid', 16)) v (act, place)
+        where u.withdrawal_id = c.withdrawal_id) w
  where c.case_id = :case_id::bigint and c.is_pending
 union all
 select 'undo_match', c.case_id::text, console.preview_action('undo_match', c.case_id::text, null, '{}') ->> 'code', 1

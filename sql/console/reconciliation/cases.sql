@@ -1,11 +1,14 @@
 -- A page of cases by their number (the greater is the newer), with who works on each and whether a request waits for it.
-select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, c.exponent, c.invoice_id, c.merchant, c.provider,
+select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, c.exponent, coalesce(c.invoice_id, c.withdrawal_reference),
+       c.merchant, c.provider,
        c.due_on, c.is_overdue, c.operation_id::text, d.taken_by,
        coalesce(d.taken_by <> all (array(select a.usename::text from pg_stat_activity a
                                           where a.datname = current_database() and a.usename is not null)), false),
        exists (select from console.action_request r
                 where r.is_open and r.kind in (select k.kind from console.action_kind k where k.object = 'case') and r.object_id = c.case_id::text)
-       or exists (select from console.action_request r where r.is_open and r.operation_id = c.operation_id),
+       or exists (select from console.action_request r where r.is_open and r.operation_id = c.operation_id)
+       or exists (select from console.action_request r
+                   where r.is_open and r.kind in ('resolve_paid', 'resolve_not_paid') and r.object_id = c.withdrawal_id::text),
        c.resolved_us, c.is_refund_due
   from console.reconciliation_case c
   left join console.desk_item d on d.kind = 'case' and d.object_id = c.case_id::text

@@ -1,6 +1,7 @@
 -- A page of a file's lines. Ordered by a sum, which no index has: the planner would else walk all lines of all files in search of
 -- this one's.
-select l.line_id, l.physical_line, l.kind, l.amount_minor, l.currency, l.exponent, l.payment_id::text, l.invoice_id, l.rule,
+select l.line_id, l.physical_line, l.kind, l.amount_minor, l.currency, l.exponent,
+       coalesce(l.payment_id::text, 'withdrawal/' || l.withdrawal_id), coalesce(l.invoice_id, l.withdrawal_reference), l.rule,
        l.provider_reference, l.event_us
   from console.settlement_line l
  where l.file_id = :file_id::bigint

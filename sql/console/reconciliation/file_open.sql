@@ -1,6 +1,6 @@
 -- A page of what a file leaves open.
-select x.consequence_id, x.physical_line, x.outcome, x.state, x.difference_minor, x.currency, x.exponent, x.payment_id::text,
-       x.invoice_id, x.case_id, x.kind
+select x.consequence_id, x.physical_line, x.outcome, x.state, x.difference_minor, x.currency, x.exponent,
+       coalesce(x.payment_id::text, 'withdrawal/' || x.withdrawal_id), coalesce(x.invoice_id, x.withdrawal_reference), x.case_id, x.kind
   from console.settlement_exception x
  where x.file_id = :file_id::bigint and x.is_open
 {{after}}

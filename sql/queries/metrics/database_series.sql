@@ -17,6 +17,12 @@ select g.series, g.help, null, null, (select coalesce(sum(c.payments), 0)::bigin
   from (values ('tekil_open_checkouts', 'Payments in the AwaitingCustomer status.', 'AwaitingCustomer'),
                ('tekil_open_authorizations', 'Payments in the Authorized status.', 'Authorized')) g (series, help, status)
 union all
+select 'tekil_unknown_withdrawals', 'Withdrawals in the Unknown state, including those in transit.', null, null, count(*), 1
+  from tekil.withdrawal w where w.completed_at is null and w.status = 'Unknown'
+union all
+select 'tekil_withdrawals_awaiting_approval', 'Withdrawals that await approval.', null, null, count(*), 1
+  from tekil.withdrawal w where w.completed_at is null and w.approval = 'pending'
+union all
 select 'tekil_books_problems', 'Problems found by the ledger integrity check.', null, null, count(*), 1 from tekil.books_problem
 union all
 select 'tekil_alarms_active', 'Active alarms by priority, acknowledged and shelved ones included.', 'priority', p::text,
@@ -33,7 +39,7 @@ select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
                                       'webhook_failing', 'mixed_brokers', 'long_transaction', 'holidays_ending',
                                       'fetch_failing', 'fetch_rejected',
                                       'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key',
-                                      'authorization_expiring'])) n (name)
+                                      'authorization_expiring', 'withdrawal'])) n (name)
 union all
 select 'tekil_last_sample_timestamp_seconds', 'When the database-wide gauges were last sampled.', null, null,
        extract(epoch from t.ran_at)::bigint, 1

@@ -36,7 +36,8 @@ begin
         request_version, effect_hash, at)
     values (held.request_id, held.requested_by, held.requested_oid, me.operator_id, me.login_oid, decision,
         nullif(decide_action.reason, ''), held.version, held.effect_hash, clock_timestamp());
-    perform tekil.tell_key(held.operation_id, jsonb_build_object('act', decision, 'kind', held.kind, 'requestId', held.request_id));
+    perform tekil.tell_key(coalesce(held.operation_id, tekil.uuid_of(held.object_id)),
+        jsonb_build_object('act', decision, 'kind', held.kind, 'requestId', held.request_id));
     if decision <> 'approve' then
         perform tekil.move_request(held.request_id, case decision when 'reject' then 'rejected' else 'sent_back' end, decision);
         return tekil.answer('done', '{}', held.request_id);

@@ -54,7 +54,7 @@ begin
             where r.kind = request_action.kind and r.object_id = look.object_id
               and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1)));
     end if;
-    perform tekil.tell_key(look.operation_id, jsonb_build_object('act', 'request', 'kind', request_action.kind,
+    perform tekil.tell_key(coalesce(look.operation_id, tekil.uuid_of(look.object_id)), jsonb_build_object('act', 'request', 'kind', request_action.kind,
         'requestId', id, 'amountMinor', look.amount_minor));
     return tekil.answer('done', '{}', id);
 end

@@ -21,7 +21,8 @@ begin
             jsonb_build_object('state', held.state), held.request_id);
     end if;
     perform tekil.move_request(held.request_id, 'withdrawn', 'withdraw');
-    perform tekil.tell_key(held.operation_id, jsonb_build_object('act', 'withdraw', 'kind', held.kind,
+    perform tekil.tell_key(coalesce(held.operation_id, tekil.uuid_of(held.object_id)),
+        jsonb_build_object('act', 'withdraw', 'kind', held.kind,
         'requestId', held.request_id));
     return tekil.answer('done', '{}', held.request_id);
 end

@@ -1,4 +1,4 @@
--- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments
+-- needs: refusals/refusing_providers secrets/key_problems overview/oldest_unknown_payments overview/open_withdrawal
 -- The alarms that follow directly from stored state. Engines record their history; consoles also read them live, so they
 -- show while no engine runs. An acknowledgement holds until worsened_at passes it.
 -- PL/pgSQL keeps the plan, which takes longer to make than to run.
@@ -35,6 +35,16 @@ begin
      cross join lateral (select d.overdue_at < moment is true as is_overdue) a
      where r.status = 'Unknown' and (a.is_overdue or d.due_at <= moment)
      group by a.is_overdue, l.value
+    union all
+    select 'withdrawal', a.subject, case a.subject when 'overdue' then 1 else 2 end, count(*), min(w.since),
+           max(case a.subject when 'overdue' then d.overdue_at else w.alarm_at end), l.value
+      from tekil.open_withdrawal w
+      left join tekil.action_limit l on l.limit_id = 'alarm_unknown_age'
+     cross join lateral (select w.alarm_at + make_interval(hours => l.value::int) as overdue_at) d
+     cross join lateral (select case when w.status = 'Processing' then 'processing'
+                                     when d.overdue_at < moment then 'overdue' else 'unknown' end as subject) a
+     where w.alarm_at <= moment
+     group by a.subject, l.value
     union all
     select e.kind, e.subject, 2, count(*), min(e.at), max(e.at), null
       from tekil.alarm_event e

@@ -13,7 +13,10 @@ begin
     return query select 'header', '{transaction_id,line,posted_at,account_code,account_id,description,currency,debit,credit}'::text[], null::bigint;
     return query
     select 'line', array[e.transaction_id::text, e.line::text, tekil.utc_text(e.posted_at),
-               e.account_code, e.account_id::text, concat('Tekil ', replace(e.kind, '_', ' '), ' of payment ' || e.operation_id), e.currency,
+               e.account_code, e.account_id::text, concat('Tekil ', replace(e.kind, '_', ' '), ' of payment ' || e.operation_id,
+                   case e.kind when 'withdrawal_return' then (
+                       select ' of withdrawal ' || p.withdrawal_id from tekil.withdrawal_posting p where p.transaction_id = e.transaction_id) end),
+               e.currency,
                case when e.amount_minor < 0 then tekil.decimal_text(-e.amount_minor::numeric, c.exponent) end,
                case when e.amount_minor > 0 then tekil.decimal_text(e.amount_minor, c.exponent) end], null::bigint
       from tekil.coded_entry e join tekil.currency c on c.code = e.currency

@@ -1,5 +1,5 @@
 -- needs: people/answer people/tell_key people/uuid_of desk/works_on_desk actions/limit_of stages/open_step stages/prompt_inquiry
--- Has the provider asked at once how an Unknown payment ended: it is due, and recovery takes it next. Not more often than
+-- Has the provider asked at once how an Unknown payment or withdrawal ended: it is due, and recovery takes it next. Not more often than
 -- the limits say. Payments that are asked for at the same moment are one act of a person and count once in their minute;
 -- no moment: now, once the payment's lock is had.
 create or replace function tekil.ask_payment(me tekil.operator, object_id text, at timestamptz) returns jsonb
@@ -9,7 +9,7 @@ as $$
 #variable_conflict use_column
 declare
     open_id constant uuid := tekil.open_step(tekil.uuid_of(object_id));
-    known tekil.payment;
+    known record;
     moment timestamptz;
 begin
     if not tekil.works_on_desk(me.role) then
@@ -18,7 +18,11 @@ begin
     -- One of a person's calls at a time, so that the limit of a minute holds.
     perform from tekil.operator o where o.operator_id = me.operator_id for no key update;
     perform from tekil.idempotency_record r where r.operation_id = open_id for no key update;
-    select * into known from tekil.payment p where p.operation_id = tekil.uuid_of(ask_payment.object_id);
+    select * into known
+      from (select p.operation_id, p.provider_id, p.status, p.stage from tekil.payment p
+            union all
+            select w.withdrawal_id, w.provider_id, w.status, null from tekil.withdrawal w) o
+     where o.operation_id = tekil.uuid_of(ask_payment.object_id);
     if not found then
         return tekil.answer('no_such_object');
     end if;

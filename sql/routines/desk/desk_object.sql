@@ -1,11 +1,12 @@
 -- needs: people/uuid_of
--- What work on the desk may be about: a payment, a case or a request, by its id; its id in one form, or null.
+-- What work on the desk may be about: a payment, a withdrawal, a case or a request, by its id; its id in one form, or null.
 create or replace function tekil.desk_object(kind text, object_id text) returns text
     language sql stable
     set search_path = pg_catalog
 as $$
     select case kind
         when 'payment' then (select p.operation_id::text from tekil.payment p where p.operation_id = tekil.uuid_of(object_id))
+        when 'withdrawal' then (select w.withdrawal_id::text from tekil.withdrawal w where w.withdrawal_id = tekil.uuid_of(object_id))
         when 'case' then (select c.case_id::text from tekil.reconciliation_case c
                            where c.case_id = case when object_id ~ '^[0-9]{1,18}$' then object_id::bigint end)
         when 'request' then (select r.request_id::text from tekil.action_request r where r.request_id = tekil.uuid_of(object_id))

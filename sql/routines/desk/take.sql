@@ -12,7 +12,7 @@ begin
     if not tekil.works_on_desk(me.role) then
         return tekil.answer('not_allowed');
     end if;
-    if known is null or take.kind = 'request' then
+    if known is null or take.kind in ('request', 'withdrawal') then
         return tekil.answer('no_such_object');
     end if;
     insert into tekil.desk_take (kind, object_id, operator_id, at)

@@ -1,6 +1,7 @@
 -- needs: people/answer desk/take desk/hand_over desk/note desk/ask_payment audit/write_audit
 -- One act on many payments, each with its own answer, event and line in the audit log; the facts count what was done and
 -- what was refused, by code. The act is refused where none of them was done. What console.work_on_payments does.
+-- A note or a status inquiry may also be about a withdrawal.
 create or replace function tekil.work_on_payments(me tekil.operator, client_action_id uuid, act text, ids text[], words text)
     returns jsonb
     language plpgsql
@@ -10,6 +11,7 @@ declare
     moment timestamptz := clock_timestamp();
     my_oid oid := (select r.oid from pg_catalog.pg_roles r where r.rolname = session_user);
     id text;
+    kind text;
     one jsonb;
     code text;
     done int := 0;
@@ -21,12 +23,13 @@ begin
     end if;
     -- In one order, as everybody locks them.
     for id in select distinct x.id from unnest(ids) x (id) where x.id is not null order by x.id loop
-        one := case act when 'take' then tekil.take(me, 'payment', id)
-                        when 'hand_over' then tekil.hand_over(me, 'payment', id, words)
-                        when 'note' then tekil.note(me, 'payment', id, words)
+        kind := case when tekil.desk_object('withdrawal', id) is null then 'payment' else 'withdrawal' end;
+        one := case act when 'take' then tekil.take(me, kind, id)
+                        when 'hand_over' then tekil.hand_over(me, kind, id, words)
+                        when 'note' then tekil.note(me, kind, id, words)
                         else tekil.ask_payment(me, id, moment) end;
         code := one ->> 'code';
-        perform tekil.write_audit('person', my_oid, session_user::text, 'desk.' || act, left('payment ' || id, 200), client_action_id,
+        perform tekil.write_audit('person', my_oid, session_user::text, 'desk.' || act, left(kind || ' ' || id, 200), client_action_id,
             jsonb_strip_nulls(jsonb_build_object('outcome', one -> 'outcome', 'code', code,
                 'to', case when act = 'hand_over' then left(words, 100) end)));
         if one ->> 'outcome' = 'done' then

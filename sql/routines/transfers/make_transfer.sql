@@ -53,7 +53,8 @@ begin
     body := tekil.transfer_json(made);
     perform tekil.close_operations(array[tekil.decided_row(id, made.status, body)], moment);
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
-    values (merchant, key, id, 'transfer', instance, jsonb_build_object('status', made.status, 'amountMinor', amount_minor), moment);
+    values (merchant, key, id, 'transfer', instance, jsonb_build_object('status', made.status, 'amountMinor', amount_minor),
+            clock_timestamp()); -- after the claim
 end
 $$;
 revoke all on function tekil.make_transfer from public;

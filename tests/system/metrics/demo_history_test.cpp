@@ -116,6 +116,11 @@ private Q_SLOTS:
             " from tekil.payment where status = 'Unknown'");
         row("refunds", "array_agg(status) @> '{Completed, Unknown}' and min(created_at) < now() - interval '20 days' "
                        "from tekil.refund");
+        row("withdrawals", "array_agg(status) @> '{Completed, Returned, Unknown, AwaitingApproval}'"
+                           " and count(*) filter (where approval = 'approved' and status = 'Completed') = 1"
+                           " from console.movement where kind = 'withdrawal'");
+        row("settled withdrawals", "count(*) = 0 from console.reconciliation_case where kind like '%withdrawal%'");
+        row("transfers", "array_agg(status) @> '{Completed, Failed}' from tekil.merchant_transfer");
         row("requests", "array_agg(state) @> '{pending, executed, rejected, expired}' from tekil.action_request");
         row("cases", "array_agg(state) @> '{open, resolved}' and min(resolved_at) < now() - interval '7 days' from "
                      "tekil.reconciliation_case");

@@ -4,6 +4,7 @@
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/records/actions/action_words.h"
 #include "ui/records/payments/notes_block.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/panels/message_band.h"
@@ -121,6 +122,8 @@ void CaseDetail::showRecord()
     QStringList about{tr("Case %1").arg(found.id)};
     if (!found.invoice.isEmpty())
         about << tr("invoice %1").arg(found.invoice) << found.merchant;
+    if (!found.withdrawalReference.isEmpty())
+        about << tr("withdrawal %1").arg(found.withdrawalReference) << found.merchant;
     if (!found.provider.isEmpty())
         about << found.provider;
     m_head->setFace({standing, standingNote(), words.sentence, about.join(u" · "_s), found.atRisk});
@@ -185,6 +188,7 @@ void CaseDetail::showActs()
         m_acts->button(act)->setText(kind.text({.caseKind = m_record->kind}).caseButton);
         m_acts->setAllowed(act, role.isEmpty() && connected && !isAsked);
     }
+    m_acts->button(u"payment"_s)->setText(transfers::openLinkText(m_record->operationId));
     m_acts->setOffered(u"payment"_s, !m_record->paymentState.isEmpty());
     m_acts->setOffered(u"account"_s, ownAccount() != 0);
     m_acts->setOffered(u"file"_s, tellingFile() != 0);
@@ -201,7 +205,7 @@ void CaseDetail::act(const QString& id)
     if (!m_record)
         return;
     if (id == u"payment"_s)
-        return Q_EMIT recordWanted(u"payments"_s, m_record->operationId);
+        return Q_EMIT recordWanted(transfers::pageOfLink(m_record->operationId), m_record->operationId);
     if (id == u"account"_s)
         return Q_EMIT recordWanted(u"accounts"_s, QString::number(ownAccount()));
     if (id == u"file"_s)

@@ -89,6 +89,7 @@ std::optional<CaseRecord> caseOf(const Answer& answer)
         record.request = OpenRequest{request.text(0), request.text(1), request.text(2), request.int64(3)};
     }
     record.isRefundDue = row.boolean(24);
+    record.withdrawalReference = row.text(25);
     record.extraCharges = payments::extraChargesOf(answer.rows.at(5));
     for (const Row& request : answer.rows.at(6))
         record.resolutions << CaseResolution{

@@ -65,6 +65,7 @@ struct CaseRecord {
     bool isRefundDue = false; // resolved in the ledger, but the customer is still owed an extra charge
     QVector<payments::ExtraCharge> extraCharges;
     QVector<CaseResolution> resolutions;
+    QString withdrawalReference; // if set, operationId is the withdrawal's link, and the payment's facts are its own
     friend bool operator==(const CaseRecord&, const CaseRecord&) = default;
 };
 

@@ -5,6 +5,7 @@
 #include "core/base/payment_state.h"
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -20,12 +21,6 @@ namespace {
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(CaseWords)
 };
-
-QString stateWord(const QString& name)
-{
-    const std::optional<Shape> status = statusFromName(name);
-    return status ? wordOf(*status) : name;
-}
 
 QString moneyOf(const Amount& amount)
 {
@@ -106,13 +101,15 @@ QVector<ChangeRow> differencesOf(const CaseRecord& record)
     else if (amount && told.contains(u"expectedMinor"_s)) // of commissions: what was agreed
         here = Amount{told.value(u"expectedMinor"_s).toInteger(), amount->exponent, amount->currency};
     add(Words::tr("Amount"), here ? moneyOf(*here) : QString(), amount ? moneyOf(*amount) : QString());
-    add(Words::tr("Status"), record.paymentState.isEmpty() ? QString() : stateWord(record.paymentState),
+    add(Words::tr("Status"),
+        record.paymentState.isEmpty() ? QString() : transfers::movementState(record.paymentState).word,
         isMissing                                         ? Words::tr("not in the files")
         : told.value(u"unreadColumn"_s) == u"auth_code"_s ? Words::tr("no authorization code")
         : told.contains(u"unreadColumn"_s)   ? Words::tr("see column %1").arg(told.value(u"unreadColumn"_s).toString())
         : told.value(u"kind"_s) == u"sale"_s ? Words::tr("charged")
         : told.contains(u"kind"_s)           ? lineKindWord(told.value(u"kind"_s).toString())
         : told.value(u"proof"_s) == u"captured"_s ? Words::tr("charged")
+        : told.value(u"proof"_s) == u"paid"_s     ? Words::tr("paid")
         : told.value(u"proof"_s) == u"declined"_s ? Words::tr("declined")
                                                   : QString());
     add(Words::tr("Provider ref."), record.providerReference, told.value(u"providerReference"_s).toString());

@@ -19,7 +19,7 @@ namespace {
 // The subjects that have a page. Each is also the id of its button.
 QStringList linkedSubjects()
 {
-    return {u"payment"_s, u"payout"_s, u"file"_s, u"case"_s};
+    return {u"payment"_s, u"withdrawal"_s, u"payout"_s, u"file"_s, u"case"_s};
 }
 
 } // namespace
@@ -82,6 +82,8 @@ void ClearingDetail::openSubject(const QString& kind)
 {
     if (kind == u"payment"_s)
         Q_EMIT recordWanted(u"payments"_s, m_subject.section(u'/', 1));
+    else if (kind == u"withdrawal"_s)
+        Q_EMIT recordWanted(u"transfers"_s, m_subject);
     else
         Q_EMIT recordWanted(u"reconciliation"_s, m_subject);
 }
@@ -89,6 +91,7 @@ void ClearingDetail::openSubject(const QString& kind)
 void ClearingDetail::retranslate()
 {
     m_acts->button(u"payment"_s)->setText(tr("Open payment"));
+    m_acts->button(u"withdrawal"_s)->setText(tr("Open withdrawal"));
     m_acts->button(u"payout"_s)->setText(tr("Open payout"));
     m_acts->button(u"file"_s)->setText(tr("Open file"));
     m_acts->button(u"case"_s)->setText(tr("Open case"));

@@ -23,6 +23,8 @@ constexpr auto kItemKinds = std::to_array<ItemKind>({
      QT_TRANSLATE_NOOP("ClearingWords", "No settlement report lists this refund yet.")},
     {"dispute", Shape::Waiting, QT_TRANSLATE_NOOP("ClearingWords", "Dispute not reported"),
      QT_TRANSLATE_NOOP("ClearingWords", "This dispute is posted, but no settlement report lists it yet.")},
+    {"withdrawal", Shape::Waiting, QT_TRANSLATE_NOOP("ClearingWords", "Withdrawal not reported"),
+     QT_TRANSLATE_NOOP("ClearingWords", "No settlement report lists this withdrawal or its return as it is posted.")},
     {"reported", Shape::Waiting, QT_TRANSLATE_NOOP("ClearingWords", "Not paid out"),
      QT_TRANSLATE_NOOP(
          "ClearingWords",

@@ -5,6 +5,7 @@
 #include "ui/reconciliation/files/file_words.h"
 #include "ui/reconciliation/files/proof_block.h"
 #include "ui/reconciliation/files/stored_reason.h"
+#include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
@@ -126,7 +127,7 @@ void FileDetail::makeTables()
         connect(table, &RecordTable::currentChanged, this, &FileDetail::showActs);
         connect(table, &RecordTable::activated, this, [this](const QString& id) {
             if (const QString payment = paymentOfRow(id); !payment.isEmpty())
-                Q_EMIT recordWanted(u"payments"_s, payment);
+                Q_EMIT recordWanted(transfers::pageOfLink(payment), payment);
         });
     }
     table(FileRows::Open)
@@ -225,6 +226,7 @@ void FileDetail::showActs()
     const bool canVoid = m_record && m_record->state == u"imported"_s && !m_record->isHeld()
                          && m_record->requestId.isEmpty() && m_tabs->currentIndex() == ProofTab;
     const QString role = whyNot(session()->facts().role, u"operations"_s);
+    m_acts->button(u"payment"_s)->setText(transfers::openLinkText(chosenPayment()));
     m_acts->setOffered(u"payment"_s, isList);
     m_acts->setAllowed(u"payment"_s, !chosenPayment().isEmpty());
     m_acts->setOffered(u"release"_s, isHeld);
@@ -260,7 +262,7 @@ void FileDetail::act(const QString& id)
     else if (id == u"export"_s)
         exportRows();
     else if (const QString payment = chosenPayment(); !payment.isEmpty())
-        Q_EMIT recordWanted(u"payments"_s, payment);
+        Q_EMIT recordWanted(transfers::pageOfLink(payment), payment);
 }
 
 void FileDetail::retranslate()

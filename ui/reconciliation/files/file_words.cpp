@@ -51,6 +51,10 @@ QString followWord(const QString& verdict, std::int64_t times)
         return Words::tr("Unknown payments fail as not charged", nullptr, n);
     if (verdict == u"refunded"_s)
         return Words::tr("Unknown refunds are completed", nullptr, n);
+    if (verdict == u"withdrawn"_s)
+        return Words::tr("withdrawals marked as paid");
+    if (verdict == u"returned"_s)
+        return Words::tr("withdrawals marked as returned");
     if (verdict == u"wait"_s)
         return Words::tr("deferred: a call is still in flight", nullptr, n);
     if (verdict == u"ask"_s)
@@ -151,6 +155,10 @@ QString lineKindWord(const QString& kind)
         return Words::tr("conversion");
     if (kind == u"payout"_s)
         return Words::tr("payout");
+    if (kind == u"withdrawal"_s)
+        return Words::tr("withdrawal");
+    if (kind == u"withdrawal_return"_s)
+        return Words::tr("returned withdrawal");
     if (kind == u"entry"_s)
         return Words::tr("bank entry");
     return kind;
@@ -266,7 +274,8 @@ QVector<Fact> followFacts(const QMap<QString, std::int64_t>& follows)
     for (auto one = follows.begin(); one != follows.end(); ++one)
         if (one.value() > 0 && one.key() != u"settled"_s)
             facts << Fact{formatter().count(one.value()), followWord(one.key(), one.value()),
-                          one.key() == u"charged"_s || one.key() == u"not_charged"_s || one.key() == u"refunded"_s};
+                          one.key() == u"charged"_s || one.key() == u"not_charged"_s || one.key() == u"refunded"_s
+                              || one.key() == u"withdrawn"_s || one.key() == u"returned"_s};
     return facts;
 }
 

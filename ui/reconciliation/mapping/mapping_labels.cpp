@@ -89,6 +89,8 @@ QVector<Choice> meaningChoices(const QString& key)
             {u"refund_reversal"_s, Text::tr("Refund reversal")},
             {u"chargeback_reversal"_s, Text::tr("Chargeback reversal")},
             {u"capture_reversal"_s, Text::tr("Capture reversal")},
+            {u"withdrawal"_s, Text::tr("Withdrawal")},
+            {u"withdrawal_return"_s, Text::tr("Returned withdrawal")},
             {u"tax"_s, Text::tr("Tax")},
             {u"adjustment"_s, Text::tr("Adjustment")},
             {u"reserve"_s, Text::tr("Reserve")},

@@ -146,6 +146,37 @@ ActionText resolveNotRefunded(const ActionFacts& f)
         Text::tr("Mark the %1 refund of invoice %2 as not refunded by %3. The amount can be refunded again."));
 }
 
+ActionText sendWithdrawal(const ActionFacts& f)
+{
+    return {.name = Text::tr("Withdrawal"),
+            .effect = Text::tr("Pay out %1 from account %2 through %3, for %4 (reference %5).")
+                          .arg(f.money, f.payer, f.provider, f.merchant, f.invoice),
+            .summary = Text::tr("withdrawal of %1, %2", "an amount, a reference").arg(f.money, f.invoice)};
+}
+
+ActionText withdrawalResolution(const ActionFacts& f, const QString& name, const QString& effect)
+{
+    return {.name = name,
+            .effect = effect.arg(f.money, f.invoice, f.provider),
+            .caseButton = name + u'…',
+            .formTitle = name,
+            .formSubtitle = Text::tr("Withdrawal %1, sent to %2.").arg(f.invoice, f.provider),
+            .formButton = Text::tr("Request approval")};
+}
+
+ActionText resolvePaid(const ActionFacts& f)
+{
+    return withdrawalResolution(f, Text::tr("Mark as paid"),
+                                Text::tr("Mark the %1 withdrawal %2 as paid by %3, and post it."));
+}
+
+ActionText resolveNotPaid(const ActionFacts& f)
+{
+    return withdrawalResolution(
+        f, Text::tr("Mark as not paid"),
+        Text::tr("Mark the %1 withdrawal %2 as not paid by %3. The amount is released and can be withdrawn again."));
+}
+
 ActionText bookDifference(const ActionFacts& f)
 {
     return {
@@ -326,6 +357,9 @@ const QVector<ActionKind>& actionKinds()
         {u"cancel_payment"_s, Payment, false, cancelPayment},
         {u"resolve_refunded"_s, Refund, true, resolveRefunded},
         {u"resolve_not_refunded"_s, Refund, true, resolveNotRefunded},
+        {u"send_withdrawal"_s, Withdrawal, false, sendWithdrawal},
+        {u"resolve_paid"_s, Withdrawal, true, resolvePaid},
+        {u"resolve_not_paid"_s, Withdrawal, true, resolveNotPaid},
         {u"book_difference"_s, Case, false, bookDifference},
         {u"move_suspense"_s, Case, true, moveSuspense},
         {u"record_dispute"_s, Payment, true, recordDispute},

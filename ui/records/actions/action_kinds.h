@@ -6,11 +6,24 @@
 
 namespace tekil::ui::actions {
 
-enum class ActionObject : std::uint8_t { Payment, Refund, Case, Arrival, File, Limit, Operator, Setup, Day, Unknown };
+enum class ActionObject : std::uint8_t {
+    Payment,
+    Refund,
+    Withdrawal,
+    Case,
+    Arrival,
+    File,
+    Limit,
+    Operator,
+    Setup,
+    Day,
+    Unknown
+};
 
 // What an action's texts may mention. A caller fills in what it has.
 struct ActionFacts {
-    QString money = {}, invoice = {}, merchant = {}, provider = {}, payer = {}, collection = {};
+    QString money = {}, invoice = {}; // invoice: or a withdrawal's reference
+    QString merchant = {}, provider = {}, payer = {}, collection = {};
     QString objectId = {}, object = {}; // the object in words: "invoice 45733"
     QString caseKind = {};
     QString change = {}; // of the setup, in words

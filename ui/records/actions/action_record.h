@@ -4,6 +4,7 @@
 #include "core/base/action_words.h"
 #include "ui/db/session.h"
 #include "ui/records/payments/payment_cost.h"
+#include "ui/records/transfers/withdrawal_review.h"
 #include "ui/widgets/tables/record_model.h"
 
 #include <QJsonObject>
@@ -34,6 +35,7 @@ struct RequestHead {
     std::int64_t accountId = 0, collectionAccountId = 0;
     std::int64_t paymentMinor = 0;
     QJsonObject about; // of a setup change: {"change": "rotate_key", "name": "shop"}
+    bool isMerchants() const { return kind == u"send_withdrawal"; } // no operator made it, so none can revise it
     friend bool operator==(const RequestHead&, const RequestHead&) = default;
 };
 
@@ -64,9 +66,10 @@ struct RequestRecord {
     QJsonObject facts;   // the details of that
     int askedInADay = 1; // by its maker, in the day up to it, this one included
     bool engineExecutes = true;  // an engine runs that executes requests
-    QVector<RequestHead> others; // for the same payment, the newest first
+    QVector<RequestHead> others; // for the same payment or withdrawal, the newest first
     payments::PaymentCost cost;  // of its payment, now
     std::optional<Shape> paymentStatus;
+    std::optional<transfers::WithdrawalReview> review;
     std::int64_t approvedUs() const; // when it was approved last; 0 where nobody has
     friend bool operator==(const RequestRecord&, const RequestRecord&) = default;
 };

@@ -52,6 +52,8 @@ QString invoiceOr(const RequestHead& head)
     if (!head.invoice.isEmpty())
         return Words::tr("invoice %1").arg(head.invoice);
     const ActionObject object = actionKind(head.kind).object;
+    if (object == ActionObject::Withdrawal)
+        return Words::tr("withdrawal %1").arg(head.about[u"reference"_s].toString(head.objectId));
     if (object == ActionObject::File)
         return head.about.isEmpty() ? Words::tr("settlement file %1").arg(head.objectId) : fileText(head.about);
     if (isAboutCase(head))
@@ -74,7 +76,7 @@ QString invoiceOr(const RequestHead& head)
 ActionFacts factsOf(const RequestHead& head)
 {
     return {.money = head.amount ? moneyOf(*head.amount) : QString(),
-            .invoice = head.invoice,
+            .invoice = head.about[u"reference"_s].toString(head.invoice),
             .merchant = head.merchant,
             .provider = head.provider,
             .payer = QString::number(head.accountId),
@@ -83,6 +85,20 @@ ActionFacts factsOf(const RequestHead& head)
             .object = invoiceOr(head),
             .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString()),
             .becomes = head.about[u"becomes"_s].toString()};
+}
+
+// Empty where the general sentence holds.
+QString withdrawalStateSentence(RequestState state)
+{
+    switch (state) {
+    case RequestState::Rejected: return Words::tr("The withdrawal is not sent, and its amount is released.");
+    case RequestState::Expired:
+    case RequestState::Stale:
+        return Words::tr("This request can no longer be approved. Open the withdrawal to see its outcome.");
+    case RequestState::Failed: return Words::tr("The withdrawal was not paid, and its amount is released.");
+    case RequestState::Unknown: return Words::tr("Sent, but not confirmed as paid yet. The amount stays reserved.");
+    default: return {};
+    }
 }
 
 } // namespace
@@ -130,7 +146,7 @@ QString effectSentence(const RequestHead& head)
 
 QString objectLine(const RequestHead& head)
 {
-    QStringList parts{caseName(head), invoiceOr(head), head.invoice.isEmpty() ? QString() : head.merchant};
+    QStringList parts{caseName(head), invoiceOr(head), head.merchant};
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }
@@ -194,6 +210,8 @@ QString stateWord(RequestState state)
 QString stateSentence(const RequestRecord& record)
 {
     const RequestHead& head = record.head;
+    if (QString own = withdrawalStateSentence(head.state); head.isMerchants() && !own.isEmpty())
+        return own;
     switch (head.state) {
     case RequestState::Pending:
         return head.decidersSoFar > 0 ? Words::tr("One approval received. Another approver is required.")
@@ -252,6 +270,10 @@ QString reasonWord(const QString& code)
         return Words::tr("Requested by customer");
     if (code == u"merchant_request"_s)
         return Words::tr("Requested by merchant");
+    if (code == u"above_threshold"_s)
+        return Words::tr("Above the merchant's threshold");
+    if (code == u"daily_limit"_s)
+        return Words::tr("Exceeds the merchant's daily limit");
     if (code == u"order_fulfilled"_s)
         return Words::tr("Order fulfilled");
     if (code == u"order_canceled"_s)
@@ -316,6 +338,8 @@ QString entryKindWord(const QString& kind)
         {u"resolution"_s, QT_TRANSLATE_NOOP("ActionWords", "Resolved payment")},
         {u"funding"_s, QT_TRANSLATE_NOOP("ActionWords", "Funding")},
         {u"transfer"_s, QT_TRANSLATE_NOOP("ActionWords", "Transfer")},
+        {u"withdrawal"_s, QT_TRANSLATE_NOOP("ActionWords", "Withdrawal")},
+        {u"withdrawal_return"_s, QT_TRANSLATE_NOOP("ActionWords", "Returned withdrawal")},
         {u"reversal"_s, QT_TRANSLATE_NOOP("ActionWords", "Refund")},
         {u"refund_failure"_s, QT_TRANSLATE_NOOP("ActionWords", "Failed refund")},
         {u"adjustment"_s, QT_TRANSLATE_NOOP("ActionWords", "Adjustment")},
@@ -459,7 +483,13 @@ QVector<Mark> marksOf(const RequestRecord& record)
                 status.shape == Shape::Warning,
                 Words::tr("%1, net paid %2", "a status, an amount").arg(status.word, money(record.cost.netMinor))};
     }
-    if (!record.others.isEmpty())
+    if (record.review && head.isMerchants() && waitsForDecision(head.state)) {
+        if (record.review->timesPaid == 0)
+            marks << Mark{true, Words::tr("New destination")};
+        if (record.review->timesReturned > 0)
+            marks << Mark{true, Words::tr("Returned from this destination before")};
+    }
+    if (!record.others.isEmpty() && !record.review)
         marks << Mark{true,
                       Words::tr("%n other requests for this payment", nullptr, static_cast<int>(record.others.size()))};
     if (record.askedInADay > 2)

@@ -33,6 +33,7 @@ QString dayItemTitle(const QString& kind)
         {u"quarantined_file"_s, QT_TRANSLATE_NOOP("DayWords", "Quarantined file")},
         {u"unknown_payment"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown payment")},
         {u"unknown_refund"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown refund")},
+        {u"unknown_withdrawal"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown withdrawal")},
         {u"case"_s, QT_TRANSLATE_NOOP("DayWords", "Open case")},
         {u"suspense"_s, QT_TRANSLATE_NOOP("DayWords", "Suspense")},
         {u"debt"_s, QT_TRANSLATE_NOOP("DayWords", "Debt")},

@@ -7,6 +7,7 @@
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
+#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
@@ -69,6 +70,8 @@ public:
             reversalRows();
         else if (isStep())
             stepRows();
+        else if (actionKind(m_head.kind).object == ActionObject::Withdrawal)
+            withdrawalRows();
         else if (m_head.kind.startsWith(u"resolve_"_s))
             resolutionRows();
         else if (m_head.kind == u"void_settlement"_s)
@@ -218,6 +221,20 @@ private:
             add(Words::tr("Released to the customer"), {money(0), money(0), money(released)});
     }
 
+    void withdrawalRows()
+    {
+        const QJsonValue before = m_effect[u"before"_s], after = m_effect[u"after"_s];
+        const auto status = [](const QJsonValue& side) { return stateWordOf(side[u"status"_s].toString()); };
+        const auto held = [](const QJsonValue& side) { return heldWordOf(side[u"reservation"_s].toString()); };
+        ChangeRow withdrawal{Words::tr("Withdrawal"), {status(before), status(after)}};
+        ChangeRow reservation{Words::tr("Reservation"), {held(before), held(after)}};
+        if (m_inTwoSteps) {
+            withdrawal.cells.prepend(transfers::movementState(u"AwaitingApproval"_s).word);
+            reservation.cells.prepend(held(before));
+        }
+        m_view.changes << withdrawal << reservation;
+    }
+
     void resolutionRows()
     {
         const QJsonObject before = m_effect.value(u"before"_s).toObject(),
@@ -239,7 +256,7 @@ private:
                                      money(int64Of(after.value(u"heldMinor"_s)))}};
     }
 
-    // What a file that was brought by hand proves: sums first, then every payment and refund that it ends.
+    // What a file that was brought by hand proves: sums first, then every payment, refund and withdrawal that it ends.
     void settlementRows()
     {
         const auto text = [](const QJsonObject& of, const QString& member) { return of.value(member).toString(); };
@@ -260,13 +277,12 @@ private:
             m_view.changes << ChangeRow{Words::tr("Details"), {}, true};
         for (qsizetype i = 0; i < std::min(ends.size(), kMostEnds); ++i) {
             const QJsonObject end = ends.at(i).toObject();
-            const QString refund = text(end, u"refundId"_s);
-            m_view.changes << ChangeRow{
-                refund.isEmpty() ? Words::tr("payment …%1").arg(text(end, u"operationId"_s).right(8))
-                                 : Words::tr("refund …%1").arg(refund.right(8)),
-                {stateWordOf(u"Unknown"_s), endWord(text(end, u"verdict"_s)) + u" · "_s + moneyIn(end)},
-                false,
-                true};
+            const QString verdict = text(end, u"verdict"_s);
+            m_view.changes << ChangeRow{endSubject(end),
+                                        {verdict == u"returned"_s ? u"–"_s : stateWordOf(u"Unknown"_s),
+                                         endWord(verdict) + u" · "_s + moneyIn(end)},
+                                        false,
+                                        true};
         }
         if (ends.size() > kMostEnds)
             m_view.changes << ChangeRow{
@@ -329,19 +345,31 @@ private:
         return providerHoldsMore ? Words::tr("Excess at the provider") : Words::tr("Shortfall at the provider");
     }
 
+    static QString endSubject(const QJsonObject& end)
+    {
+        const auto id = [&end](const QString& member) { return end.value(member).toString().right(8); };
+        return end.contains(u"withdrawalId"_s) ? Words::tr("withdrawal …%1").arg(id(u"withdrawalId"_s))
+               : !id(u"refundId"_s).isEmpty()  ? Words::tr("refund …%1").arg(id(u"refundId"_s))
+                                               : Words::tr("payment …%1").arg(id(u"operationId"_s));
+    }
+
     static QString verdictWord(const QString& verdict)
     {
         return verdict == u"charged"_s       ? Words::tr("Charged payments")
                : verdict == u"not_charged"_s ? Words::tr("Payments not charged")
                : verdict == u"refunded"_s    ? Words::tr("Completed refunds")
+               : verdict == u"withdrawn"_s   ? Words::tr("Paid withdrawals")
+               : verdict == u"returned"_s    ? Words::tr("Returned withdrawals")
                                              : Words::tr("Other pending results");
     }
 
     static QString endWord(const QString& verdict)
     {
-        return verdict == u"charged"_s || verdict == u"refunded"_s ? stateWordOf(u"Completed"_s)
-               : verdict == u"not_charged"_s                       ? stateWordOf(u"Failed"_s)
-                                                                   : Words::tr("approval required");
+        return verdict == u"charged"_s || verdict == u"refunded"_s || verdict == u"withdrawn"_s
+                   ? stateWordOf(u"Completed"_s)
+               : verdict == u"returned"_s    ? transfers::movementState(u"Returned"_s).word
+               : verdict == u"not_charged"_s ? stateWordOf(u"Failed"_s)
+                                             : Words::tr("approval required");
     }
 
     void matchRows()
@@ -419,7 +447,9 @@ private:
             // Each step as posted and reserved; what is available is their difference.
             QVector<std::pair<std::int64_t, std::int64_t>> steps{{available + reserved, reserved}};
             // A refund reserves its money on approval. Everything else ends a reservation that exists already.
-            const std::int64_t pending = m_inTwoSteps && !isStep() ? reserved + account.reservedMinor : reserved;
+            const std::int64_t pending = m_inTwoSteps && !isStep() && !m_head.isMerchants()
+                                             ? reserved + account.reservedMinor
+                                             : reserved;
             if (m_inTwoSteps)
                 steps << std::pair(available + reserved, pending);
             steps << std::pair(available + reserved + account.postedMinor, pending - account.reservedMinor);

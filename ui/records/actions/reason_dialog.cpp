@@ -58,7 +58,9 @@ ReasonDialog::ReasonDialog(QWidget* over, const QString& decision, const Request
 {
     const bool rejects = decision == QStringLiteral("reject");
     setHeading(rejects ? tr("Reject request") : tr("Send back request"),
-               tr("%1, requested by %2. No money is moved.").arg(actOn(head), head.maker));
+               (head.isMerchants() ? tr("%1, requested by %2. It fails, and its amount is released.")
+                                   : tr("%1, requested by %2. No money is moved."))
+                   .arg(actOn(head), head.maker));
     m_row = new FormRow(rejects ? tr("Reason for rejection") : tr("Required changes"), m_reason);
     body()->addWidget(m_row);
     actButton()->setText(rejects ? tr("Reject %1").arg(actOn(head)) : tr("Send back to %1").arg(head.maker));
@@ -70,7 +72,7 @@ void ReasonDialog::finish()
 {
     const QString reason = m_reason->toPlainText().trimmed();
     if (reason.isEmpty()) {
-        m_row->setNote(FieldNote::Kind::Wrong, tr("Enter a comment for the requester."));
+        m_row->setNote(FieldNote::Kind::Wrong, tr("Enter a comment."));
         return m_reason->setFocus();
     }
     Q_EMIT reasonGiven(reason);

@@ -115,6 +115,7 @@ QVector<Query> recordQueries(const QString& requestId, bool withFiles)
     const auto of = [&](const sql::Statement& one) { return statement(one, {{u":request_id"_s, requestId}}); };
     QVector<Query> queries{of(sqlActions::record), of(sqlActions::history), of(sqlActions::previewAgain),
                            of(sqlActions::others)};
+    queries += transfers::reviewQueries(requestId);
     if (withFiles)
         queries << of(sqlActions::files);
     return kept(queries);
@@ -122,7 +123,8 @@ QVector<Query> recordQueries(const QString& requestId, bool withFiles)
 
 std::optional<RequestRecord> recordOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() >= 4);
+    constexpr int kReview = 4, kFiles = kReview + transfers::kReviewQueries;
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() >= kFiles);
     if (answer.rows.at(0).isEmpty())
         return std::nullopt;
     const Row& row = answer.rows.at(0).front();
@@ -146,8 +148,9 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
         record.now = objectOf(answer.rows.at(2).front().text(0));
     for (const Row& other : answer.rows.at(3))
         record.others << headOf(other);
-    if (answer.rows.size() > 4)
-        for (const Row& file : answer.rows.at(4))
+    record.review = transfers::reviewOf(answer.rows.mid(kReview));
+    if (answer.rows.size() > kFiles)
+        for (const Row& file : answer.rows.at(kFiles))
             record.files << EvidenceFile{file.text(0), file.text(1), file.text(2), file.int64(3)};
     return record;
 }

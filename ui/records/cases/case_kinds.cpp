@@ -17,9 +17,9 @@ struct Kind {
 };
 
 // In the order of tekil.case_kind.
-constexpr std::array<Kind, 38> kKinds{{
+constexpr std::array<Kind, 42> kKinds{{
     {"late_send", QT_TRANSLATE_NOOP("CaseWords", "Sent after deadline"),
-     QT_TRANSLATE_NOOP("CaseWords", "A charge or refund was sent after its deadline."),
+     QT_TRANSLATE_NOOP("CaseWords", "A charge, refund or withdrawal was sent after its deadline."),
      QT_TRANSLATE_NOOP("CaseWords", "Check with the provider whether it was processed, and how often.")},
     {"amount_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Charge amount mismatch"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider charged a different amount than requested."),
@@ -163,6 +163,21 @@ constexpr std::array<Kind, 38> kKinds{{
     {"late_authorization", QT_TRANSLATE_NOOP("CaseWords", "Authorized after failure"),
      QT_TRANSLATE_NOOP("CaseWords", "The provider holds money for a payment that failed in Tekil."),
      QT_TRANSLATE_NOOP("CaseWords", "Cancel the authorization at the provider, then close the case.")},
+    {"withdrawal_mismatch", QT_TRANSLATE_NOOP("CaseWords", "Withdrawal amount mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a different amount for a withdrawal."),
+     QT_TRANSLATE_NOOP("CaseWords", "Resolve the withdrawal if it is Unknown, then post the difference.")},
+    {"withdrawal_contradicted", QT_TRANSLATE_NOOP("CaseWords", "Withdrawal outcome mismatch"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider's withdrawal outcome contradicts the ledger."),
+     QT_TRANSLATE_NOOP("CaseWords", "Confirm with the provider, then post the difference.")},
+    {"withdrawal_in_doubt", QT_TRANSLATE_NOOP("CaseWords", "Withdrawal in doubt"),
+     QT_TRANSLATE_NOOP("CaseWords", "A withdrawal may have been paid before a restore, and cannot be accepted now."),
+     QT_TRANSLATE_NOOP(
+         "CaseWords",
+         "Check it at the provider, and import its settlement file. Closing the case lets the merchant retry.")},
+    {"unexpected_withdrawal", QT_TRANSLATE_NOOP("CaseWords", "Unrequested withdrawal"),
+     QT_TRANSLATE_NOOP("CaseWords", "The provider reports a withdrawal or a return that Tekil did not request."),
+     QT_TRANSLATE_NOOP("CaseWords",
+                       "Find out who requested it at the provider. If the money moved, post the difference.")},
 }};
 
 QString translated(const char* text)

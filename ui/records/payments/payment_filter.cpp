@@ -3,6 +3,7 @@
 
 #include "core/base/payment_state.h"
 #include "core/base/uuid.h"
+#include "ui/records/metadata/metadata_pair.h"
 #include "ui/widgets/text/amount_reading.h"
 #include "ui/widgets/text/day.h"
 
@@ -22,10 +23,10 @@ constexpr std::int64_t kMsToUs = 1000;
 
 const QStringList& fields()
 {
-    static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,       u"merchant"_s,  u"account"_s,
-                                 u"amount"_s,   u"created"_s,  u"id"_s,        u"currency"_s,  u"type"_s,
-                                 u"provider"_s, u"customer"_s, u"beside"_s,    u"reference"_s, u"case"_s,
-                                 u"retried"_s,  u"unknown"_s,  u"customerof"_s};
+    static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,        u"merchant"_s,  u"account"_s,
+                                 u"amount"_s,   u"created"_s,  u"id"_s,         u"currency"_s,  u"type"_s,
+                                 u"provider"_s, u"customer"_s, u"beside"_s,     u"reference"_s, u"case"_s,
+                                 u"retried"_s,  u"unknown"_s,  u"customerof"_s, u"metadata"_s};
     return all;
 }
 
@@ -59,9 +60,15 @@ QString nearest(const QString& word, const QStringList& known)
     return best;
 }
 
+QString snakeCase(QString name)
+{
+    static const QRegularExpression laterCapital(u"(?<=.)(?=[A-Z])"_s);
+    return name.replace(laterCapital, u"_"_s).toLower();
+}
+
 QString statusCode(Shape status)
 {
-    return status == Shape::AwaitingCustomer ? u"awaiting_customer"_s : statusName(status).toLower();
+    return snakeCase(statusName(status));
 }
 
 // Values of state: that are no status. Each has its own fragment.
@@ -121,7 +128,10 @@ bool isNumber(const QString& word)
 
 class FilterReader {
 public:
-    FilterReader(const QString& text, const FilterClock& clock) : m_text(text), m_clock(clock) {}
+    FilterReader(FilterTerms terms, const QString& text, const FilterClock& clock)
+        : m_terms(std::move(terms)), m_text(text), m_clock(clock)
+    {
+    }
 
     std::variant<PaymentFilter, FilterProblem> read()
     {
@@ -158,14 +168,18 @@ private:
     {
         static const QRegularExpression shape(u"\\A([a-z]+)(:|>=|<=|>|<)(.*)\\z"_s,
                                               QRegularExpression::CaseInsensitiveOption);
+        if (const std::optional<MetadataPair> wanted = metadataTerm(m_term);
+            wanted && m_terms.fields.contains(u"metadata"_s))
+            return wanted->value.isEmpty() ? fail(FilterProblem::Kind::ValueMissing, m_term.chopped(1), {}, 0)
+                                           : add(u"metadata"_s, metadataValues(*wanted));
         const QRegularExpressionMatch match = shape.match(m_term);
         if (!match.hasMatch())
             return bareWord();
         const QString field = match.captured(1).toLower();
         const QString sign = match.captured(2), value = match.captured(3);
         const auto valueAt = static_cast<int>(match.capturedStart(3));
-        if (!fields().contains(field))
-            return fail(FilterProblem::Kind::NotAField, match.captured(1), nearest(field, fields()), 0);
+        if (!m_terms.fields.contains(field))
+            return fail(FilterProblem::Kind::NotAField, match.captured(1), nearest(field, m_terms.fields), 0);
         if (value.isEmpty())
             return fail(FilterProblem::Kind::ValueMissing, field, {}, 0);
         if (sign != u":"_s && field != u"amount"_s)
@@ -176,7 +190,7 @@ private:
     void readField(const QString& field, const QString& sign, const QString& value, int valueAt)
     {
         if (field == u"state"_s)
-            return readState(value, valueAt);
+            return m_terms.statuses.isEmpty() ? readState(value, valueAt) : readListedState(value, valueAt);
         if (field == u"amount"_s)
             return readAmount(sign, value, valueAt);
         if (field == u"created"_s || field == u"retried"_s || field == u"unknown"_s)
@@ -222,6 +236,19 @@ private:
             : isEnd(state)            ? u"state"_s
                                       : u"open"_s,
             {{u":state"_s, statusName(*status)}});
+    }
+
+    void readListedState(const QString& value, int at)
+    {
+        QStringList known;
+        for (const auto& [name, word] : std::as_const(m_terms.statuses)) {
+            if (folded(value) == folded(name) || folded(value) == folded(word)) {
+                m_term = u"state:"_s + snakeCase(name);
+                return add(u"state"_s, {{u":state"_s, name}});
+            }
+            known << snakeCase(name);
+        }
+        fail(FilterProblem::Kind::NotAState, value, nearest(lowered(value), known), at);
     }
 
     void readAmount(const QString& sign, const QString& value, int at)
@@ -308,6 +335,7 @@ private:
             m_problem = FilterProblem{kind, word, suggestion, static_cast<int>(m_termAt) + offset + 1};
     }
 
+    FilterTerms m_terms;
     QString m_text;
     FilterClock m_clock;
     qsizetype m_at = 0;
@@ -319,7 +347,13 @@ private:
 
 std::variant<PaymentFilter, FilterProblem> PaymentFilter::parse(const QString& text, const FilterClock& clock)
 {
-    return FilterReader(text, clock).read();
+    return parseWith({fields()}, text, clock);
+}
+
+std::variant<PaymentFilter, FilterProblem> PaymentFilter::parseWith(const FilterTerms& terms, const QString& text,
+                                                                    const FilterClock& clock)
+{
+    return FilterReader(terms, text, clock).read();
 }
 
 QString filterFor(const QString& text, Language language)
@@ -352,6 +386,16 @@ QStringList filterOffers()
         offers << u"state:"_s + code;
     offers << u"created:today"_s << u"created:yesterday"_s << u"case:open"_s << u"case:critical"_s;
     return offers;
+}
+
+QStringList offersOf(const FilterTerms& terms)
+{
+    QStringList offers;
+    for (const QString& field : terms.fields)
+        offers << field + u':';
+    for (const auto& [name, word] : terms.statuses)
+        offers << u"state:"_s + lowered(word).replace(u' ', u'_');
+    return offers << u"created:today"_s << u"created:yesterday"_s;
 }
 
 QString filterOfAmount(const QString& words, const FilterClock& clock)

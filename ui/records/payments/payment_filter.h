@@ -37,9 +37,17 @@ struct FilterClock {
     Language language = Language::English;
 };
 
+// The fields and statuses of another list that uses this language. Its statement has the same fragments for them.
+struct FilterTerms {
+    QStringList fields;
+    QVector<std::pair<QString, QString>> statuses = {}; // each one's name and its translation
+};
+
 class PaymentFilter {
 public:
     static std::variant<PaymentFilter, FilterProblem> parse(const QString& text, const FilterClock& clock);
+    static std::variant<PaymentFilter, FilterProblem> parseWith(const FilterTerms& terms, const QString& text,
+                                                                const FilterClock& clock);
 
     void applyTo(ListQuery& query) const;
     bool isEmpty() const { return m_terms.isEmpty(); }
@@ -61,6 +69,7 @@ QString filterFor(const QString& text, Language language);
 // "state:", "state:unknown", "created:today": what a filter may be made of, for completion.
 QString statusFilter(Shape status); // "state:awaiting_customer"
 QStringList filterOffers();
+QStringList offersOf(const FilterTerms& terms);
 // The filter for what somebody knows who knows no id: an amount, perhaps its currency and its day. Empty: it is none.
 QString filterOfAmount(const QString& words, const FilterClock& clock);
 

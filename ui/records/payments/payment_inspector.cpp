@@ -4,6 +4,7 @@
 #include "ui/records/actions/action_words.h"
 #include "ui/records/actions/dispute_fields.h"
 #include "ui/records/cases/case_kinds.h"
+#include "ui/records/metadata/metadata_block.h"
 #include "ui/records/payments/customer_block.h"
 #include "ui/records/payments/notes_block.h"
 #include "ui/records/payments/payment_timeline.h"
@@ -92,18 +93,6 @@ std::int64_t leadingCase(const PaymentRecord& record)
                                             : record.cases.front().id;
 }
 
-QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind)
-{
-    QVector<EntryLine> lines;
-    for (const LedgerLine& line : entries) {
-        const QString owner = line.owner.isEmpty() ? u"–"_s : line.owner;
-        lines << EntryLine{QString::number(line.accountId),
-                           withKind ? actions::entryKindWord(line.kind) + u" · "_s + owner : owner,
-                           {line.amountMinor, line.exponent, line.currency}};
-    }
-    return lines;
-}
-
 // A role that reads customer ids masked names the customer by an invoice. A filter cannot hold a quotation mark.
 QString customerFilter(const PaymentRecord& record)
 {
@@ -149,7 +138,7 @@ PaymentInspector::PaymentInspector(Session* session, QWidget* parent)
       m_entries(new EntriesBlock), m_requestColumn(new QVBoxLayout), m_attemptsColumn(new QVBoxLayout),
       m_history(new Timeline), m_acts(new ActionBar), m_case(new MessageBand(MessageBand::Kind::Warning)),
       m_openCase(m_case->addButton({}, Button::Weight::Quiet)), m_showRaw(new Button({})),
-      m_laterEntries(new EntriesBlock)
+      m_laterEntries(new EntriesBlock), m_metadata(new MetadataBlock)
 {
     build();
     addKeys();
@@ -216,6 +205,7 @@ QWidget* PaymentInspector::buildSummary()
     column->addWidget(m_diagram);
     column->addWidget(new Rule);
     column->addWidget(m_facts);
+    column->addWidget(m_metadata);
     column->addWidget(m_notes);
     column->addWidget(new Rule);
     m_timeline->setGroups(timelineGroups());
@@ -455,6 +445,7 @@ void PaymentInspector::showSummary(const PaymentRecord& record)
         m_diagram->setWay(wayOf(record));
     const std::int64_t now = m_session->serverNowUs();
     m_facts->setFacts(factsOf(record, now));
+    m_metadata->setPairs(record.metadata);
     m_notes->setNotes(record.notes);
     m_customer->setRecord(record);
     m_timeline->setEvents(timelineOf(record, TimelineKind::Summary));

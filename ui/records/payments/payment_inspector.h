@@ -16,6 +16,7 @@ class EntriesBlock;
 class FactsList;
 class InspectorHeader;
 class MessageBand;
+class MetadataBlock;
 class StateDiagram;
 class Timeline;
 } // namespace tekil::ui
@@ -94,6 +95,7 @@ private:
     MessageBand* m_case;
     Button *m_openCase, *m_showRaw;
     EntriesBlock* m_laterEntries;
+    MetadataBlock* m_metadata;
 };
 
 } // namespace tekil::ui::payments

@@ -59,12 +59,6 @@ PaymentRecord headOf(const Row& row)
     return head;
 }
 
-Attempt attemptOf(const Row& row)
-{
-    return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4), row.text(5),
-            row.text(6),   row.int64(7), row.int64Or(8, 0),   row.int64(9), row.text(10)};
-}
-
 LedgerLine lineOf(const Row& row)
 {
     return {row.int64(1), row.text(2), row.int64(3), row.text(4), intOf(row, 5)};
@@ -104,6 +98,19 @@ std::optional<Stages> stagesOf(const Rows& rows)
 
 } // namespace
 
+Attempt attemptOf(const Row& row)
+{
+    return {intOf(row, 0), row.text(1),  optionalInt(row, 2), row.text(3),  row.text(4), row.text(5),
+            row.text(6),   row.int64(7), row.int64Or(8, 0),   row.int64(9), row.text(10)};
+}
+
+LedgerLine postedLineOf(const Row& row)
+{
+    LedgerLine line = lineOf(row);
+    line.kind = row.text(0);
+    return line;
+}
+
 QVector<KeyEvent> keyEventsOf(const Rows& rows)
 {
     QVector<KeyEvent> events;
@@ -127,12 +134,13 @@ QVector<Query> recordQueries(const QString& operationId)
     queries += deskQueries(operationId);
     queries << statement(sqlPayments::extraCharges, {{u":operation_id"_s, operationId}});
     queries << statement(sqlPayments::steps, {{u":operation_id"_s, operationId}});
+    queries << statement(sqlPayments::metadata, {{u":operation_id"_s, operationId}});
     return kept(queries);
 }
 
 std::optional<PaymentRecord> recordOf(const Answer& answer)
 {
-    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 14);
+    TEKIL_CHECK(!answer.failed() && answer.rows.size() == 15);
     if (answer.rows.at(0).isEmpty())
         return std::nullopt;
     PaymentRecord record = headOf(answer.rows.at(0).front());
@@ -142,11 +150,8 @@ std::optional<PaymentRecord> recordOf(const Answer& answer)
         record.attempts << attemptOf(row);
     record.events = keyEventsOf(answer.rows.at(3));
     record.reservation = reservationOf(answer.rows.at(4));
-    for (const Row& row : answer.rows.at(5)) {
-        LedgerLine line = lineOf(row);
-        line.kind = row.text(0);
-        (row.boolean(6) ? record.entries : record.laterEntries) << line;
-    }
+    for (const Row& row : answer.rows.at(5))
+        (row.boolean(6) ? record.entries : record.laterEntries) << postedLineOf(row);
     if (!isEnd(record.state))
         for (const Row& row : answer.rows.at(6))
             record.wouldWrite << lineOf(row);
@@ -159,6 +164,7 @@ std::optional<PaymentRecord> recordOf(const Answer& answer)
     record.notes = deskNotesOf(answer.rows.at(11));
     record.extraCharges = extraChargesOf(answer.rows.at(12));
     record.stages = stagesOf(answer.rows.at(13));
+    record.metadata = metadataOf(answer.rows.at(14));
     return record;
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/payment_state.h"
 #include "ui/records/actions/action_record.h"
+#include "ui/records/metadata/metadata_pair.h"
 #include "ui/records/payments/desk_standing.h"
 #include "ui/records/payments/payment_cost.h"
 
@@ -124,6 +125,7 @@ struct PaymentRecord {
     std::optional<DeskStanding> standing;        // only while it is unknown
     QVector<DeskNote> notes;                     // the newest first
     std::optional<Stages> stages;
+    QVector<MetadataPair> metadata; // also of its refunds
 
     Shape status() const { return stages ? stages->status : shapeOf(state); } // what the merchant sees
     std::int64_t stateSinceUs() const { return changes.isEmpty() ? createdUs : changes.back().atUs; }
@@ -134,5 +136,7 @@ QVector<Query> recordQueries(const QString& operationId);
 // Nothing where there is no such payment.
 std::optional<PaymentRecord> recordOf(const Answer& answer);
 QVector<KeyEvent> keyEventsOf(const Rows& rows);
+Attempt attemptOf(const Row& row);
+LedgerLine postedLineOf(const Row& row);
 
 } // namespace tekil::ui::payments

@@ -5,6 +5,7 @@
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/payments/payment_words.h"
 #include "ui/records/payments/stage_words.h"
+#include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/moment.h"
 #include "ui/widgets/text/refusal_text.h"
@@ -190,6 +191,10 @@ void laterWordsFor(const PaymentRecord& record, const KeyEvent& event, TimelineE
             out.icon = Icon::ArrowRight;
             out.group = u"attempts"_s;
         }
+    } else if (event.kind == u"transfer"_s) {
+        out.text = transfers::transferEventText(event.facts);
+    } else if (event.kind == u"withdrawal"_s) {
+        out.text = transfers::withdrawalEventText(event.facts, record.provider);
     } else if (event.kind == u"event"_s) {
         out.text = eventSentence(record, event);
         out.group = u"inquiries"_s;
@@ -278,8 +283,9 @@ TimelineEvent wordsFor(const PaymentRecord& record, const KeyEvent& event)
     } else if (kind == u"refused"_s) {
         const QString code = event.facts.value(u"code"_s).toString();
         out.text = code != u"duplicate-operation"_s ? Words::tr("Rejected: %1").arg(reasonWords(code))
-                   : event.key == record.key        ? Words::tr("The invoice already had a payment, returned 409")
-                                                    : Words::tr("Same invoice sent with another key, returned 409");
+                   : record.invoice.isEmpty() ? Words::tr("Its invoice or reference was already used, returned 409")
+                   : event.key == record.key  ? Words::tr("The invoice already had a payment, returned 409")
+                                              : Words::tr("Same invoice sent with another key, returned 409");
         out.group = u"repeats"_s;
     } else if (kind == u"refusal"_s) {
         out.text = Words::tr("Refused, returned %1: %2", "an HTTP status, a cause")

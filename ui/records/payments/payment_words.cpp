@@ -1,6 +1,7 @@
 // Every code that rows can hold has a sentence; one that is not known is shown as it is written.
 #include "ui/records/payments/payment_words.h"
 
+#include "ui/records/actions/action_words.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/records/payments/stage_words.h"
 #include "ui/widgets/text/amount_reading.h"
@@ -122,7 +123,7 @@ QString sentenceOf(const FilterProblem& problem)
         return Words::tr("“%1” is not a valid date. Use today, yesterday or 2026-03-05.").arg(problem.word) + at;
     case FilterProblem::Kind::NotAnAccount:
         return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word) + at;
-    case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a complete payment ID.").arg(problem.word) + at;
+    case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a complete ID.").arg(problem.word) + at;
     case FilterProblem::Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word) + at;
     case FilterProblem::Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word) + at;
     case FilterProblem::Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.") + at;
@@ -183,6 +184,18 @@ QString failureSentence(const QString& code)
 QString whyFailed(const PaymentRecord& record)
 {
     return failureSentence(record.declineCode.isEmpty() ? record.failureCode : record.declineCode);
+}
+
+QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind)
+{
+    QVector<EntryLine> lines;
+    for (const LedgerLine& line : entries) {
+        const QString owner = line.owner.isEmpty() ? u"–"_s : line.owner;
+        lines << EntryLine{QString::number(line.accountId),
+                           withKind ? actions::entryKindWord(line.kind) + u" · "_s + owner : owner,
+                           {line.amountMinor, line.exponent, line.currency}};
+    }
+    return lines;
 }
 
 QString attemptOutcome(const Attempt& attempt)

@@ -4,6 +4,7 @@
 #include "ui/db/problem.h"
 #include "ui/records/payments/payment_filter.h"
 #include "ui/records/payments/payment_record.h"
+#include "ui/widgets/panels/entries_block.h"
 #include "ui/widgets/panels/facts_list.h"
 
 namespace tekil::ui::payments {
@@ -20,6 +21,7 @@ QString whyUnknown(const PaymentRecord& record); // "No answer within 5 s after 
 QString whyFailed(const PaymentRecord& record);
 QString failureSentence(const QString& code); // of a decline's or a failure's code
 QString attemptOutcome(const Attempt& attempt);
+QVector<EntryLine> entryLines(const QVector<LedgerLine>& entries, bool withKind);
 
 QString sourceText(const PaymentRecord& record); // "token", "wallet 102"
 QString caseTitle(const Case& found); // "Case 3, open: Duplicate charge"

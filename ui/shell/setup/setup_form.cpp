@@ -215,9 +215,9 @@ QJsonValue SetupForm::valueOf(const Entry& entry, QString& problem)
             problem = type == Choice ? tr("Select a value.") : tr("Enter a value.");
         return {};
     }
-    // The limit applies to every currency, so no exponent can decide whether "5.000" is five or five thousand.
+    // These limits apply to every currency, so no exponent can decide whether "5.000" is five or five thousand.
     if (const QString meant = readAmount(text, 2, formatter().language()).meant;
-        entry.id == u"limit"_s && !meant.isEmpty()) {
+        QStringList{u"limit"_s, u"approveAbove"_s, u"dailyLimit"_s}.contains(entry.id) && !meant.isEmpty()) {
         problem = tr("Did you mean %1?").arg(meant) + u' ' + tr("For three decimals, add a zero at the end.");
         return {};
     }

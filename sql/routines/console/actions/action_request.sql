@@ -35,7 +35,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                             where f.file_id = case r.kind when 'apply_settlement' then r.object_id::bigint end
                               and w.operator_id = (select m.operator_id from tekil.bound_operator m where m.login = session_user)) as may_decide,
        r.deciders_needed, r.approvals, r.code, r.facts, r.refund_id,
-       p.invoice_id, n.name as merchant, v.name as provider, p.account_id, p.collection_account_id, p.amount_minor as payment_minor,
+       p.invoice_id, n.name as merchant, v.name as provider, coalesce(p.account_id, y.account_id) as account_id, p.collection_account_id, p.amount_minor as payment_minor,
        coalesce(p.stage, p.status) as payment_status, r.created_at, (extract(epoch from r.created_at) * 1000000)::bigint as created_us, (extract(epoch from r.updated_at) * 1000000)::bigint as updated_us,
        (extract(epoch from r.expires_at) * 1000000)::bigint as expires_us, (extract(epoch from r.ended_at) * 1000000)::bigint as ended_us,
        -- Names the object for lists, where object_id alone says too little.
@@ -48,8 +48,10 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                  where f.file_id = case when r.kind in ('apply_settlement', 'void_settlement') then r.object_id::bigint end)
             when r.kind = 'resolve_not_charged' and r.effect #>> '{after,status}' <> 'Failed'
                 then jsonb_build_object('becomes', r.effect #> '{after,status}')
+            when y.withdrawal_id is not null then jsonb_build_object('reference', y.reference)
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
-            else r.effect -> 'setup' end as about
+            else r.effect -> 'setup' end as about,
+       y.withdrawal_id
   from tekil.action_request r
   join tekil.action_state s on s.state = r.state
   left join tekil.operator q on q.operator_id = r.requested_by

@@ -1,5 +1,5 @@
 -- needs: console/people/reads_customers
--- What is held for a payment, or for a refund of it, and how the hold ended.
+-- What is held for a payment, a refund of it or a withdrawal, and how the hold ended.
 create view console.balance_reservation as
 select r.operation_id, r.holder, coalesce(f.operation_id, r.operation_id) as payment_id, r.account_id,
        case when a.kind = 'customer' and not (select console.reads_customers()) then '•••' || right(a.owner_name, 2)

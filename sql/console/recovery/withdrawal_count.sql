@@ -1,0 +1,2 @@
+-- How many withdrawals are Unknown.
+select count(*) from console.unknown_withdrawal

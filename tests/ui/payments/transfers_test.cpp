@@ -1,0 +1,374 @@
+// Transfers and withdrawals, as operators meet them on every page of the console.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
+#include "ui/actions/request_detail.h"
+#include "ui/ledger/account_detail.h"
+#include "ui/reconciliation/cases/case_detail.h"
+#include "ui/records/actions/reason_dialog.h"
+#include "ui/records/actions/request_dialog.h"
+#include "ui/records/payments/payment_timeline.h"
+#include "ui/records/recovery/work_dialogs.h"
+#include "ui/records/transfers/link_list.h"
+#include "ui/recovery/unknown_filter.h"
+#include "ui/reports/report.h"
+#include "ui/transfers/transfers_page.h"
+#include "ui/widgets/text/format.h"
+
+#include <QComboBox>
+#include <QPlainTextEdit>
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+
+class TransfersTest : public ConsoleTest {
+    Q_OBJECT
+
+    static std::string engine() { return "'00000000-0000-7000-8000-0000000000ff'"; }
+    std::string sql(const std::string& text) const { return m_console->sql(text); }
+
+    // From account 101 of shop, which needs approval above 1,000.00. An outcome is the provider's, or "pending".
+    std::string withdraw(const std::string& reference, std::int64_t minor, const std::string& outcome = {},
+                         const std::string& destination = "ba_main")
+    {
+        sql("update tekil.merchant set withdrawals_allowed = true, approve_above = 1000, daily_limit = 5000;"
+            "update tekil.provider set features = '{withdraw}'");
+        std::string id = sql(
+            "select c.operation_id from tekil.claim_keys(array[row (1, 'key-" + reference
+            + "', gen_random_uuid(), 'withdrawal', null, 1, sha256('w'), 101, 1, null, 'withdrawal', '" + reference
+            + "', false, " + std::to_string(minor) + ", 'TRY', 'For Ayse', null, null, null, null, '" + destination
+            + "', json_build_object('order', 'O-" + reference + "')::text)::tekil.claim_row], " + engine()
+            + ", '30 s') c, tekil.accept_operations('withdrawal', array[c.operation_id], '{1}', " + engine() + ")");
+        if (outcome.empty())
+            return id;
+        const std::string fenced = "('{" + id + "}', '{1}', ";
+        const std::string result = outcome == "captured" ? "'{captured}', '{po-" + reference + "}', '{null}'"
+                                                         : "'{unknown}', '{null}', '{" + outcome + "}'";
+        sql("select attempt from tekil.open_attempts" + fenced + "array['{}'], " + engine() + ", '30 s', '1 s')");
+        sql("select result from tekil.finish_operations" + fenced + "'{1}', " + result + ", '{200}', array['{}'], "
+            + engine() + ", '{f}')");
+        return id;
+    }
+    std::string transfer(const std::string& reference, std::int64_t minor)
+    {
+        const std::string seller = sql("select tekil.open_account('TRY', 'Seller', 'customer')");
+        sql("insert into tekil.merchant_account values (1, " + seller + ")");
+        return sql("select first_id from tekil.make_transfer(1, 'key-" + reference
+                   + "', gen_random_uuid(), 1::smallint, sha256('t'), '" + reference + "', 101, " + seller + ", "
+                   + std::to_string(minor) + ", 'TRY', 'For Ayse', null, " + engine() + ")");
+    }
+    void bankReturns(const std::string& id)
+    {
+        sql("select tekil.return_withdrawal('" + id + "', 'account_closed', 'test', null)");
+    }
+    std::string alarmsIn(const std::string& time) const
+    {
+        return sql("select string_agg(kind || ' ' || subject || ' ' || items, ', ' order by subject)"
+                   " from tekil.alarm_conditions(now() + interval '"
+                   + time + "') where kind in ('withdrawal', 'unknown', 'refund')");
+    }
+
+    static QString link(const std::string& id) { return u"withdrawal/"_s + QString::fromStdString(id); }
+    transfers::TransfersPage* openTransfers(const QString& login)
+    {
+        m_window = m_console->signInAt(u"transfers"_s, login);
+        return static_cast<transfers::TransfersPage*>(m_window->page());
+    }
+    static QString columnText(const RecordModel* model, const QString& column)
+    {
+        settle();
+        QStringList cells;
+        for (int row = 0; row < model->rowCount(); ++row)
+            cells << model->index(row, model->columnOf(column)).data().toString();
+        return cells.join(u'|');
+    }
+    static QString found(DeskPage* page, const QString& text)
+    {
+        QStringList titles;
+        page->find(text, [&titles](const FindAnswer& answer) {
+            for (const FindHit& hit : answer.hits)
+                titles << hit.title + u" by "_s + hit.by;
+            if (!answer.problem.isEmpty())
+                titles << answer.problem;
+        });
+        settle();
+        return titles.join(u'|');
+    }
+    static QString history(const transfers::MovementDetail* detail)
+    {
+        payments::PaymentRecord record{};
+        record.provider = u"bank"_s;
+        record.events = detail->events();
+        QStringList lines;
+        for (const TimelineEvent& event : payments::timelineOf(record, payments::TimelineKind::History))
+            lines << event.text;
+        return lines.join(u'|');
+    }
+    actions::RequestDetail* openRequest(const std::string& id)
+    {
+        m_window = m_console->signInAt(u"approvals"_s, u"finance1"_s);
+        m_window->page()->open(QString::fromStdString(id));
+        settle();
+        return WholeConsole::approvals(m_window)->detail();
+    }
+
+private Q_SLOTS:
+    void theListsShowEveryStatusAndFilter()
+    {
+        withdraw("W1", 10'000, "captured");
+        bankReturns(withdraw("W2", 20'000, "captured", "ba_old"));
+        withdraw("W3", 30'000, "no_answer");
+        withdraw("W4", 400'000);
+        transfer("T1", 5'000);
+        transfer("T2", 9'000'000'000);
+        transfers::TransfersPage* page = openTransfers(u"finance1"_s);
+        transfers::MovementPanel* list = page->withdrawals();
+        QCOMPARE(columnText(list->model(), u"state"_s), u"Awaiting approval|Unknown|Returned|Completed"_s);
+        for (const auto& [filter, references] :
+             {std::pair(u"state:awaiting_approval"_s, u"W4"_s),
+              {u"state:completed"_s, u"W1"_s},
+              {u"amount>=200 amount<1000 account:101 merchant:shop provider:bank"_s, u"W3|W2"_s},
+              {u"destination:ba_old currency:try created:yesterday..today account:100..101"_s, u"W2"_s},
+              {u"reference:po-W1 key:key-*"_s, u"W1"_s},
+              {u"metadata.order:O-W3"_s, u"W3"_s},
+              {u"metadata.other:O-W3"_s, QString()},
+              {u"W"_s, u"W4|W3|W2|W1"_s}}) {
+            list->showFiltered(filter);
+            QCOMPARE(list->filterField()->error() + columnText(list->model(), u"reference"_s), references);
+            QVERIFY(!list->model()->hasFailed());
+        }
+        for (const QString& filter : {u"invoice:1"_s, u"state:refunded"_s, u"metadata.order:"_s}) {
+            typeInto(list->filterField(), filter);
+            QVERIFY(!list->filterField()->error().isEmpty());
+        }
+        page->tabs()->setCurrentIndex(1);
+        QCOMPARE(columnText(page->transfers()->model(), u"state"_s), u"Failed|Completed"_s);
+    }
+
+    void aReturnedWithdrawalShowsItsHistoryAndLinks()
+    {
+        const std::string id = withdraw("W1", 10'000, "captured");
+        m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -10'000}});
+        bankReturns(id);
+        transfers::TransfersPage* page = openTransfers(u"finance1"_s);
+        page->open(link(id));
+        settle();
+        const transfers::MovementDetail* detail = page->withdrawals()->detail();
+        for (const QString& text : {u"ba_main"_s, u"account_closed"_s, u"order: O-W1"_s, u"friday.csv"_s,
+                                    u"From account 101"_s, u"withdrawal.returned"_s, u"returned HTTP 200"_s})
+            QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
+        QVERIFY2(history(detail).contains(u"Amount reserved|Sent to bank, attempt 1|Paid by bank: Completed|"_s),
+                 qPrintable(history(detail)));
+        QVERIFY(history(detail).endsWith(u"Returned by the bank"_s));
+
+        const transfers::RelatedRecord message = detail->links()->links().back();
+        Q_EMIT detail->links()->recordWanted(message.page, message.record);
+        settle();
+        QVERIFY(textsUnder(m_window->page()->inspector()).contains(u"W1"_s));
+        for (auto* each : m_window->page()->inspector()->findChildren<ActionBar*>())
+            if (each->isVisible())
+                each->button(u"payment"_s)->click();
+        QCOMPARE(m_window->page()->id(), u"transfers"_s);
+    }
+
+    void supportFindsThemButSeesNoCustomerData()
+    {
+        const std::string paid = withdraw("W1", 10'000, "captured");
+        withdraw("W2", 400'000);
+        transfer("T1", 5'000);
+        transfers::TransfersPage* page = openTransfers(u"support1"_s);
+        QCOMPARE(found(page, u"key-T1"_s), u"Transfer T1 by idempotency key"_s);
+        QCOMPARE(found(page, u"po-W1"_s), u"Withdrawal W1 by reference"_s);
+        QCOMPARE(found(page, QString::fromStdString(paid)), u"Withdrawal W1 by ID"_s);
+        QCOMPARE(found(page, u"O-W1"_s), QString());
+        QCOMPARE(columnText(page->withdrawals()->model(), u"destination"_s), u"•••in|•••in"_s);
+        for (const std::string view :
+             {"movement", "action_request", "idempotency_record", "key_event", "message_content"})
+            QCOMPARE(view
+                         + sql("set session authorization support1; select count(*) from console." + view
+                               + " v where v::text ~ 'ba_main|Ayse|C-20418|O-W1'"),
+                     view + "0");
+    }
+
+    void metadataFindsPaymentsThroughTheirRefundsToo()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string payment = seed.payment("Completed", "77");
+        seed.payment("Completed", "78");
+        seed.approve("finance1", seed.request("operations1", "reverse_payment", payment, 4'000));
+        seed.executeActions();
+        sql("update tekil.payment set metadata = json_build_object('order', 'A-7') where invoice_id = '77';"
+            "update tekil.refund set metadata = json_build_object('ticket', 'R 9')");
+        withdraw("W1", 10'000);
+        QCOMPARE(found(openTransfers(u"finance1"_s), u"metadata.order:O-W1"_s), u"Withdrawal W1 by metadata"_s);
+        m_window->showPage(u"payments"_s);
+        auto* page = static_cast<ListPage*>(m_window->page());
+        QCOMPARE(found(page, u"A-7"_s), u"Invoice 77 by metadata"_s);
+        for (const QString& filter : {u"metadata.order:A-7"_s, u"metadata:\"R 9\""_s}) {
+            page->showFiltered(filter);
+            QCOMPARE(columnText(page->model(), u"invoice"_s), u"77"_s);
+        }
+        page->open(QString::fromStdString(payment));
+        settle();
+        QVERIFY(textsUnder(page->inspector()).contains(u"order: A-7\n"_s));
+        QVERIFY(textsUnder(page->inspector()).contains(u"ticket: R 9"_s));
+        QVERIFY(std::holds_alternative<payments::FilterProblem>(recovery::unknownFilter(u"metadata:A-7"_s, {})));
+    }
+
+    void theApproverSeesDestinationBalanceLimitsAndRecentWithdrawals()
+    {
+        withdraw("W1", 70'000, "captured");
+        const std::string known = withdraw("W2", 400'000), fresh = withdraw("W3", 200'000, {}, "ba_new");
+        actions::RequestDetail* detail = openRequest(fresh);
+        QCOMPARE(detail->sentence(), u"Pay out 2,000.00 TRY from account 101 through bank, for shop (reference W3)."_s);
+        for (const QString& text :
+             {u"ba_new"_s, u"Never"_s, u"8,993,300.00 TRY available, 6,000.00 TRY reserved"_s, u"\n1,000.00 TRY\n"_s,
+              u"\n5,000.00 TRY\n"_s, u"\n700.00 TRY\n"_s, u"4,000.00 TRY · Awaiting approval · ba_main"_s})
+            QVERIFY2(textsUnder(detail).contains(text), qPrintable(text));
+        QVERIFY(detail->rejectButton()->isVisible() && !detail->sendBackButton()->isVisible()
+                && !detail->withdrawButton()->isVisible());
+        detail->rejectButton()->click();
+        auto* reason = openDialog<actions::ReasonDialog>();
+        reason->reasonField()->setPlainText(u"Unknown bank account"_s);
+        reason->actButton()->click();
+        QTRY_COMPARE(sql("select failure_code from tekil.withdrawal where reference = 'W3'"), "rejected");
+
+        detail = openRequest(known);
+        QVERIFY(textsUnder(detail).contains(u"1×, first on"_s));
+        detail->approveButton()->click();
+        settle();
+        QCOMPARE(m_console->seed().executeActions(), "executing");
+        detail->openPaymentButton()->click();
+        settle();
+        const auto* page = qobject_cast<transfers::TransfersPage*>(m_window->page());
+        QVERIFY(page);
+        QVERIFY(
+            history(page->withdrawals()->detail()).endsWith(u"finance1 approved: Withdrawal|Approved for sending"_s));
+        QCOMPARE(m_console->seed().problems(), "");
+    }
+
+    void anUnknownWithdrawalIsWorkedOnInTheQueue()
+    {
+        const std::string id = withdraw("W1", 10'000, "no_answer");
+        withdraw("W2", 20'000, "pending");
+        m_console->seed().letSendsPass();
+        m_window = m_console->signInAt(u"unknown"_s, u"operations1"_s);
+        Alarm alarm;
+        alarm.kind = u"withdrawal"_s;
+        m_window->page()->showFiltered(placeOf(alarm).filter);
+        recovery::WithdrawalsPanel* queue = WholeConsole::unknown(m_window)->withdrawals();
+        QCOMPARE(columnText(queue->model(), u"why"_s), u"No response|In transit"_s);
+        queue->open(link(id));
+        settle();
+        const auto* detail = static_cast<transfers::MovementDetail*>(queue->inspector());
+        detail->acts()->button(u"ask"_s)->click();
+        QTRY_COMPARE(detail->resultBand()->sentence(), u"Status inquiry queued."_s);
+        QCOMPARE(sql("select locked_until <= now() from tekil.idempotency_record where operation_id = '" + id + "'"),
+                 "t");
+        detail->acts()->button(u"note"_s)->click();
+        auto* note = openDialog<recovery::NoteDialog>();
+        note->noteField()->setPlainText(u"Called the bank"_s);
+        note->actButton()->click();
+        QTRY_VERIFY(textsUnder(detail).contains(u"Called the bank"_s));
+
+        detail->acts()->button(u"resolve_paid"_s)->click();
+        auto* form = openDialog<actions::RequestDialog>();
+        pick(form->reasonCodeField(), u"provider_answer"_s);
+        form->reasonField()->setPlainText(u"Confirmed"_s);
+        pick(form->evidenceKindField(), u"provider_statement"_s);
+        form->evidenceField()->setPlainText(u"Ticket 7"_s);
+        QTRY_VERIFY(form->hasPreview());
+        form->actButton()->click();
+        QTRY_VERIFY(!detail->acts()->button(u"resolve_not_paid"_s)->isEnabled());
+        m_console->seed().approve("finance1", sql("select request_id from tekil.action_request"));
+        QCOMPARE(m_console->seed().executeActions(), "executed");
+        QTRY_COMPARE(queue->count(), 1);
+        QTRY_VERIFY(history(detail).endsWith(u"Marked as paid, with maker-checker approval: Completed"_s));
+    }
+
+    void onlyWithdrawalsThatNeedAnOperatorRaiseAnAlarm()
+    {
+        const std::string waiting = withdraw("W1", 400'000);
+        withdraw("W2", 10'000, "pending");
+        QCOMPARE(alarmsIn("4 days"), "");
+        sql("update tekil.withdrawal set unknown_reason = 'inquiry_failed' where reference = 'W2'");
+        QCOMPARE(alarmsIn("4 days"), "");
+        QCOMPARE(alarmsIn("7 days 1 minute"), "withdrawal unknown 1");
+        withdraw("W3", 10'000, "no_answer");
+        withdraw("W4", 10'000);
+        m_console->seed().approve("finance1", waiting); // and no engine executes it
+        QCOMPARE(alarmsIn("1 minute"), "");
+        QCOMPARE(alarmsIn("16 minutes"), "withdrawal processing 2, withdrawal unknown 1");
+        QCOMPARE(alarmsIn("4 days"), "withdrawal overdue 1, withdrawal processing 2");
+    }
+
+    void anAccountShowsTheirEntriesAndReservations()
+    {
+        bankReturns(withdraw("W1", 10'000, "captured"));
+        withdraw("W2", 30'000, "no_answer");
+        withdraw("W3", 400'000);
+        const std::string moved = transfer("T1", 5'000);
+        m_window = m_console->signInAt(u"accounts"_s, u"finance1"_s);
+        m_window->page()->open(u"101"_s);
+        settle();
+        const auto* account = m_window->findChild<ledger::AccountDetail*>();
+        QCOMPARE(columnText(account->entries(), u"entry"_s), u"transfer|returned withdrawal|withdrawal|funding"_s);
+        QCOMPARE(columnText(account->reservations()->model(), u"outcome"_s),
+                 u"withdrawal: Unknown|withdrawal: Awaiting approval|withdrawal: Returned"_s);
+        account->ledger()->select(account->entries()->recordId(0));
+        QTRY_COMPARE(account->paymentButton()->text(), u"Open transfer"_s);
+        account->paymentButton()->click();
+        QCOMPARE(m_window->page()->place().record, u"transfer/"_s + QString::fromStdString(moved));
+    }
+
+    void aCaseOffersToResolveItsWithdrawal()
+    {
+        const std::string id = withdraw("W1", 10'000, "no_answer");
+        sql("update tekil.withdrawal set provider_reference = 'po-W1'");
+        m_console->settlement().file("friday.csv", {{"withdrawal", id, "po-W1", -12'000}});
+        QCOMPARE(sql("select withdrawal_reference from console.settlement_exception where is_open"), "W1");
+        m_console->openReconciliation()->open(u"case/1"_s);
+        settle();
+        const auto* detail = m_console->window()->findChild<reconciliation::CaseDetail*>();
+        QVERIFY2(textsUnder(detail).contains(u"withdrawal W1 · shop"_s), qPrintable(textsUnder(detail)));
+        QVERIFY(detail->acts()->button(u"resolve_paid"_s)->isVisible());
+        detail->acts()->button(u"payment"_s)->click();
+        settle();
+        QVERIFY(textsUnder(m_console->window()->page()->inspector()).contains(u"Case 1, open: Withdrawal amount"_s));
+    }
+
+    void theReportsSumAndNameThem()
+    {
+        withdraw("W1", 10'000, "captured");
+        bankReturns(withdraw("W2", 20'000, "captured"));
+        withdraw("W3", 400'000);
+        transfer("T1", 5'000);
+        transfer("T2", 9'000'000'000);
+        const QDate today = QDateTime::currentDateTimeUtc().date();
+        auto* page = openTransfers(u"auditor1"_s);
+        const auto column = [&](reports::Report report, int field) {
+            const TableExport table = reports::reportTable(
+                report, {today.addDays(-1), today.addDays(1), QTimeZone::utc(), 101});
+            QVariantList values;
+            m_window->session()->ask(Lane::Read, {table.limitedTo(100)}, page, [&](const Answer& got) {
+                for (const Row& row : got.rows.value(0))
+                    values << table.cells(row).at(field);
+            });
+            settle();
+            return values;
+        };
+        const auto sum = [&](int field) {
+            std::int64_t total = 0;
+            for (const QVariant& value : column(reports::Report::Movements, field))
+                total += value.canConvert<Amount>() ? value.value<Amount>().minor : value.toLongLong();
+            return total;
+        };
+        QCOMPARE((QVector<std::int64_t>{sum(2), sum(3), sum(4), sum(5), sum(6), sum(7), sum(9)}),
+                 (QVector<std::int64_t>{1, 5'000, 2, 30'000, 1, 20'000, 1}));
+        QCOMPARE(column(reports::Report::Statement, 3).mid(2, 4), (QVariantList{u"W1"_s, u"W2"_s, u"W2"_s, u"T1"_s}));
+    }
+};
+
+TEKIL_TEST(TransfersTest)
+
+#include "transfers_test.moc"

@@ -1,0 +1,27 @@
+#include "ui/records/transfers/record_link.h"
+
+#include <QCoreApplication>
+
+namespace tekil::ui::transfers {
+
+using namespace Qt::Literals::StringLiterals;
+
+QString withdrawalLink(const QString& withdrawalId)
+{
+    return u"withdrawal/"_s + withdrawalId;
+}
+
+QString pageOfLink(const QString& link)
+{
+    return link.contains(u'/') ? u"transfers"_s : u"payments"_s;
+}
+
+QString openLinkText(const QString& link)
+{
+    if (link.startsWith(u"withdrawal/"_s))
+        return QCoreApplication::translate("RecordLink", "Open withdrawal");
+    return link.startsWith(u"transfer/"_s) ? QCoreApplication::translate("RecordLink", "Open transfer")
+                                           : QCoreApplication::translate("RecordLink", "Open payment");
+}
+
+} // namespace tekil::ui::transfers
