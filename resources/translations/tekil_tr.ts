@@ -10477,6 +10477,10 @@
         <source>The most that leaves without approval in 24 hours. If empty, the threshold applies.</source>
         <translation>24 saatte onaysız çekilebilecek en yüksek tutar. Boşsa eşik geçerlidir.</translation>
     </message>
+    <message>
+        <source>This customer&apos;s withdrawal %1 is still Processing or Unknown.</source>
+        <translation>Bu müşterinin %1 para çekme işlemi hâlâ İşleniyor veya Belirsiz durumunda.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>

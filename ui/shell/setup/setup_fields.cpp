@@ -352,6 +352,7 @@ QString setupProblemText(const QJsonObject& facts)
         {u"no_customer"_s, Texts::tr("This merchant has no payment or wallet with exactly this customer ID.")},
         {u"open_payment"_s, Texts::tr("This customer's payment %1 is still Processing or Unknown.").arg(id)},
         {u"open_refund"_s, Texts::tr("This customer's refund %1 is still Processing or Unknown.").arg(id)},
+        {u"open_withdrawal"_s, Texts::tr("This customer's withdrawal %1 is still Processing or Unknown.").arg(id)},
         {u"open_request"_s, Texts::tr("An approval request about this customer's payment or wallet is still open.")},
         {u"no_profile"_s, Texts::tr("There is no settlement profile with this name.")},
         {u"no_old_key"_s, Texts::tr("No previous API key is still valid.")},
