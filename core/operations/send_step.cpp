@@ -209,13 +209,15 @@ void SendStep::inquired(const OperationPtr& operation, providers::InquiryOutcome
     const bool isFirstSend = call.ifNotFound == IfNotFound::Send, mayResend = call.ifNotFound == IfNotFound::Resend;
     if (operation->origin == Origin::LateInquiry && startsStages(operation->request().kind) && !isNews(result.charge))
         return m_flow.advance(operation, Stage::Done); // its next inquiry is scheduled already
-    if (isFirstSend && result.failed())
+    // Not in the part of a list that was read. That proves nothing, but a re-send under its key returns the outcome.
+    const bool isUnlisted = result.charge.code == "incomplete_list";
+    if (isFirstSend && (result.failed() || isUnlisted))
         return notReached(operation, "the status inquiry failed");
     if (result.isUnconfirmed && !isFirstSend && !(mayResend && call.earlierSends < kMostConfirmations)) {
         call.reference = *result.charge.reference; // a confirmation may still arrive, but not after a cancellation
         return inquire(operation, true);
     }
-    if ((result.notFound || result.isUnconfirmed) && (isFirstSend || mayResend)) {
+    if ((result.notFound || result.isUnconfirmed || isUnlisted) && (isFirstSend || mayResend)) {
         call.ifNotFound = IfNotFound::Resend;
         m_context.note(*operation, operation->id, "inquiry");
         return send(operation);

@@ -324,6 +324,8 @@ InquiryOutcome classifyInquiry(const Adapter& adapter, const http::Outcome& outc
     result.charge.sentAt = {};
     result.notFound = report.status == Status::NotFound;
     result.charge.code = result.notFound ? "not_found" : "inquiry_failed";
+    if (report.status == Status::Unrecognized && report.providerStatus == "incomplete_list")
+        result.charge.code = report.providerStatus;
     if (isTekilObject || describesOperation(report))
         applyReport(report, subject, result.charge);
     result.isUnconfirmed = result.charge.code == "unconfirmed" && result.charge.reference;

@@ -54,7 +54,7 @@ public:
     // API key is another account's.
     Report readInquiry(int status, const JsonValue& body, const Subject& subject) const override
     {
-        const Report report = StripeFlow::readInquiry(status, body, subject);
+        Report report = StripeFlow::readInquiry(status, body, subject);
         const JsonValue& hasMore = body.at("has_more");
         if (report.status == Status::NotFound && (status != 200 || !hasMore.isBool() || hasMore.boolean))
             return {.kind = subject.kind, .providerStatus = status == 200 ? "incomplete_list" : "resource_missing"};

@@ -78,6 +78,20 @@ private Q_SLOTS:
         QCOMPARE(m_lab->bankCount("withdrawals"), before + 1);
     }
 
+    void aLostRequestIsSentAgainEvenIfTheListIsIncomplete()
+    {
+        for (int i = 0; i <= 100; ++i)
+            exchange(m_lab->bankPort(), "POST", "/v1/payouts",
+                     {"Authorization: Bearer any", "Content-Type: application/x-www-form-urlencoded"},
+                     "amount=1&currency=try");
+        const std::int64_t before = m_lab->bankCount("withdrawals");
+        QVERIFY(before > 100);
+        m_lab->script(R"({"rules":[{"when":{"attempt":1},"do":"close"}]})");
+        const Reply made = withdraw();
+        QTRY_COMPARE(now(made).member("status"), "Completed"s);
+        QCOMPARE(m_lab->bankCount("withdrawals"), before + 1);
+    }
+
     void aRefusalReleasesTheMoney()
     {
         const Reply connect = withdraw(R"(,"destination":{"token":"acct_1"})");
