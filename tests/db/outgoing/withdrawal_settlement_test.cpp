@@ -135,6 +135,7 @@ private Q_SLOTS:
         m_shop->books.strayEvent("paid", "po_lost", "7.00");
         QCOMPARE(m_shop->books.openCases(), "unexpected_withdrawal 700"s);
         load({{"po_lost", m_shop->books.sql("select subject from tekil.reconciliation_case"), -700}});
+        QCOMPARE(m_shop->books.sql("select count(*) from console.settlement_exception where is_open"), "1"s);
         QCOMPARE(m_shop->books.openCases(), "unexpected_withdrawal 700"s);
         QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf("unexpected_withdrawal")), "executed"s);
         QCOMPARE(m_shop->books.act("move_suspense", m_shop->books.caseOf("suspense"),

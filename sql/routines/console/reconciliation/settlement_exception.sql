@@ -26,5 +26,7 @@ select x.consequence_id, x.file_id, x.line_id, l.physical_line, l.kind, x.paymen
   -- What a case is about: the payment or withdrawal, else the line's own key.
   left join tekil.reconciliation_case k on k.kind = x.outcome and k.state = 'open'
         and k.subject = coalesce(l.payment_id, l.withdrawal_id,
+                                 case when x.outcome = 'unexpected_withdrawal' and l.operation_ref ~* '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
+                                      then l.operation_ref::uuid end,
                                  case when l.occurrence > 1 then md5(l.line_key || ' ' || l.occurrence)::uuid else l.line_key end, x.payment_id);
 grant select on console.settlement_exception to tekil_support, tekil_auditor, tekil_admin;
