@@ -133,7 +133,7 @@ std::vector<Scenario> ofEveryKind(const std::vector<Scenario>& charges)
                 && kBehaviours[scenario.behaviour].name == "declined"sv)
                 continue; // a new form has no card to decline
             const bool isWithdrawal = kind.name == "withdrawal";
-            if (isWithdrawal && providerClass(scenario.provider).name == "iyzico"sv)
+            if (isWithdrawal && providerClass(scenario.provider).hasAdapter)
                 continue;
             if (kind.pathBelowPayment != nullptr || isWithdrawal ? !scenario.isWarm && !isPrepared
                                                                  : kind.name != "checkout" || !isPrepared)
