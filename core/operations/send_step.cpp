@@ -1,7 +1,9 @@
 #include "core/operations/send_step.h"
 
+#include "core/base/clock.h"
 #include "core/operations/provider_load.h"
 #include "core/providers/adapters.h"
+#include "core/providers/id_time.h"
 
 #include <spdlog/spdlog.h>
 
@@ -19,6 +21,10 @@ using providers::Sender;
 constexpr std::int64_t kMostConfirmations = 2;
 // A preparation that fails under so many keys in a row fails the operation.
 constexpr int kMostPreparationKeys = 6;
+
+// Stripe, whose lists may be incomplete, keeps a key for at least a day. So a younger operation that a restore has
+// forgotten sending is replayed, not executed again.
+constexpr auto kSureKeyLifetime = 20h;
 
 // An operation on an existing payment may have been started in the console, where no adapter has checked it.
 std::optional<Outcome> refusalBeforeSending(const Operation& operation, const Sender& sender)
@@ -211,7 +217,8 @@ void SendStep::inquired(const OperationPtr& operation, providers::InquiryOutcome
         return m_flow.advance(operation, Stage::Done); // its next inquiry is scheduled already
     // Not in the part of a list that was read. That proves nothing, but a re-send under its key returns the outcome.
     const bool isUnlisted = result.charge.code == "incomplete_list";
-    if (isFirstSend && (result.failed() || isUnlisted))
+    const bool isOld = std::chrono::milliseconds(wallClockMs() - providers::timeOfId(operation->id)) > kSureKeyLifetime;
+    if (isFirstSend && (isUnlisted ? isOld : result.failed()))
         return notReached(operation, "the status inquiry failed");
     if (result.isUnconfirmed && !isFirstSend && !(mayResend && call.earlierSends < kMostConfirmations)) {
         call.reference = *result.charge.reference; // a confirmation may still arrive, but not after a cancellation
