@@ -34,6 +34,8 @@ Result<operations::Response> makeTransfer(db::Connection& connection, const Tran
         return refused(ErrorCode::NotFound, body + ": this merchant has no such account");
     if (outcome == "other_currency")
         return refused(ErrorCode::CurrencyInvalid, "currency: is not the currency of " + body);
+    if (outcome == "above_limit")
+        return refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment");
     if (outcome == "reference_used")
         return Response{.kind = Response::Kind::Duplicate, .operationId = first};
     return Response{.kind = outcome == "expired" ? Response::Kind::Expired : Response::Kind::Mismatch,

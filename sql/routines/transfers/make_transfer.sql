@@ -1,7 +1,8 @@
 -- needs: accounts/account_problem ledger/post_transfer operations/claim_at_once operations/close_operations operations/decided_row operations/drop_claims transfers/transfer_json
 -- A merchant's transfer: claims the key, moves the money and stores the response, in one transaction. Too little money is a Failed
 -- transfer under its key. Outcomes are those of tekil.claim_at_once, and these, which leave the key free: reference_used (first_id
--- is that transfer's), or no_account | other_currency, whose body is the request's member.
+-- is that transfer's), no_account | other_currency, whose body is the request's member, or above_limit: the merchant's limit for one
+-- payment also holds here, unless its own collection account pays.
 -- Locks: key, reference, accounts in their order.
 create or replace function tekil.make_transfer(merchant bigint, key text, id uuid, version smallint, hash bytea, reference text,
     source bigint, target bigint, amount_minor bigint, currency text, description text, metadata text, instance uuid,
@@ -24,6 +25,10 @@ begin
       from (values (tekil.account_problem(merchant, source, currency), 'fromAccountId'),
                    (tekil.account_problem(merchant, target, currency), 'toAccountId')) x (problem, member)
      where x.problem is not null order by x.problem, x.member limit 1;
+    outcome := coalesce(outcome, (
+        select 'above_limit' from tekil.merchant m, tekil.currency c, tekil.account a
+         where m.merchant_id = merchant and c.code = currency and a.account_id = source and a.collection_of is distinct from merchant
+           and amount_minor > m.amount_limit * 10::numeric ^ c.exponent));
     if outcome is null then
         insert into tekil.merchant_transfer
         values (id, merchant, key, reference, source, target, amount_minor, currency, description, metadata, 'Completed', moment)
@@ -45,8 +50,10 @@ begin
             raise exception using errcode = 'TK002', message = 'too little'; -- rolls the ledger transaction back
         end if;
     exception when sqlstate 'TK002' then
-        update tekil.merchant_transfer t set status = 'Failed' where t.transfer_id = id returning * into made;
+        made.status := 'Failed';
     end;
+    -- Dated after the wait for its accounts, so that it does not commit behind a list's cursor.
+    update tekil.merchant_transfer t set status = made.status, created_at = clock_timestamp() where t.transfer_id = id returning * into made;
     outcome := 'done';
     first_id := id;
     response_status := case made.status when 'Completed' then 201 else 402 end;

@@ -81,6 +81,29 @@ private Q_SLOTS:
         QCOMPARE(m_shop->status(m_shop->start("W", "10.01", ",\"accountId\":" + wallet)), "Failed insufficient_funds"s);
     }
 
+    void theLimitForAPaymentHoldsForAllButTheCollectionAccount()
+    {
+        m_shop->books.sql("update tekil.merchant set amount_limit = 5");
+        QCOMPARE(m_shop->transfer("k1", "T", m_shop->collection, m_shop->books.wallet, "50").status, 201);
+        QCOMPARE(m_shop->transfer("k2", "U", m_shop->books.wallet, m_shop->collection, "5.01").error.code,
+                 ErrorCode::AmountInvalid);
+        QCOMPARE(m_shop->transfer("k2", "U", m_shop->books.wallet, m_shop->collection, "5").status, 201);
+    }
+
+    void itIsDatedAfterItsWaitForAnAccount()
+    {
+        db::Connection holder = connectTo(m_shop->books.database, "tekil_owner");
+        must(holder.exec("begin; select from tekil.account for no key update"));
+        std::jthread slow([this] { m_shop->transfer("k", "T", m_shop->collection, m_shop->books.wallet, "1"); });
+        const bool waits = QTest::qWaitFor(
+            [this] { return m_shop->books.sql("select count(*) from pg_locks where not granted") != "0"; }, 30'000);
+        const std::string released = m_shop->books.sql("select clock_timestamp()");
+        must(holder.exec("commit"));
+        slow.join();
+        QVERIFY(waits);
+        QCOMPARE(m_shop->books.sql("select created_at > " + quoted(released) + " from tekil.merchant_transfer"), "t"s);
+    }
+
     void aWrongAccountUsesNoKey()
     {
         const std::string foreign = std::to_string(openCustomerAccount(m_shop->books.owner, "TRY", "Another"));
