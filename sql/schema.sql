@@ -2739,11 +2739,12 @@ CREATE TABLE withdrawal (
     provider_reference text,
     returned_at timestamp with time zone,
     return_code text,
-    return_line_id bigint,
     message_sequence integer NOT NULL DEFAULT 0,
     version bigint NOT NULL DEFAULT 1,
     created_at timestamp with time zone NOT NULL,
     completed_at timestamp with time zone,
+    -- Settlement files are the only evidence of its return, so a void can undo it.
+    is_returned_by_file boolean NOT NULL DEFAULT false,
     CONSTRAINT withdrawal_pkey PRIMARY KEY (withdrawal_id),
     CONSTRAINT withdrawal_account_id_currency_fkey FOREIGN KEY (account_id, currency) REFERENCES account(account_id, currency),
     CONSTRAINT withdrawal_merchant_id_fkey FOREIGN KEY (merchant_id) REFERENCES merchant(merchant_id),

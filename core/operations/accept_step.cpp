@@ -191,7 +191,7 @@ void AcceptStep::notAccepted(const OperationPtr& operation, const db::Rows& rows
                             .operationId = operation->id});
     } else if (verdict == "held") {
         m_context.traffic.accepted(*operation);
-        operation->progress = Progress::Accepted;
+        operation->progress = Progress::PossiblySent; // by any engine, once it is approved
         m_flow.advance(operation, Stage::Pending);
     } else if (verdict == "duplicate") {
         m_context.traffic.conflicted(*operation);

@@ -6,9 +6,10 @@ create or replace function tekil.withdrawal_movement(c tekil.reconciliation_case
     set search_path = pg_catalog
 as $$
     with reported as (
-        select distinct r.reference, r.amount_minor, r.currency, r.facts ->> 'proof' in ('declined', 'refused', 'unlisted') as is_denial,
-               coalesce(r.facts ->> 'answer' ~ '"status"\s*:\s*"returned"', false) as is_return, r.facts ? 'lineId' as is_line
-          from tekil.case_report r where r.case_id = c.case_id)
+        select distinct r.reference, r.amount_minor, r.currency, r.case_id = c.case_id as is_own,
+               case when r.facts ? 'lineId' then 'line' when r.facts ->> 'proof' in ('declined', 'refused', 'unlisted') then 'denial'
+                    when r.facts ->> 'answer' ~ '"status"\s*:\s*"returned"' then 'return' else 'payment' end as kind
+          from tekil.case_report r where r.kind in ('withdrawal_mismatch', 'withdrawal_contradicted') and r.subject = c.subject)
     select 'withdrawal ' || w.withdrawal_id, 'adjustment', (tekil.withdrawn_minor(w.withdrawal_id)
                - coalesce(l.paid_minor, case when e.is_denied and w.returned_at is null then 0 else e.paid_minor end,
                           case when w.status = 'Completed' or w.returned_at is not null
@@ -18,12 +19,13 @@ as $$
       from tekil.withdrawal w
      cross join lateral tekil.withdrawal_report(w, null) l
      cross join lateral (
-         select bool_or(r.is_denial) as is_denied, max(r.amount_minor) filter (where r.is_return) as returned_minor,
+         select bool_or(r.kind = 'denial' and r.is_own) as is_denied, sum(r.amount_minor) filter (where r.kind = 'return') as returned_minor,
                 -- A report under another reference is a second payment.
-                sum(r.amount_minor) filter (where not r.is_return and not r.is_line)
-                    + case when w.status = 'Completed' and bool_and(r.reference <> w.provider_reference) then w.amount_minor else 0 end as paid_minor
-           from reported r) e
-     where w.withdrawal_id = c.subject and w.completed_at is not null and not exists (select from reported r where r.currency <> w.currency)
+                sum(r.amount_minor) filter (where r.kind = 'payment')
+                    + case when w.status = 'Completed' and bool_and(r.reference <> w.provider_reference) filter (where r.kind = 'payment')
+                           then w.amount_minor else 0 end as paid_minor
+           from reported r where r.currency = w.currency) e
+     where w.withdrawal_id = c.subject and w.completed_at is not null and not exists (select from reported r where r.is_own and r.currency <> w.currency)
 $$;
 revoke all on function tekil.withdrawal_movement from public;
 grant execute on function tekil.withdrawal_movement to tekil_engine;

@@ -20,6 +20,9 @@ begin
             when h.outcome = 'not_found' and tekil.provider_evidence(h.operation_id) is null
                  -- A page whose address nobody has received cannot be paid.
                  and (v.not_found_final
+                      -- A withdrawal without approval, which no known restore can have sent.
+                      or h.kind = 'withdrawal' and not isfinite(o.created_at)
+                         and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id)
                       or h.kind = 'checkout' and (select k.repeats_pages from tekil.provider_kind k where k.kind = v.kind)
                          and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.why = 'restored'))
                  and not exists (select from tekil.provider_attempt a where a.operation_id = h.operation_id and a.state <> 'not_sent'

@@ -1,4 +1,4 @@
--- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments withdrawals/finish_withdrawal withdrawals/return_withdrawal evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
+-- needs: operations/lock_outcomes operations/decide_states operations/record_unusual_outcomes operations/keep_late_outcomes operations/open_outcome_cases operations/key_response payments/finish_charges refunds/finish_refund stages/finish_step stages/observe_payments withdrawals/finish_withdrawal withdrawals/observe_return evidence/keep_reports evidence/report_contradictions evidence/close_contradictions
 -- Closes attempts, decides each operation's state, and has its kind post the result, all in one transaction. Outcomes:
 --   captured            the provider executed it: Completed
 --   authorized, awaiting  an authorization or a checkout has its hold or its page: Completed
@@ -43,7 +43,7 @@ begin
                        where i.id not in (select h.operation_id from unnest(held) h));
         perform tekil.keep_late_outcomes(lost, answers, instance, moment);
         unexplained := tekil.observe_payments(lost, details, instance, moment);
-        perform tekil.return_withdrawal(l.operation_id, l.code, 'engine ' || instance, instance) from unnest(lost) l where l.outcome = 'returned';
+        perform tekil.observe_return(l, answers[l.arrival], instance) from unnest(lost) l where l.outcome = 'returned';
         may_open_case := true;
         return query select l.operation_id, 'lost', r.status, r.response_status, r.response_body
                        from unnest(lost) l left join tekil.key_response r on r.operation_id = l.operation_id;

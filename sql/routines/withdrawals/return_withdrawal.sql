@@ -1,7 +1,6 @@
 -- needs: bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
--- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. `line` is the settlement
--- line that says so. A Failed one only keeps the date, which explains a late report that it was paid.
-create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, line bigint default null)
+-- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. A Failed one only keeps the date, which explains a late report that it was paid.
+create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, by_file boolean)
     returns void
     language plpgsql security definer
     set search_path = pg_catalog
@@ -11,11 +10,11 @@ declare
     made tekil.withdrawal;
     posted bigint;
 begin
-    update tekil.withdrawal w set returned_at = moment, return_code = left(code, 64), return_line_id = line, version = w.version + 1
+    update tekil.withdrawal w set returned_at = moment, return_code = left(code, 64), is_returned_by_file = by_file, version = w.version + 1
      where w.withdrawal_id = id and w.completed_at is not null and w.returned_at is null
     returning * into made;
     if not found then
-        update tekil.withdrawal w set return_line_id = null where w.withdrawal_id = id and line is null and w.return_line_id is not null;
+        update tekil.withdrawal w set is_returned_by_file = false where w.withdrawal_id = id and w.is_returned_by_file and not by_file;
         return;
     end if;
     posted := least(tekil.withdrawn_minor(id), made.amount_minor);

@@ -30,6 +30,12 @@ class WithdrawalSettlementTest : public QObject {
     {
         return m_shop->funds() + "; " + m_shop->clearingItems() + "; " + m_shop->books.openCases();
     }
+    std::string loadFailedPayout() const
+    {
+        return m_shop->books.load("payout_id,effective_at_utc,currency,gross,reporting_category,balance_transaction_id,"
+                                  "payout_status\npo_900000W,"
+                                  + ShopBooks::day() + " 00:00:02,try,30.00,payout,txn_2,failed\n");
+    }
     std::string checklist() const
     {
         return m_shop->books.sql(
@@ -201,6 +207,10 @@ private Q_SLOTS:
             m_shop->books.sql("select w.reference from tekil.deposit join tekil.withdrawal w using (withdrawal_id)"),
             "W"s);
         QCOMPARE(m_shop->books.sql("select count(*) from tekil.open_deposit"), "0"s);
+        m_shop->books.load(QString::fromStdString(ShopBooks::statementOf("30,00", "Again po_900000W"))
+                               .replace(u"B7"_s, u"B8"_s)
+                               .toStdString());
+        QCOMPARE(m_shop->books.sql("select count(*) from tekil.open_deposit"), "1"s);
         QCOMPARE(m_shop->books.system(), "clearing 6000"s);
     }
 
@@ -230,6 +240,33 @@ private Q_SLOTS:
                  "clearing -2000; reported -3000, reported 5000"s);
     }
 
+    void aVoidTakesBackAReturnByAPayoutsStatus()
+    {
+        const auto operation = startAtStripe();
+        m_shop->finish(operation, Treasury::outcomeOf(*operation, "paid"));
+        QCOMPARE(m_shop->books.act("void_settlement", loadFailedPayout()), "executed"s);
+        QCOMPARE(m_shop->books.previewed["amountMinor"_L1].toInteger(), 3'000);
+        QCOMPARE(m_shop->status(operation) + " " + m_shop->books.walletHas(), "Completed 2000/0"s);
+    }
+
+    void aPendingStripePayoutIsNotPaidByItsLine()
+    {
+        const auto operation = startAtStripe();
+        m_shop->finish(operation, Treasury::outcomeOf(*operation, "pending"));
+        m_shop->books.report(ShopBooks::row(2, "payout", {}, -3'000, 0, "po_900000W"));
+        QCOMPARE(m_shop->status(operation), "Unknown"s);
+        loadFailedPayout();
+        QCOMPARE(m_shop->status(operation) + " " + m_shop->books.walletHas(), "Failed returned 5000/0"s);
+    }
+
+    void aLineThatReturnsADuplicateLeavesTheWithdrawalPaid()
+    {
+        const auto paid = m_shop->paid("W", "30");
+        load({line(paid, -3'000), line(paid, -3'000, "po_second")});
+        load({line(paid, 3'000, "po_second")});
+        QCOMPARE(m_shop->status(paid) + " " + m_shop->funds() + m_shop->books.openCases(), "Completed 70/0"s);
+    }
+
     void aStripePayoutsReversalReturnsIt_data()
     {
         QTest::addColumn<bool>("byStatus");
@@ -243,9 +280,7 @@ private Q_SLOTS:
         m_shop->finish(operation, Treasury::outcomeOf(*operation, "paid"));
         m_shop->books.report(ShopBooks::row(2, "payout", {}, -3'000, 0, "po_900000W"));
         if (byStatus) {
-            m_shop->books.load("payout_id,effective_at_utc,currency,gross,reporting_category,balance_transaction_id,"
-                               "payout_status\npo_900000W,"
-                               + ShopBooks::day() + " 00:00:02,try,30.00,payout,txn_2,failed\n");
+            loadFailedPayout();
             QCOMPARE(m_shop->status(operation), "Returned"s);
         }
         m_shop->books.report(ShopBooks::row(3, "payout_reversal", {}, 3'000, 0, "po_900000W"));

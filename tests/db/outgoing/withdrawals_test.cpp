@@ -136,6 +136,51 @@ private Q_SLOTS:
                                                                                             : "withdrawal_mismatch")),
                  "executed"s);
         QCOMPARE(m_shop->funds() + m_shop->books.openCases(), funds.toStdString());
+        QCOMPARE(m_shop->status(operation) == "Returned", reports[1] == u"returned"_s);
+    }
+
+    void theReturnOfADuplicateLeavesTheWithdrawalPaid()
+    {
+        const auto paid = m_shop->paid("W", "30");
+        m_shop->report(paid, "paid", {}, "po_second");
+        m_shop->report(paid, "returned", {}, "po_second");
+        QCOMPARE(m_shop->status(paid) + " " + m_shop->funds() + m_shop->books.openCases(), "Completed 70/0"s);
+        m_shop->report(paid, "returned");
+        QCOMPARE(m_shop->books.act("book_difference", m_shop->books.caseOf("withdrawal_contradicted")), "executed"s);
+        QCOMPARE(m_shop->status(paid) + " " + m_shop->funds(), "Returned 100/0"s);
+    }
+
+    void aRevokedRightStopsAnApprovedOne()
+    {
+        setLimits(R"("approveAbove":"0")");
+        m_shop->transfer("k", "T", m_shop->collection, m_shop->books.wallet, "10");
+        const auto ungranted = m_shop->start("A", "10", ",\"accountId\":" + m_shop->books.wallet),
+                   disabled = m_shop->start("B", "10");
+        m_shop->books.sql("delete from tekil.merchant_account where account_id = " + m_shop->books.wallet);
+        QCOMPARE(m_shop->books.decide("fin1", requestOf(ungranted)).code, "stale"s);
+        m_shop->books.sql("update tekil.provider set disabled = true");
+        QCOMPARE(m_shop->books.decide("fin1", requestOf(disabled)).code, "stale"s);
+        QCOMPARE(m_shop->status(ungranted) + ", " + m_shop->status(disabled),
+                 "Failed not_approved, Failed not_approved"s);
+    }
+
+    void aRejectionAfterARestartEndsOnceTheProviderDoesNotFindIt()
+    {
+        setLimits(R"("approveAbove":"0")");
+        const auto held = m_shop->start("W", "10");
+        m_shop->books.sql("update tekil.provider set can_inquiry = true; update tekil.withdrawal set created_at = "
+                          "pg_postmaster_start_time() - interval '1 s'");
+        m_shop->books.decide("fin1", requestOf(held), "reject");
+        using Ending = operations::Outcome::Kind;
+        for (const auto& [kind, status] :
+             {std::pair(Ending::Expired, "Unknown"), {Ending::NotFound, "Failed rejected"}}) {
+            QCOMPARE(m_shop->funds(), "90/10"s);
+            m_shop->books.makeDue(held->id);
+            held->epoch = m_shop->books.take(held->id);
+            held->outcome = {kind, {.code = "inquiry_failed"}};
+            m_shop->run<operations::FinishStep>(held);
+            QCOMPARE(m_shop->status(held), std::string(status));
+        }
     }
 
     void onlyTwoOperatorsEndAnUnknownOne()

@@ -242,7 +242,7 @@ private Q_SLOTS:
                                   kWait);
         QCOMPARE(step(*engine, captured, "/capture", "part", R"({"amount":4})").status, 201);
         QCOMPARE(withdraw(*engine, kNeither, "out").member("withdrawalId"), withdrawn.member("withdrawalId"));
-        QTRY_COMPARE_WITH_TIMEOUT(standby.sql(kWithdrawals), "out:Completed waiting:Failed:not_approved"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(standby.sql(kWithdrawals), "out:Completed waiting:Unknown"s, kWait);
         QCOMPARE(m_banks->steps().size(), 6U);
         checkLedger(standby);
     }

@@ -31,7 +31,8 @@ begin
                        where l.file_id = file.file_id and exists (select from tekil.dispute d where d.operation_id = l.payment_id));
     perform from tekil.payment p where p.operation_id = any (disputed) order by p.operation_id for no key update;
     perform from tekil.withdrawal w
-      where w.withdrawal_id in (select l.withdrawal_id from tekil.settlement_line l where l.file_id = file.file_id)
+      where w.withdrawal_id in (select l.withdrawal_id from tekil.settlement_line l where l.file_id = file.file_id
+                                union all select x.withdrawal_id from tekil.failed_withdrawal x where x.file_id = file.file_id)
       order by w.withdrawal_id for no key update;
     if (tekil.preview_void(held.object_id)).effect <> held.effect then
         return row ('stale', 'stale', '{}')::tekil.action_run;

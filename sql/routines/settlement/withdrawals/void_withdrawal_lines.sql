@@ -1,5 +1,5 @@
 -- needs: cases/open_subject_cases settlement/withdrawals/voided_returns withdrawals/note_withdrawal withdrawals/post_withdrawn
--- Takes back what a void's lines did to withdrawals, before the lines are deleted. A return is posted back. A final state stays, with
+-- Takes back what a voided file did to withdrawals, before its lines are deleted. A return is posted back. A final state stays, with
 -- a case that closes when another file confirms it.
 create or replace function tekil.void_withdrawal_lines(plan tekil.void_plan, posted_by text, instance uuid) returns void
     language plpgsql
@@ -15,25 +15,20 @@ begin
                     'proof', case w.status when 'Completed' then 'unlisted' else 'paid' end, 'providerId', w.provider_id,
                     'providerReference', w.provider_reference, 'amountMinor', w.amount_minor, 'atRiskMinor', w.amount_minor,
                     'currency', w.currency)], instance)
-       from tekil.settlement_consequence c join tekil.withdrawal_line l using (line_id) join tekil.withdrawal w using (withdrawal_id)
-      where c.file_id = plan.file_id and c.line_id = any (plan.lines)
-        and case c.outcome when 'withdrawn' then not exists (select from tekil.withdrawal_line o
-                                                              where o.withdrawal_id = w.withdrawal_id and o.line_id <> all (plan.lines))
-                           when 'returned' then w.decline_code = 'returned'
-                                and w.withdrawal_id in (select (v.w).withdrawal_id from tekil.voided_returns(plan) v) end;
+       from tekil.withdrawal w
+      where w.withdrawal_id in (
+                select l.withdrawal_id from tekil.settlement_consequence c join tekil.withdrawal_line l using (line_id)
+                 where c.file_id = plan.file_id and c.line_id = any (plan.lines) and c.outcome = 'withdrawn'
+                   and not exists (select from tekil.withdrawal_line o where o.withdrawal_id = l.withdrawal_id and o.line_id <> all (plan.lines))
+                union all
+                select (v.w).withdrawal_id from tekil.voided_returns(plan) v where (v.w).decline_code = 'returned');
     for undone in select * from tekil.voided_returns(plan) loop
-        update tekil.withdrawal w set returned_at = null, return_code = null, return_line_id = null, version = w.version + 1
+        update tekil.withdrawal w set returned_at = null, return_code = null, is_returned_by_file = false, version = w.version + 1
          where w.withdrawal_id = (undone.w).withdrawal_id returning * into made;
         perform tekil.post_withdrawn(made, gen_random_uuid(), 'withdrawal', undone.amount_minor, posted_by) where undone.amount_minor > 0;
         perform tekil.note_withdrawal(made, case made.status when 'Completed' then 'Completed' end,
             jsonb_build_object('step', 'return_voided', 'by', posted_by), instance, clock_timestamp());
     end loop;
-    -- Another file's line takes the place of the voided one as the return's evidence.
-    update tekil.withdrawal w
-       set return_line_id = (select min(o.line_id) from tekil.withdrawal_line o
-                              where o.withdrawal_id = w.withdrawal_id and o.is_return and o.line_id <> all (plan.lines))
-      from unnest(plan.lines) i (line_id) join tekil.withdrawal_line l using (line_id)
-     where w.withdrawal_id = l.withdrawal_id and w.return_line_id = l.line_id;
 end
 $$;
 revoke all on function tekil.void_withdrawal_lines from public;
