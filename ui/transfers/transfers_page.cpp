@@ -22,7 +22,6 @@ TransfersPage::TransfersPage(Session* session)
 {
     header().row->insertWidget(1, tabs());
     setTabs({m_withdrawals, m_transfers});
-    connect(tabs(), &QTabBar::currentChanged, this, [this] { Q_EMIT inspectorWanted(false); });
     connect(this, &DeskPage::statusChanged, this, [this] {
         header().subtitle->setText(static_cast<ListPage*>(current())->header().subtitle->text()); // "as of", if stale
     });
