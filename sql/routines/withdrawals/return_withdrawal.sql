@@ -1,6 +1,6 @@
 -- needs: bookings/review_cases withdrawals/note_withdrawal withdrawals/post_withdrawn withdrawals/withdrawn_minor
 -- The bank has returned a withdrawal that had ended: reverses what is posted for it, once. A Failed one only keeps the date, which explains a late report that it was paid.
-create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, by_file boolean)
+create or replace function tekil.return_withdrawal(id uuid, code text, posted_by text, instance uuid, by_file boolean default false)
     returns void
     language plpgsql security definer
     set search_path = pg_catalog
