@@ -90,6 +90,29 @@ CREATE TABLE action_decision (
 );
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON action_decision FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
+CREATE TABLE action_item (
+    request_id uuid NOT NULL,
+    operation_id uuid NOT NULL,
+    item_hash text NOT NULL,
+    amount_minor bigint NOT NULL,
+    conflict text,
+    provider_evidence jsonb,
+    state text NOT NULL DEFAULT 'waiting'::text,
+    code text,
+    detail text,
+    due_at timestamp with time zone NOT NULL DEFAULT '-infinity'::timestamp with time zone,
+    CONSTRAINT action_item_pkey PRIMARY KEY (request_id, operation_id),
+    CONSTRAINT action_item_code_fkey FOREIGN KEY (code) REFERENCES action_code(code),
+    CONSTRAINT action_item_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
+    CONSTRAINT action_item_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id),
+    CONSTRAINT action_item_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT action_item_check CHECK ((state = 'skipped'::text) = (code IS NOT NULL)),
+    CONSTRAINT action_item_conflict_check CHECK (conflict = ANY (ARRAY['provider_has_it'::text, 'other_amount'::text, 'hold_is_no_charge'::text])),
+    CONSTRAINT action_item_state_check CHECK (state = ANY (ARRAY['waiting'::text, 'applied'::text, 'skipped'::text]))
+);
+CREATE INDEX action_item_payment ON action_item USING btree (operation_id);
+CREATE INDEX action_item_waiting ON action_item USING btree (request_id, due_at) WHERE state = 'waiting'::text;
+
 CREATE TABLE action_kind (
     kind text NOT NULL,
     object text NOT NULL,
@@ -97,8 +120,10 @@ CREATE TABLE action_kind (
     needs_evidence boolean NOT NULL,
     enabled boolean NOT NULL,
     meaning text NOT NULL,
+    item_kind text,
     CONSTRAINT action_kind_pkey PRIMARY KEY (kind),
-    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'account'::text, 'day'::text, 'withdrawal'::text]))
+    CONSTRAINT action_kind_item_kind_fkey FOREIGN KEY (item_kind) REFERENCES action_kind(kind),
+    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'account'::text, 'day'::text, 'withdrawal'::text, 'payments'::text]))
 );
 
 CREATE TABLE action_limit (
@@ -184,6 +209,7 @@ CREATE TABLE action_request (
         ELSE 0
     END)
 ) WITH (fillfactor=70);
+CREATE INDEX action_request_bulk ON action_request USING btree (object_id) WHERE kind = ANY (ARRAY['resolve_many_charged'::text, 'resolve_many_not_charged'::text]);
 CREATE INDEX action_request_created ON action_request USING btree (created_at, request_id);
 CREATE INDEX action_request_operation ON action_request USING btree (operation_id);
 CREATE INDEX action_request_rejected ON action_request USING btree (object_id) WHERE kind = 'apply_settlement'::text AND state = 'rejected'::text;
@@ -827,11 +853,12 @@ CREATE TABLE desk_note (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_note_pkey PRIMARY KEY (note_id),
     CONSTRAINT desk_note_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text, 'request'::text, 'withdrawal'::text])),
+    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text, 'request'::text, 'withdrawal'::text, 'handover'::text])),
     CONSTRAINT desk_note_note_check CHECK (length(note) >= 1 AND length(note) <= 4000),
     CONSTRAINT desk_note_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
 CREATE INDEX desk_note_object ON desk_note USING btree (kind, object_id, note_id);
+CREATE INDEX desk_note_written ON desk_note USING btree (at);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON desk_note FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
 CREATE TABLE desk_take (
@@ -1511,6 +1538,7 @@ CREATE TABLE payment_state_change (
     CONSTRAINT payment_state_change_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT payment_state_change_way CHECK (((from_status || ' '::text) || to_status) = ANY ('{"Processing Completed","Processing Failed","Processing Unknown","Unknown Completed","Unknown Failed","Processing AwaitingCustomer","Processing Authorized","Processing Canceled","Unknown AwaitingCustomer","Unknown Authorized","Unknown Canceled","AwaitingCustomer Processing","AwaitingCustomer Unknown","AwaitingCustomer Authorized","AwaitingCustomer Completed","AwaitingCustomer Failed","AwaitingCustomer Canceled","Authorized Processing","Authorized Unknown","Authorized Completed","Authorized Canceled"}'::text[])) NOT VALID
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
+CREATE INDEX payment_state_change_known ON payment_state_change USING btree (at) WHERE from_status = 'Unknown'::text;
 CREATE INDEX payment_state_change_reference ON payment_state_change USING brin (provider_reference text_bloom_ops (n_distinct_per_range='5000', false_positive_rate='0.005')) WITH (pages_per_range='64', autosummarize='on');
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON payment_state_change FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
@@ -2061,6 +2089,7 @@ CREATE TABLE refund_state_change (
     CONSTRAINT refund_state_change_from_status_to_status_fkey FOREIGN KEY (from_status, to_status) REFERENCES payment_transition(from_status, to_status),
     CONSTRAINT refund_state_change_refund_id_fkey FOREIGN KEY (refund_id) REFERENCES refund(refund_id)
 );
+CREATE INDEX refund_state_change_known ON refund_state_change USING btree (at) WHERE from_status = 'Unknown'::text;
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON refund_state_change FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
 CREATE TABLE refusal_sample (

@@ -12,6 +12,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kLookSoon = 100ms; // while something was done or waits for its refund
+constexpr auto kBetweenBatches = 10ms;
 constexpr char kLease[] = "10 seconds"; // executing is one short transaction
 constexpr std::int64_t kBatch = 20;
 
@@ -26,6 +27,21 @@ Result<db::Rows> executeVoid(const std::string& dsn, const db::Params& params)
     return own->run(sql::actions::execute, params);
 }
 
+// The payments of bulk requests, a batch at a time, so that other requests and jobs get their turn on the connection.
+Result<jobs::NextRun> applyItems(db::Connection& connection)
+{
+    for (std::int64_t count = 0; count < kBatch; ++count) {
+        const auto applied = connection.run(sql::actions::applyItem, db::Params());
+        if (!applied)
+            return applied.error();
+        if (!applied->boolean(0, 0))
+            return jobs::NextRun(kLookSoon);
+        if (fault::at(fault::ActionExecuteAfter))
+            return fault::inDoubt();
+    }
+    return jobs::NextRun(kBetweenBatches);
+}
+
 } // namespace
 
 Result<jobs::NextRun> Executor::step(db::Connection& connection)
@@ -37,7 +53,7 @@ Result<jobs::NextRun> Executor::step(db::Connection& connection)
         return taken.error();
     if (fault::at(fault::ActionTakeAfter))
         return fault::inDoubt();
-    bool more = taken->count() > 0;
+    const bool more = taken->count() > 0;
     for (int row = 0; row < taken->count(); ++row) {
         const auto done = execute(connection, taken->uuid(row, 0), taken->int64(row, 1), taken->text(row, 2));
         // Somebody holds what it needs: it is tried again, and the others need not wait for that.
@@ -53,7 +69,8 @@ Result<jobs::NextRun> Executor::step(db::Connection& connection)
         return followed.error();
     if (fault::at(fault::ActionFollowAfter))
         return fault::inDoubt();
-    more = more || followed->int64(0, 0) > 0;
+    if (followed->int64(0, 0) > 0)
+        return applyItems(connection);
     return more ? jobs::NextRun(kLookSoon) : std::nullopt;
 }
 

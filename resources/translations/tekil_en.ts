@@ -91,6 +91,16 @@
     </message>
 </context>
 <context>
+    <name>BulkItems</name>
+    <message numerus="yes">
+        <source>%n payments</source>
+        <translation>
+            <numerusform>%n payment</numerusform>
+            <numerusform>%n payments</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DeskStanding</name>
     <message numerus="yes">
         <source>%n attempts</source>
@@ -407,6 +417,16 @@
         <translation>
             <numerusform>%n of yours open</numerusform>
             <numerusform>%n of yours open</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::actions::BulkView</name>
+    <message numerus="yes">
+        <source>Contrary evidence on %n payments, listed first.</source>
+        <translation>
+            <numerusform>Contrary evidence on %n payment, listed first.</numerusform>
+            <numerusform>Contrary evidence on %n payments, listed first.</numerusform>
         </translation>
     </message>
 </context>

@@ -1411,6 +1411,46 @@
         <source>Mark the %1 withdrawal %2 as not paid by %3. The amount is released and can be withdrawn again.</source>
         <translation>%2 referanslı %1 para çekme, %3 tarafından ödenmedi olarak işaretlenecek. Bloke kalkar ve tutar yeniden çekilebilir.</translation>
     </message>
+    <message>
+        <source>One request and one piece of evidence for all payments. Limits apply to the total.</source>
+        <translation>Tüm ödemeler için tek talep ve tek kanıt. Limitler toplam tutara uygulanır.</translation>
+    </message>
+    <message>
+        <source>Mark many as charged</source>
+        <translation>Toplu: tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Mark %1 as charged by %2, %3 in total.</source>
+        <comment>a number of payments, providers, amounts</comment>
+        <translation>%1, %2 tarafından tahsil edildi olarak işaretlenecek. Toplam %3.</translation>
+    </message>
+    <message>
+        <source>marking %1 as charged</source>
+        <comment>a number of payments</comment>
+        <translation>%1 için tahsil edildi kaydı</translation>
+    </message>
+    <message>
+        <source>Mark payments as charged</source>
+        <translation>Ödemeleri tahsil edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark many as not charged</source>
+        <translation>Toplu: tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Mark %1 as not charged by %2, %3 in total.</source>
+        <comment>a number of payments, providers, amounts</comment>
+        <translation>%1, %2 tarafından tahsil edilmedi olarak işaretlenecek. Toplam %3.</translation>
+    </message>
+    <message>
+        <source>marking %1 as not charged</source>
+        <comment>a number of payments</comment>
+        <translation>%1 için tahsil edilmedi kaydı</translation>
+    </message>
+    <message>
+        <source>Mark payments as not charged</source>
+        <translation>Ödemeleri tahsil edilmedi olarak işaretle</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -1995,6 +2035,14 @@
     <message>
         <source>Returned from this destination before</source>
         <translation>Bu hesaptan daha önce geri döndü</translation>
+    </message>
+    <message>
+        <source>Skipped and left unchanged: %1 of %2.</source>
+        <translation>Atlanan ve değiştirilmeyen: %1 / %2.</translation>
+    </message>
+    <message>
+        <source>Contrary evidence: %1</source>
+        <translation>Aksi yönde kanıt: %1</translation>
     </message>
 </context>
 <context>
@@ -2682,6 +2730,100 @@
     <message>
         <source>%1 set the ledger&apos;s time zone to %2</source>
         <translation>%1, defterin saat dilimini %2 yaptı</translation>
+    </message>
+</context>
+<context>
+    <name>BulkItems</name>
+    <message>
+        <source>Resolved</source>
+        <translation>Sonuçlandı</translation>
+    </message>
+    <message>
+        <source>Contradicted</source>
+        <translation>Çelişkili</translation>
+    </message>
+    <message>
+        <source>Included</source>
+        <translation>Dahil</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Atlandı</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Değişti</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Kapsam dışı</translation>
+    </message>
+    <message>
+        <source>Matches no Unknown payment.</source>
+        <translation>Hiçbir belirsiz ödemeyle eşleşmiyor.</translation>
+    </message>
+    <message>
+        <source>Not Unknown.</source>
+        <translation>Belirsiz değil.</translation>
+    </message>
+    <message>
+        <source>Matches several payments. Use the payment ID.</source>
+        <translation>Birden çok ödemeyle eşleşiyor. Ödeme kimliğini kullanın.</translation>
+    </message>
+    <message>
+        <source>Another request is open.</source>
+        <translation>Açık başka bir talep var.</translation>
+    </message>
+    <message>
+        <source>The database was restored.</source>
+        <translation>Veritabanı geri yüklendi.</translation>
+    </message>
+    <message>
+        <source>It is now %1.</source>
+        <comment>a status</comment>
+        <translation>Güncel durumu: %1.</translation>
+    </message>
+    <message>
+        <source>The payment or its evidence has changed.</source>
+        <translation>Ödeme veya kanıtı değişti.</translation>
+    </message>
+    <message>
+        <source>Only a hold was requested.</source>
+        <translation>Yalnızca provizyon istenmişti.</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Ayrıntılar</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n payments</source>
+        <translation>
+            <numerusform>%n ödeme</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5213,6 +5355,127 @@
     <message>
         <source>returned withdrawal</source>
         <translation>geri dönen para çekme</translation>
+    </message>
+</context>
+<context>
+    <name>HandoverSource</name>
+    <message>
+        <source>Note</source>
+        <translation>Not</translation>
+    </message>
+    <message>
+        <source>Cleared</source>
+        <translation>Sona erdi</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>Aktif</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>a status</comment>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Won</source>
+        <translation>Kazanıldı</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Kaybedildi</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <comment>a status</comment>
+        <translation>Kapandı</translation>
+    </message>
+    <message>
+        <source>Payment of invoice %1</source>
+        <translation>%1 numaralı faturanın ödemesi</translation>
+    </message>
+    <message>
+        <source>Refund of invoice %1</source>
+        <translation>%1 numaralı faturanın iadesi</translation>
+    </message>
+    <message>
+        <source>Dispute of invoice %1</source>
+        <translation>%1 numaralı faturaya itiraz</translation>
+    </message>
+    <message>
+        <source>Withdrawal %1</source>
+        <translation>Para çekme %1</translation>
+    </message>
+    <message>
+        <source>Case %1</source>
+        <translation>Vaka %1</translation>
+    </message>
+    <message>
+        <source>Request: %1</source>
+        <translation>Talep: %1</translation>
+    </message>
+    <message>
+        <source>Alarm: %1</source>
+        <translation>Alarm: %1</translation>
+    </message>
+    <message>
+        <source>Handover</source>
+        <translation>Devir</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Kayıt</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Opened at</source>
+        <translation>Açılış</translation>
+    </message>
+    <message>
+        <source>Closed at</source>
+        <translation>Kapanış</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Unknown payments</source>
+        <translation>Belirsiz ödemeler</translation>
+    </message>
+    <message>
+        <source>Unknown refunds</source>
+        <translation>Belirsiz iadeler</translation>
+    </message>
+    <message>
+        <source>Unknown withdrawals</source>
+        <translation>Belirsiz para çekmeler</translation>
+    </message>
+    <message>
+        <source>Cases</source>
+        <translation>Vakalar</translation>
+    </message>
+    <message>
+        <source>Disputes</source>
+        <translation>İtirazlar</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Talepler</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Alarmlar</translation>
+    </message>
+    <message>
+        <source>Hidden for your role.</source>
+        <translation>Görüntüleme yetkiniz yok.</translation>
     </message>
 </context>
 <context>
@@ -8960,6 +9223,29 @@
     <message>
         <source>could not be loaded</source>
         <translation>yüklenemedi</translation>
+    </message>
+</context>
+<context>
+    <name>ReferenceFields</name>
+    <message>
+        <source>References, one per line</source>
+        <translation>Referanslar (her satıra bir tane)</translation>
+    </message>
+    <message>
+        <source>Payment IDs, invoices, keys or provider references.</source>
+        <translation>Ödeme kimliği, fatura, anahtar veya sağlayıcı referansı.</translation>
+    </message>
+    <message>
+        <source>The list has %1 references. One request takes at most %2.</source>
+        <translation>Listede %1 referans var. Bir talep en fazla %2 referans alır.</translation>
+    </message>
+    <message>
+        <source>The list has several columns. Paste only the column of references.</source>
+        <translation>Listede birden çok sütun var. Yalnızca referans sütununu yapıştırın.</translation>
+    </message>
+    <message>
+        <source>A line is longer than %1 characters.</source>
+        <translation>Bir satır %1 karakterden uzun.</translation>
     </message>
 </context>
 <context>
@@ -12913,6 +13199,48 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::actions::BulkView</name>
+    <message>
+        <source>Total in %1</source>
+        <comment>a currency</comment>
+        <translation>%1 toplamı</translation>
+    </message>
+    <message>
+        <source>Resolved: %1 of %2. Skipped: %3.</source>
+        <translation>Sonuçlanan: %1 / %2. Atlanan: %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Contrary evidence on %n payments, listed first.</source>
+        <translation>
+            <numerusform>%n ödemede aksi yönde kanıt var; en üstte listelenir.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No contrary evidence.</source>
+        <translation>Aksi yönde kanıt yok.</translation>
+    </message>
+    <message>
+        <source>Changed since the request, and will be skipped: %1.</source>
+        <translation>Talepten sonra değişen ve atlanacak olan: %1.</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Kapsam dışı: %1.</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>İlerleme</translation>
+    </message>
+    <message>
+        <source>Payments of this request</source>
+        <translation>Bu talebin ödemeleri</translation>
+    </message>
+    <message>
+        <source>Loading the payments.</source>
+        <translation>Ödemeler yükleniyor.</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::actions::ReasonDialog</name>
     <message>
         <source>Reject %1</source>
@@ -13314,6 +13642,14 @@
     <message>
         <source>At most %1 can be captured.</source>
         <translation>En fazla %1 tahsil edilebilir.</translation>
+    </message>
+    <message>
+        <source>None of these payments can be resolved.</source>
+        <translation>Bu ödemelerin hiçbiri sonuçlandırılamıyor.</translation>
+    </message>
+    <message>
+        <source>The list shows why.</source>
+        <translation>Nedenleri listede görebilirsiniz.</translation>
     </message>
 </context>
 <context>
@@ -13981,6 +14317,145 @@
     <message>
         <source>and their database</source>
         <translation>ve veritabanı</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::handover::HandoverPage</name>
+    <message>
+        <source>The summary is on the clipboard.</source>
+        <translation>Özet panoya kopyalandı.</translation>
+    </message>
+    <message>
+        <source>For the next shift. A note cannot be edited or deleted.</source>
+        <translation>Sonraki vardiya için. Not değiştirilemez ve silinemez.</translation>
+    </message>
+    <message>
+        <source>add a handover note</source>
+        <translation>devir notu ekleme</translation>
+    </message>
+    <message>
+        <source>Nothing is waiting.</source>
+        <translation>Bekleyen iş yok.</translation>
+    </message>
+    <message>
+        <source>The next shift starts with no open work.</source>
+        <translation>Sonraki vardiyaya açık iş kalmıyor.</translation>
+    </message>
+    <message>
+        <source>Nothing in this period.</source>
+        <translation>Bu dönemde kayıt yok.</translation>
+    </message>
+    <message>
+        <source>Choose an earlier time to see more.</source>
+        <translation>Daha fazlası için daha erken bir zaman seçin.</translation>
+    </message>
+    <message>
+        <source>Items: %1</source>
+        <translation>Kayıt: %1</translation>
+    </message>
+    <message>
+        <source>Items: %1 or more</source>
+        <translation>Kayıt: en az %1</translation>
+    </message>
+    <message>
+        <source>Still waiting</source>
+        <translation>Bekleyen</translation>
+    </message>
+    <message>
+        <source>Opened</source>
+        <translation>Açılan</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapanan</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>Notlar</translation>
+    </message>
+    <message>
+        <source>Handover filter</source>
+        <translation>Devir filtresi</translation>
+    </message>
+    <message>
+        <source>Open record</source>
+        <translation>Kaydı aç</translation>
+    </message>
+    <message>
+        <source>Add handover note…</source>
+        <translation>Devir notu ekle…</translation>
+    </message>
+    <message>
+        <source>Copy summary</source>
+        <translation>Özeti kopyala</translation>
+    </message>
+    <message>
+        <source>Handover</source>
+        <translation>Devir</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::handover::HandoverSummary</name>
+    <message>
+        <source>Opened</source>
+        <translation>Açılan</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapanan</translation>
+    </message>
+    <message>
+        <source>Still waiting</source>
+        <translation>Bekleyen</translation>
+    </message>
+    <message>
+        <source>Work</source>
+        <translation>İş</translation>
+    </message>
+    <message>
+        <source>Handover note by %1, %2: %3</source>
+        <comment>a person, a time, the note</comment>
+        <translation>Devir notu (%1, %2): %3</translation>
+    </message>
+    <message>
+        <source>Hidden for your role.</source>
+        <translation>Görüntüleme yetkiniz yok.</translation>
+    </message>
+    <message>
+        <source>Handover since %1</source>
+        <translation>Devir özeti, başlangıç: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2 opened, %3 closed, %4 still waiting</source>
+        <translation>%1: %2 açılan, %3 kapanan, %4 bekleyen</translation>
+    </message>
+    <message>
+        <source>Last %1 hours</source>
+        <translation>Son %1 saat</translation>
+    </message>
+    <message>
+        <source>Since the last handover note</source>
+        <translation>Son devir notundan beri</translation>
+    </message>
+    <message>
+        <source>Chosen time</source>
+        <translation>Seçilen zaman</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Counts</source>
+        <translation>Sayılar</translation>
+    </message>
+    <message>
+        <source>No handover note yet.</source>
+        <translation>Henüz devir notu yok.</translation>
     </message>
 </context>
 <context>
@@ -16804,10 +17279,6 @@
         <source>Every payment has a known outcome.</source>
         <translation>Tüm ödemelerin sonucu belli.</translation>
     </message>
-    <message>
-        <source>Select one payment to resolve it.</source>
-        <translation>Sonuçlandırmak için tek ödeme seçin.</translation>
-    </message>
     <message numerus="yes">
         <source>%n selected</source>
         <translation>
@@ -16955,6 +17426,26 @@
     <message>
         <source>The list is limited to the age chosen above.</source>
         <translation>Liste, yukarıda seçilen süreyle sınırlı.</translation>
+    </message>
+    <message>
+        <source>Mark %1 as charged…</source>
+        <translation>%1 ödeme tahsil edildi…</translation>
+    </message>
+    <message>
+        <source>Mark %1 as not charged…</source>
+        <translation>%1 ödeme tahsil edilmedi…</translation>
+    </message>
+    <message>
+        <source>The request awaits approval.</source>
+        <translation>Talep onay bekliyor.</translation>
+    </message>
+    <message>
+        <source>Follow it on the Approvals page.</source>
+        <translation>Onaylar sayfasından izleyebilirsiniz.</translation>
+    </message>
+    <message>
+        <source>Resolve from a list</source>
+        <translation>Listeden sonuçlandır</translation>
     </message>
 </context>
 <context>

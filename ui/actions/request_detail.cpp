@@ -3,6 +3,7 @@
 
 #include "ui/db/problem.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/bulk_view.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/evidence_file.h"
 #include "ui/records/actions/provider_evidence.h"
@@ -229,7 +230,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_note(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
-      m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList)
+      m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList),
+      m_bulk(new BulkView(session))
 {
     build();
     connectParts();
@@ -297,6 +299,7 @@ QWidget* RequestDetail::buildMiddle()
     main->setSpacing(px(8));
     for (FactsList* facts : {m_review, m_recent})
         facts->setContentsMargins(0, 0, 0, px(8));
+    main->addWidget(m_bulk, 100);
     main->addWidget(m_review);
     main->addWidget(m_recentTitle);
     main->addWidget(m_recent);
@@ -387,6 +390,12 @@ void RequestDetail::connectParts()
         else
             Q_EMIT recordWanted(u"payments"_s, head.objectId);
     });
+    connect(m_bulk, &BulkView::paymentWanted, this,
+            [this](const QString& id) { Q_EMIT recordWanted(u"payments"_s, id); });
+    connect(m_bulk, &BulkView::itemsRead, this, [this] {
+        if (m_record)
+            showFooter();
+    });
     connect(m_approve, &Button::clicked, this, [this] { decide(u"approve"_s, {}); });
     connect(m_sendBack, &Button::clicked, this, [this] { askReason(u"send_back"_s); });
     connect(m_reject, &Button::clicked, this, [this] { askReason(u"reject"_s); });
@@ -460,6 +469,8 @@ void RequestDetail::showRecord()
 {
     m_stack->setCurrentIndex(1);
     m_sentence->setText(effectSentence(m_record->head));
+    m_bulk->setVisible(isBulk(m_record->head.kind));
+    m_entriesTitle->setHidden(isBulk(m_record->head.kind));
     showMarks();
     showReview();
     showEffect();
@@ -486,6 +497,8 @@ void RequestDetail::tick()
     m_expiry->setText(waitsForDecision(head.state) ? expiryLine(head, now)
                       : head.endedUs > 0           ? formatter().full(head.endedUs)
                                                    : QString());
+    if (isBulk(head.kind) && (isVisible() || !m_bulk->hasRead(head.id)))
+        m_bulk->follow(head);
     const bool forMe = head.mayDecide && waitsForDecision(head.state);
     m_state->setState(shapeOf(head.state), forMe ? tr("Needs your approval") : stateWord(head.state));
 }
@@ -605,7 +618,7 @@ QString RequestDetail::blockedBy() const
     const RequestHead& head = m_record->head;
     if (!m_session->state().reads())
         return tr("Not connected. This request may be out of date, and approval is unavailable.");
-    if (head.id != m_wanted)
+    if (head.id != m_wanted || (isBulk(head.kind) && head.mayDecide && !m_bulk->hasRead(head.id)))
         return tr("The selected request is still loading.");
     if (!waitsForDecision(head.state))
         return stateSentence(*m_record);
@@ -645,6 +658,7 @@ void RequestDetail::showFooter()
                         : tr("You are approving as %1. This cannot be undone.").arg(m_session->facts().login));
     m_note->setToolTip(m_note->text());
     m_unchanged->setText(!open || !m_record->now.contains(u"effectHash"_s) || m_changed->isVisibleTo(this)
+                                 || isBulk(head.kind)
                              ? QString()
                              : tr("Unchanged since requested"));
     m_hash->setText(tr("checksum %1", "a hash").arg(shortHash(head.effectHash)));

@@ -21,6 +21,7 @@ class PostingTable;
 
 namespace tekil::ui::actions {
 
+class BulkView;
 class ShapeLabel;
 
 class RequestDetail : public DetailView {
@@ -44,6 +45,7 @@ public:
     MessageBand* warningBand() const { return m_warnings; }
     MessageBand* actBand() const { return m_act; }
     MessageBand* failureBand() const { return m_failure; }
+    BulkView* bulkView() const { return m_bulk; }
     QString sentence() const { return m_sentence->text(); }
     QString footNote() const { return m_note->text(); }
 
@@ -102,6 +104,7 @@ private:
     Label *m_note, *m_unchanged, *m_hash;
     Label* m_recentTitle;
     FactsList *m_review, *m_recent;
+    BulkView* m_bulk;
 };
 
 } // namespace tekil::ui::actions

@@ -3,6 +3,7 @@
 #include "ui/recovery/payments_panel.h"
 
 #include "ui/db/problem.h"
+#include "ui/records/actions/bulk_subject.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/payments/payment_syntax.h"
 #include "ui/records/recovery/work_dialogs.h"
@@ -58,6 +59,7 @@ PaymentsPanel::PaymentsPanel(Session* session)
     addOrderMenu();
     acts()->add(u"charged"_s, {}, {}, true);
     acts()->add(u"notCharged"_s, {});
+    addListMenu();
     addKey(u"P"_s, u"ask"_s);
     addKey(u"O"_s, u"note"_s);
     addKey(u"T"_s, u"take"_s);
@@ -88,6 +90,18 @@ void PaymentsPanel::addOrderMenu()
     });
     m_order->setMenu(menu);
     filterBar()->row()->addWidget(m_order);
+}
+
+void PaymentsPanel::addListMenu()
+{
+    Button* button = acts()->add(u"list"_s, {});
+    auto* menu = new QMenu(button);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        menu->clear();
+        menu->addAction(tr("Mark as charged…"), this, [this] { resolveMany(true, {}); });
+        menu->addAction(tr("Mark as not charged…"), this, [this] { resolveMany(false, {}); });
+    });
+    button->setMenu(menu);
 }
 
 void PaymentsPanel::showOrder()
@@ -177,11 +191,11 @@ PaymentsPanel::Subjects PaymentsPanel::subjects() const
     return subjects;
 }
 
-// Why the one that is selected cannot be resolved here and now.
+// A bulk request leaves out the payments that have an open request.
 QString PaymentsPanel::whyNotResolved(const Subjects& subjects) const
 {
     if (subjects.rows.size() != 1)
-        return tr("Select one payment to resolve it.");
+        return {};
     return model()->isPending(subjects.rows.front()) ? tr("A request for this payment is already open.") : QString();
 }
 
@@ -207,9 +221,15 @@ void PaymentsPanel::updateActions()
     for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s})
         acts()->setAllowed(act, many > 0 && !tooMany && blocked.isEmpty());
     for (const QString& act : {u"charged"_s, u"notCharged"_s}) {
-        acts()->setOffered(act, !inspector()->isVisible());
-        acts()->setAllowed(act, unresolved.isEmpty() && blocked.isEmpty());
+        acts()->setOffered(act, subjects.isCause || many > 1 || !inspector()->isVisible());
+        acts()->setAllowed(act, many > 0 && !tooMany && unresolved.isEmpty() && blocked.isEmpty());
     }
+    const QString count = formatter().count(many);
+    acts()->button(u"charged"_s)->setText(many > 1 ? tr("Mark %1 as charged…").arg(count) : tr("Mark as charged…"));
+    acts()
+        ->button(u"notCharged"_s)
+        ->setText(many > 1 ? tr("Mark %1 as not charged…").arg(count) : tr("Mark as not charged…"));
+    acts()->setAllowed(u"list"_s, blocked.isEmpty());
     acts()->setReason(!blocked.isEmpty()         ? blocked
                       : many == 0                ? subjects.isCause             ? tr("The list is loading.")
                                                    : table()->isSelectionAway() ? tr("The selected payments are no longer listed.")
@@ -231,13 +251,32 @@ void PaymentsPanel::trigger(const QString& id)
         const bool back = isAllMine(*model(), table()->selectedRows(), session()->facts().login);
         return forSubjects([this, back](const QStringList& ids) { send(back ? Work::GiveBack : Work::Take, ids); });
     }
+    if (id == u"list"_s)
+        return; // its menu acts
     // The form stands over its record; where that is not read yet or has changed, it says what there is to say.
     if (const QStringList ids = table()->selectedIds(); ids.size() == 1) {
         showRecord(ids.front());
         Q_EMIT inspectorWanted(true);
         static_cast<payments::PaymentInspector*>(inspector())
             ->requestFor(ids.front(), id == u"charged"_s ? u"resolve_charged"_s : u"resolve_not_charged"_s);
+        return;
     }
+    forSubjects([this, id](const QStringList& ids) {
+        if (!ids.isEmpty())
+            resolveMany(id == u"charged"_s, ids);
+    });
+}
+
+void PaymentsPanel::resolveMany(bool isCharged, const QStringList& ids)
+{
+    const QString kind = isCharged ? u"resolve_many_charged"_s : u"resolve_many_not_charged"_s;
+    auto* dialog = new actions::RequestDialog(session(), kind, actions::bulkSubject(kind, ids), this);
+    connect(dialog, &actions::RequestDialog::requested, this, [this] {
+        showResult(MessageBand::Kind::Quiet, tr("The request awaits approval."),
+                   tr("Follow it on the Approvals page."));
+        refreshNow();
+    });
+    dialog->open();
 }
 
 // All of a cause are read anew, also what the list has not read yet, and no more than were counted.
@@ -341,8 +380,7 @@ void PaymentsPanel::retranslate()
     filterField()->setToolTip(tr("invoice: key: merchant: provider: currency: amount> created: id:"));
     acts()->button(u"note"_s)->setText(tr("Add note…"));
     acts()->button(u"handOver"_s)->setText(tr("Reassign…"));
-    acts()->button(u"charged"_s)->setText(tr("Mark as charged…"));
-    acts()->button(u"notCharged"_s)->setText(tr("Mark as not charged…"));
+    acts()->button(u"list"_s)->setText(tr("Resolve from a list"));
     showOrder();
 }
 

@@ -42,12 +42,14 @@ private:
 
     UnknownSource* source() const { return static_cast<UnknownSource*>(spec().source); }
     void addOrderMenu();
+    void addListMenu();
     void showOrder();
     Narrowed chosen() const;
     Subjects subjects() const;
     QString whyNotResolved(const Subjects& subjects) const;
     QString subjectLine() const;
     void forSubjects(std::function<void(const QStringList&)> then);
+    void resolveMany(bool isCharged, const QStringList& ids); // without ids, from a pasted list
     void addNote();
     void handOver();
     void send(Work work, const QStringList& ids, const QString& text = {});

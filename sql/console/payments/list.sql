@@ -1,7 +1,7 @@
 -- A page of payments by (created_at, operation_id), with the filters that the page offers.
 select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p.created_us, p.invoice_id, p.idempotency_key,
        p.merchant, p.customer_id, p.provider, p.account_id, p.payment_type,
-       exists (select from console.action_request r where r.is_open and r.operation_id = p.operation_id),
+       exists (select from console.payment_request r where r.is_open and r.operation_id = p.operation_id),
        case when p.may_cost_otherwise then to_jsonb(console.payment_cost(p.operation_id))::text end,
        case when p.stage in ('AwaitingCustomer', 'Authorized') then (
            select coalesce(s.authorized_until_us, s.page_expires_us) from console.staged_payment s where s.operation_id = p.operation_id) end

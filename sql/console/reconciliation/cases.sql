@@ -6,7 +6,7 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
                                           where a.datname = current_database() and a.usename is not null)), false),
        exists (select from console.action_request r
                 where r.is_open and r.kind in (select k.kind from console.action_kind k where k.object = 'case') and r.object_id = c.case_id::text)
-       or exists (select from console.action_request r where r.is_open and r.operation_id = c.operation_id)
+       or exists (select from console.payment_request r where r.is_open and r.operation_id = c.operation_id)
        or exists (select from console.action_request r
                    where r.is_open and r.kind in ('resolve_paid', 'resolve_not_paid') and r.object_id = c.withdrawal_id::text),
        c.resolved_us, c.is_refund_due

@@ -1,4 +1,4 @@
--- needs: people/answer people/tell_key actions/look_at_action actions/follow_request actions/request_standing actions/decision_problem actions/deciders_for actions/lock_object
+-- needs: people/answer actions/record_request_event actions/look_at_action actions/follow_request actions/request_standing actions/decision_problem actions/deciders_for actions/lock_object
 -- Decides another person's request: what console.decide_action does, for the person who calls. To approve, the effect is
 -- computed again with everything locked; where it is not what was asked for, the request is stale.
 create or replace function tekil.decide_action(me tekil.operator, request_id uuid, request_version int, effect_hash text,
@@ -36,8 +36,7 @@ begin
         request_version, effect_hash, at)
     values (held.request_id, held.requested_by, held.requested_oid, me.operator_id, me.login_oid, decision,
         nullif(decide_action.reason, ''), held.version, held.effect_hash, clock_timestamp());
-    perform tekil.tell_key(coalesce(held.operation_id, tekil.uuid_of(held.object_id)),
-        jsonb_build_object('act', decision, 'kind', held.kind, 'requestId', held.request_id));
+    perform tekil.record_request_event(held.request_id, decision);
     if decision <> 'approve' then
         perform tekil.move_request(held.request_id, case decision when 'reject' then 'rejected' else 'sent_back' end, decision);
         return tekil.answer('done', '{}', held.request_id);

@@ -1,4 +1,4 @@
--- needs: actions/kind_problem actions/limit_of actions/is_above actions/money_at_stake people/text_problem
+-- needs: actions/kind_problem actions/exceeds_limit people/text_problem
 -- Why this person may not decide this request so: a code, or null. The request is locked and not past its time.
 create or replace function tekil.decision_problem(me tekil.operator, held tekil.action_request, request_version int,
     effect_hash text, decision text, reason text) returns text
@@ -24,7 +24,7 @@ as $$
                            where d.request_id = held.request_id and d.decided_by = me.operator_id) then 'decided_before'
              when held.version is distinct from request_version then 'request_changed'
              when held.effect_hash is distinct from decision_problem.effect_hash then 'effect_not_seen'
-             when decision = 'approve' and (select k.moves_money from tekil.action_kind k where k.kind = held.kind) and tekil.is_above(tekil.money_at_stake(held.amount_minor, held.effect), held.currency,
-                      tekil.limit_of('may_decide_up_to', held.kind, me.role, held.currency)) then 'above_your_limit' end)
+             when decision = 'approve' and tekil.exceeds_limit('may_decide_up_to', held.kind, me.role, held.amount_minor, held.currency, held.effect)
+             then 'above_your_limit' end)
 $$;
 revoke all on function tekil.decision_problem(tekil.operator, tekil.action_request, int, text, text, text) from public;

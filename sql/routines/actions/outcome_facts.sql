@@ -10,6 +10,8 @@ as $$
                                when exists (select from tekil.action_request q
                                              where q.operation_id = o.operation_id and q.object_id = id::text
                                                and q.kind like 'resolve%' and q.state = 'executed')
+                                    or exists (select from tekil.action_item i
+                                                where i.operation_id = id and i.state = 'applied' and o.cause = 'request ' || i.request_id)
                                     or o.object = 'withdrawal' and o.cause is not null then 'operators'
                                else 'provider' end))
       from (select 'payment' as object, p.operation_id, coalesce(p.stage, p.status) as status, p.completed_at,

@@ -1,4 +1,4 @@
--- needs: people/answer people/text_problem people/tell_key actions/look_at_action actions/follow_request actions/evidence_problem actions/kind_problem actions/limit_of actions/deciders_for
+-- needs: people/answer people/text_problem actions/record_request_event actions/look_at_action actions/follow_request actions/evidence_problem actions/kind_problem actions/limit_of actions/deciders_for bulk/store_items
 -- Asks for an act that another person decides: what console.request_action does, for the person who calls.
 create or replace function tekil.request_action(me tekil.operator, kind text, object_id text, object_version bigint,
     effect_hash text, amount_minor bigint, reason_code text, reason text, evidence jsonb) returns jsonb
@@ -26,7 +26,8 @@ begin
     if look.code is not null then
         return tekil.answer(look.code, look.facts);
     end if;
-    if (look.object_version, look.effect_hash) is distinct from (request_action.object_version, request_action.effect_hash) then
+    if (look.object_version, look.effect_hash) is distinct from (request_action.object_version, request_action.effect_hash)
+       or look.effect ? 'bulk' and look.facts -> 'items' is null then -- a stored bulk request is not a new preview
         return tekil.answer('stale', jsonb_build_object('objectVersion', look.object_version));
     end if;
     -- What was open may be over by now.
@@ -54,8 +55,8 @@ begin
             where r.kind = request_action.kind and r.object_id = look.object_id
               and r.state in ('pending', 'approved', 'executing', 'unknown') limit 1)));
     end if;
-    perform tekil.tell_key(coalesce(look.operation_id, tekil.uuid_of(look.object_id)), jsonb_build_object('act', 'request', 'kind', request_action.kind,
-        'requestId', id, 'amountMinor', look.amount_minor));
+    perform tekil.store_items(id, look.facts -> 'items') where look.effect ? 'bulk';
+    perform tekil.record_request_event(id, 'request');
     return tekil.answer('done', '{}', id);
 end
 $$;

@@ -38,6 +38,12 @@ as $$
                                      or r.kind = 'capture_payment' and p.status <> 'Completed'
                                      or r.kind = 'cancel_payment' and p.stage <> 'Canceled')
     union all
+    select 'request ' || r.request_id, 'is ' || r.state || ', its payment ' || i.operation_id || ' ' || i.state
+      from tekil.action_item i join tekil.action_request r on r.request_id = i.request_id
+     where r.state <> 'executing' and (i.state = 'waiting') = (r.state = 'executed' or r.state = 'failed' and r.facts ? 'skipped')
+        or (i.state = 'applied') <> exists (select from tekil.payment_state_change c
+                                             where c.operation_id = i.operation_id and c.cause = 'request ' || i.request_id)
+    union all
     select 'request ' || r.request_id, 'is ' || r.state || ', its step ' || coalesce(o.status, 'missing')
       from tekil.action_request r left join tekil.payment_step o on o.operation_id = r.request_id
      where r.kind in ('capture_payment', 'cancel_payment')

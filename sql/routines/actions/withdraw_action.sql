@@ -1,4 +1,4 @@
--- needs: people/answer people/tell_key actions/follow_request
+-- needs: people/answer actions/record_request_event actions/follow_request
 -- Takes one's own request back, undecided or sent back: what console.withdraw_action does, for the person who calls.
 create or replace function tekil.withdraw_action(me tekil.operator, request_id uuid) returns jsonb
     language plpgsql
@@ -21,9 +21,7 @@ begin
             jsonb_build_object('state', held.state), held.request_id);
     end if;
     perform tekil.move_request(held.request_id, 'withdrawn', 'withdraw');
-    perform tekil.tell_key(coalesce(held.operation_id, tekil.uuid_of(held.object_id)),
-        jsonb_build_object('act', 'withdraw', 'kind', held.kind,
-        'requestId', held.request_id));
+    perform tekil.record_request_event(held.request_id, 'withdraw');
     return tekil.answer('done', '{}', held.request_id);
 end
 $$;

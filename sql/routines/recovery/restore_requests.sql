@@ -1,7 +1,7 @@
 -- needs: actions/execute_action
 -- Open requests may have been executed after the restore point. An approved refund, withdrawal, capture or cancellation is started
 -- under its fixed id, so that the provider is asked about that id.
--- Every other request becomes stale; the mark warns whoever requests the refund again.
+-- Every other request becomes stale; the mark warns whoever requests the refund again. A bulk resolution skips its remaining payments.
 create or replace function tekil.restore_requests(instance uuid) returns void
     language plpgsql
     set search_path = pg_catalog
@@ -9,6 +9,8 @@ as $$
 declare
     request tekil.action_request;
 begin
+    update tekil.action_item i set state = 'skipped', code = 'stale', detail = 'restored'
+      from tekil.action_request r where r.state = 'executing' and i.request_id = r.request_id and i.state = 'waiting';
     for request in
         update tekil.action_request r set facts = r.facts || '{"restored":true}' where r.state in ('pending', 'approved')
         returning r.*

@@ -26,9 +26,11 @@ private Q_SLOTS:
     {
         const TestDatabase database;
         QCOMPARE(database.sql("select string_agg(id, ' ') from ("
-                              "select 'valid_for.' || kind from tekil.action_kind union all "
-                              "select 'two_deciders_above.' || kind from tekil.action_kind where moves_money union all "
-                              "select concat_ws('.', 'may_decide_up_to', kind, role) from tekil.action_right "
+                              "select 'valid_for.' || coalesce(item_kind, kind) from tekil.action_kind union all "
+                              "select 'two_deciders_above.' || coalesce(item_kind, kind) from tekil.action_kind "
+                              "where moves_money union all "
+                              "select concat_ws('.', 'may_decide_up_to', coalesce(item_kind, kind), role) "
+                              "from tekil.action_right "
                               "join tekil.action_kind using (kind) where moves_money and may_decide "
                               "except select limit_id from tekil.action_limit) missing (id)"),
                  ""s);

@@ -46,14 +46,15 @@ public:
         return QJsonDocument::fromJson(QByteArray(text.data(), static_cast<qsizetype>(text.size()))).object();
     }
     QJsonObject request(const std::string& login, const std::string& kind, const std::string& payment,
-                        const std::string& minor, const std::string& reason = "customer_request") const
+                        const std::string& minor, const std::string& reason = "customer_request",
+                        const std::string& evidence = kEvidence) const
     {
-        const QJsonObject seen = call(login, "preview_action('" + kind + "','" + payment + "'," + minor + ","
-                                                 + kEvidence + ")");
+        const QJsonObject seen = call(login, "preview_action('" + kind + "','" + payment + "'," + minor + "," + evidence
+                                                 + ")");
         return call(login, "request_action(gen_random_uuid(),'" + kind + "','" + payment + "',"
                                + std::to_string(seen["objectVersion"_L1].toInteger()) + ",'"
                                + seen["effectHash"_L1].toString().toStdString() + "'," + minor + ",'" + reason
-                               + "','because'," + kEvidence + ")");
+                               + "','because'," + evidence + ")");
     }
     QJsonObject decide(const std::string& login, const QJsonObject& asked,
                        const std::string& decision = "approve") const

@@ -33,6 +33,7 @@ private Q_SLOTS:
     void aKilledExecutorRefundsOnce();
     void aKilledExecutorResolvesOnce_data();
     void aKilledExecutorResolvesOnce();
+    void aBulkResolutionSurvivesKilledEngines();
     void aKilledExecutorSaysUnknownWhereTheBankCannotBeAsked();
     void theOwnersWayDisablesAtOnce();
 
@@ -246,6 +247,37 @@ void PeoplePathTest::aKilledExecutorResolvesOnce()
                           + paid + "'"),
              std::string("1 resolution"));
     desk.lab.script("{}");
+    desk.lab.restart();
+    QCOMPARE(desk.lab.judge(), std::string());
+}
+
+void PeoplePathTest::aBulkResolutionSurvivesKilledEngines()
+{
+    Office desk(LabOptions{.capability = "none", .providerArguments = {"--timeout", "3s"}});
+    desk.lab.script(R"({"rules":[{"when":{"amount":"3.00"},"do":"drop"}]})");
+    std::string references;
+    for (int count = 0; count < 45; ++count) { // more than two batches; the others keep the circuit closed
+        references += (count == 0 ? "\"" : ",\"") + desk.lab.post(payment("3.00"), freshKey()).member("operationId")
+                      + '"';
+        for (int other = 0; other < 2; ++other)
+            desk.pay("0.01");
+    }
+    QVERIFY(desk.lab.becomes("select count(*) from tekil.payment where status = 'Unknown'", "45"));
+    const auto keeper = desk.start("api");
+    QVERIFY(keeper);
+    desk.lab.engine().terminate();
+    const QJsonObject asked = desk.request(
+        "ops1", "resolve_many_charged", "new", "null", "provider_answer",
+        "'" + std::string(R"({"kind":"provider_statement","text":"list","references":[)") + references + "]}'");
+    const std::string request = desk.decide("fin1", asked)["request"_L1]["requestId"_L1].toString().toStdString();
+    for (const char* fault : {"action.execute.after:crash:4", "action.execute.after:crash:5"})
+        if (const auto killed = desk.start("actions", fault))
+            QVERIFY(killed->process().wait().has_value());
+    QCOMPARE(desk.lab.sql("select count(*) from tekil.action_item where state = 'applied'"), std::string("8"));
+    const auto first = desk.start("actions"), second = desk.start("actions");
+    QVERIFY2(desk.lab.becomes(desk.statement(request), "executed"), desk.stateOf(request).c_str());
+    QCOMPARE(desk.lab.sql("select count(*) from tekil.ledger_transaction where kind = 'resolution'"),
+             std::string("45"));
     desk.lab.restart();
     QCOMPARE(desk.lab.judge(), std::string());
 }

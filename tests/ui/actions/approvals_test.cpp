@@ -110,7 +110,8 @@ class ApprovalsTest : public ConsoleTest {
 private Q_SLOTS:
     void theConsoleKnowsEveryKindAsTheDatabaseDoes()
     {
-        const QStringList objects = u"payment refund withdrawal case case file limit operator setup day"_s.split(u' ');
+        const QStringList objects
+            = u"payment refund withdrawal case case file limit operator setup day payments"_s.split(u' ');
         QStringList kinds;
         for (const ActionKind& kind : actionKinds()) {
             QVERIFY(!kind.text({}).name.isEmpty());

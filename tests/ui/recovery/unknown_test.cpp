@@ -8,6 +8,7 @@
 #include "ui/actions/request_detail.h"
 #include "ui/lists/saved_views.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/actions/bulk_view.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/records/recovery/work_dialogs.h"
@@ -24,6 +25,7 @@
 #include <QComboBox>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QProgressBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QTest>
@@ -114,6 +116,18 @@ class UnknownTest : public ConsoleTest {
             "select coalesce(string_agg(p.invoice_id || ' ' || o.login, ',' order by p.invoice_id), '')"
             " from tekil.desk_take t join tekil.operator o on o.operator_id = t.operator_id"
             " join tekil.payment p on p.operation_id::text = t.object_id");
+    }
+    static void fillInAndSend(const QPointer<actions::RequestDialog>& dialog)
+    {
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->reasonCodeField()->count() > 1 && dialog->evidenceKindField()->count() > 1,
+                                 kWait);
+        dialog->reasonCodeField()->setCurrentIndex(dialog->reasonCodeField()->findData(u"provider_answer"_s));
+        QTest::keyClicks(dialog->reasonField(), u"bank says no"_s);
+        dialog->evidenceKindField()->setCurrentIndex(dialog->evidenceKindField()->findData(u"provider_statement"_s));
+        QTest::keyClicks(dialog->evidenceField(), u"letter 12"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->actButton()->isEnabled(), kWait);
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), kWait);
     }
     QAbstractButton* causeRow(int i) const { return page()->causes()->rowOf(page()->reading().causes.at(i).key()); }
 
@@ -485,15 +499,12 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(takes(), "1 operations2", kWait);
     }
 
-    void onePaymentIsResolvedByARequestAndNoneInBulk()
+    void onePaymentIsResolvedByARequest()
     {
         seedAnOutage();
         signIn();
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 6, kWait);
         Q_EMIT page()->inspectorWanted(false);
-        page()->table()->mainView()->selectAll();
-        QTRY_VERIFY_WITH_TIMEOUT(!page()->acts()->button(u"charged"_s)->isEnabled(), kWait);
-        QVERIFY(!page()->acts()->button(u"notCharged"_s)->isEnabled());
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 4, kWait);
@@ -504,15 +515,7 @@ private Q_SLOTS:
         press(u"notCharged"_s);
         QPointer<actions::RequestDialog> dialog = openDialog<actions::RequestDialog>();
         QVERIFY(dialog);
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->reasonCodeField()->count() > 1 && dialog->evidenceKindField()->count() > 1,
-                                 kWait);
-        dialog->reasonCodeField()->setCurrentIndex(dialog->reasonCodeField()->findData(u"provider_answer"_s));
-        QTest::keyClicks(dialog->reasonField(), u"bank says no"_s);
-        dialog->evidenceKindField()->setCurrentIndex(dialog->evidenceKindField()->findData(u"provider_statement"_s));
-        QTest::keyClicks(dialog->evidenceField(), u"letter 12"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->actButton()->isEnabled(), kWait);
-        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-        QTRY_VERIFY_WITH_TIMEOUT(!dialog || !dialog->isVisible(), kWait);
+        fillInAndSend(dialog);
         QCOMPARE(
             m_console->sql("select r.kind || ' ' || p.invoice_id || ' ' || r.state || ' ' || (r.evidence ->> 'text')"
                            " from tekil.action_request r join tekil.payment p on p.operation_id = r.operation_id"),
@@ -520,6 +523,73 @@ private Q_SLOTS:
         // Nothing has moved: the reservation stays until another person has decided.
         QCOMPARE(m_console->sql("select count(*) from tekil.balance_reservation where status = 'Active'"), "6");
         QTRY_VERIFY_WITH_TIMEOUT(page()->model()->isPending(0), kWait);
+    }
+
+    void aWholeCauseIsResolvedByOneRequest()
+    {
+        seedAnOutage();
+        m_console->sql("insert into tekil.provider_report select operation_id, 'pending', 'ch_3' from tekil.payment"
+                       " where invoice_id = '3'");
+        signIn();
+        QTRY_COMPARE_WITH_TIMEOUT(page()->reading().causes.size(), 1, kWait);
+        QTest::mouseClick(causeRow(0), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"notCharged"_s)->text(), u"Mark 4 as not charged…"_s, kWait);
+        press(u"notCharged"_s);
+        const QPointer<actions::RequestDialog> dialog = openDialog<actions::RequestDialog>();
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->actButton()->text(), u"Request to mark 4 payments as not charged"_s, kWait);
+        shootScreens(*dialog, u"bulk-request"_s);
+        fillInAndSend(dialog);
+        QTRY_VERIFY_WITH_TIMEOUT(page()->model()->isPending(0) && page()->model()->isPending(3), kWait);
+
+        m_window = m_console->signInAt(u"approvals"_s, u"finance1"_s);
+        WholeConsole::approvals(m_window)->open(
+            QString::fromStdString(m_console->sql("select request_id from tekil.action_request")));
+        const actions::RequestDetail* detail = WholeConsole::approvals(m_window)->detail();
+        const actions::BulkView* bulk = detail->bulkView();
+        QTRY_COMPARE_WITH_TIMEOUT(bulk->summary(), u"Contrary evidence on 1 payment, listed first."_s, kWait);
+        QCOMPARE(detail->sentence(), u"Mark 4 payments as not charged by bank, 4,739.90 TRY in total."_s);
+        const RecordModel* items = bulk->table()->model();
+        QCOMPARE(items->raw(0, items->columnOf(u"remark"_s)).toString(),
+                 u"The provider reported it as pending (reference ch_3)."_s);
+        shootScreens(*m_window, u"bulk-approval"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(detail->approveButton()->isEnabled(), kWait);
+        QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select state from tekil.action_request"), "approved", kWait);
+        QCOMPARE(m_console->seed().executeActions(), "executing");
+        m_console->sql("select tekil.apply_next_item()");
+        QTRY_VERIFY_WITH_TIMEOUT(bulk->progress()->isVisible() && bulk->progress()->value() == 1, kWait);
+        m_console->seed().finish(m_console->sql("select operation_id from tekil.action_item where state = 'waiting'"
+                                                " and conflict is null limit 1"),
+                                 "captured");
+        m_console->sql("select tekil.apply_next_item() from generate_series(1, 3); select tekil.follow_actions(1)");
+        QTRY_VERIFY_WITH_TIMEOUT(bulk->summary().startsWith(u"Resolved: 3 of 4. Skipped: 1."_s), kWait);
+        QCOMPARE(items->raw(1, items->columnOf(u"remark"_s)).toString(), u"It is now Completed."_s);
+        QTRY_COMPARE_WITH_TIMEOUT(detail->footNote(), u"Skipped and left unchanged: 1 of 4."_s, kWait);
+        QCOMPARE(m_console->seed().problems(), "");
+    }
+
+    void aPastedListSaysWhatItLeavesOut()
+    {
+        seedAnOutage();
+        signIn();
+        QMenu* menu = page()->acts()->button(u"list"_s)->menu();
+        Q_EMIT menu->aboutToShow();
+        menu->actions().front()->trigger();
+        const QPointer<actions::RequestDialog> dialog = openDialog<actions::RequestDialog>();
+        auto* list = dialog->findChild<QPlainTextEdit*>(u"references"_s);
+        list->setPlainText(u"1\t2140.00"_s);
+        QCOMPARE(dialog->ownFields()->findChild<FieldNote*>()->text(),
+                 u"The list has several columns. Paste only the column of references."_s);
+        list->setPlainText(u"nothing"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->band()->isVisible(), kWait);
+        QCOMPARE(dialog->bulkView()->summary(), u"Left out: 1."_s);
+        QVERIFY(!dialog->actButton()->isEnabled());
+        list->setPlainText(u" 1 \r\n\n5\nnothing\n1\n"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(dialog->bulkView()->summary(), u"No contrary evidence. Left out: 1."_s, kWait);
+        shootScreens(*dialog, u"bulk-list"_s);
+        fillInAndSend(dialog);
+        QCOMPARE(m_console->sql("select kind || ' ' || amount_minor from tekil.action_request"),
+                 "resolve_many_charged 468100");
     }
 
     void whoeverOnlyReadsSeesWhyNothingCanBeDone()
@@ -530,7 +600,8 @@ private Q_SLOTS:
         Q_EMIT page()->inspectorWanted(false);
         page()->table()->select(page()->model()->recordId(0));
         QTRY_VERIFY_WITH_TIMEOUT(page()->acts()->button(u"charged"_s)->isVisible(), kWait);
-        for (const QString& act : {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s}) {
+        for (const QString& act :
+             {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s, u"charged"_s, u"notCharged"_s, u"list"_s}) {
             QVERIFY(page()->acts()->button(act)->isVisible());
             QVERIFY(!page()->acts()->button(act)->isEnabled());
         }

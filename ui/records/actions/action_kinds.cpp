@@ -91,6 +91,35 @@ ActionText resolveNotCharged(const ActionFacts& f)
             .formButton = Text::tr("Request to mark %1 as not charged").arg(f.money)};
 }
 
+QString bulkSubtitle()
+{
+    return Text::tr("One request and one piece of evidence for all payments. Limits apply to the total.");
+}
+
+ActionText resolveManyCharged(const ActionFacts& f)
+{
+    return {.name = Text::tr("Mark many as charged"),
+            .effect = Text::tr("Mark %1 as charged by %2, %3 in total.", "a number of payments, providers, amounts")
+                          .arg(f.object, f.provider, f.money),
+            .summary = Text::tr("marking %1 as charged", "a number of payments").arg(f.object),
+            .formTitle = Text::tr("Mark payments as charged"),
+            .formSubtitle = bulkSubtitle(),
+            .formButton = f.object.isEmpty() ? Text::tr("Request approval")
+                                             : Text::tr("Request to mark %1 as charged").arg(f.object)};
+}
+
+ActionText resolveManyNotCharged(const ActionFacts& f)
+{
+    return {.name = Text::tr("Mark many as not charged"),
+            .effect = Text::tr("Mark %1 as not charged by %2, %3 in total.", "a number of payments, providers, amounts")
+                          .arg(f.object, f.provider, f.money),
+            .summary = Text::tr("marking %1 as not charged", "a number of payments").arg(f.object),
+            .formTitle = Text::tr("Mark payments as not charged"),
+            .formSubtitle = bulkSubtitle(),
+            .formButton = f.object.isEmpty() ? Text::tr("Request approval")
+                                             : Text::tr("Request to mark %1 as not charged").arg(f.object)};
+}
+
 ActionText reversePayment(const ActionFacts& f)
 {
     return {.name = Text::tr("Refund"),
@@ -352,6 +381,8 @@ const QVector<ActionKind>& actionKinds()
         {u"return_charge"_s, Case, true, returnCharge},
         {u"resolve_charged"_s, Payment, true, resolveCharged},
         {u"resolve_not_charged"_s, Payment, true, resolveNotCharged},
+        {u"resolve_many_charged"_s, Payments, true, resolveManyCharged},
+        {u"resolve_many_not_charged"_s, Payments, true, resolveManyNotCharged},
         {u"reverse_payment"_s, Payment, false, reversePayment},
         {u"capture_payment"_s, Payment, false, capturePayment},
         {u"cancel_payment"_s, Payment, false, cancelPayment},

@@ -17,6 +17,7 @@ enum class ActionObject : std::uint8_t {
     Operator,
     Setup,
     Day,
+    Payments,
     Unknown
 };
 

@@ -1,6 +1,7 @@
 // Every kind, state, reason and event that rows can hold has words; one that is not known is shown as it is written.
 #include "ui/records/actions/action_words.h"
 
+#include "ui/records/actions/bulk_items.h"
 #include "ui/records/actions/day_words.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/cases/case_kinds.h"
@@ -52,6 +53,8 @@ QString invoiceOr(const RequestHead& head)
     if (!head.invoice.isEmpty())
         return Words::tr("invoice %1").arg(head.invoice);
     const ActionObject object = actionKind(head.kind).object;
+    if (object == ActionObject::Payments)
+        return bulkCountText(head.about);
     if (object == ActionObject::Withdrawal)
         return Words::tr("withdrawal %1").arg(head.about[u"reference"_s].toString(head.objectId));
     if (object == ActionObject::File)
@@ -75,6 +78,10 @@ QString invoiceOr(const RequestHead& head)
 
 ActionFacts factsOf(const RequestHead& head)
 {
+    if (isBulk(head.kind))
+        return {.money = bulkTotalsText(head.about),
+                .provider = head.about[u"providers"_s].toVariant().toStringList().join(u", "_s),
+                .object = invoiceOr(head)};
     return {.money = head.amount ? moneyOf(*head.amount) : QString(),
             .invoice = head.about[u"reference"_s].toString(head.invoice),
             .merchant = head.merchant,
@@ -102,6 +109,11 @@ QString withdrawalStateSentence(RequestState state)
 }
 
 } // namespace
+
+bool isBulk(const QString& kind)
+{
+    return actionKind(kind).object == ActionObject::Payments;
+}
 
 bool isAboutCase(const RequestHead& head)
 {
@@ -147,6 +159,8 @@ QString effectSentence(const RequestHead& head)
 QString objectLine(const RequestHead& head)
 {
     QStringList parts{caseName(head), invoiceOr(head), head.merchant};
+    if (isBulk(head.kind) && !head.amount)
+        parts << bulkTotalsText(head.about);
     parts.removeAll(QString());
     return parts.join(u" · "_s);
 }
@@ -212,6 +226,9 @@ QString stateSentence(const RequestRecord& record)
     const RequestHead& head = record.head;
     if (QString own = withdrawalStateSentence(head.state); head.isMerchants() && !own.isEmpty())
         return own;
+    if (const int skipped = head.about[u"skipped"_s].toInt(); skipped > 0)
+        return Words::tr("Skipped and left unchanged: %1 of %2.")
+            .arg(formatter().count(skipped), formatter().count(head.about[u"payments"_s].toInt()));
     switch (head.state) {
     case RequestState::Pending:
         return head.decidersSoFar > 0 ? Words::tr("One approval received. Another approver is required.")
@@ -466,6 +483,8 @@ QVector<Mark> marksOf(const RequestRecord& record)
     const RequestHead& head = record.head;
     if (head.decidersNeeded > 1)
         marks << Mark{true, Words::tr("%1 of %2 approvals").arg(head.decidersSoFar).arg(head.decidersNeeded)};
+    if (const int conflicts = head.about[u"conflicts"_s].toInt(); conflicts > 0)
+        marks << Mark{true, Words::tr("Contrary evidence: %1").arg(formatter().count(conflicts))};
     if (head.amount && record.paymentStatus) {
         const auto money = [&head](std::int64_t minor) {
             return moneyOf({minor, head.amount->exponent, head.amount->currency});

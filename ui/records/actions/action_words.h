@@ -10,6 +10,7 @@
 namespace tekil::ui::actions {
 
 QString kindWord(const QString& kind);       // "Reversal"
+bool isBulk(const QString& kind);
 bool isAboutCase(const RequestHead& head);   // its object is a case's number
 QString actOn(const RequestHead& head);      // "reversal of 1,250.00 TRY, invoice 45733"
 QString decisionWords(const QString& decision, const RequestHead& head); // "approve reversal of …", for an act's line

@@ -3,6 +3,7 @@
 #include "ui/records/actions/request_dialog.h"
 
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/bulk_view.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/evidence_file.h"
 #include "ui/records/actions/provider_evidence.h"
@@ -83,7 +84,8 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
         showAct();
     });
     connect(session, &Session::changed, this, [this] { // the record may be resolved while the form is filled in
-        if (!m_previewSoon.isActive())
+        // A bulk preview is slow, so it is renewed only when it turns out to be outdated.
+        if (!m_previewSoon.isActive() && !m_bulk)
             m_previewSoon.start();
     });
     readChoices();
@@ -92,7 +94,10 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
     askPreview();
     showPreview();
     showAct();
-    (m_amount ? static_cast<QWidget*>(m_amount) : m_reasonCode)->setFocus();
+    (m_amount             ? static_cast<QWidget*>(m_amount)
+     : m_bulk && m_fields ? static_cast<QWidget*>(m_fields)
+                          : m_reasonCode)
+        ->setFocus();
 }
 
 bool RequestDialog::hasAmount() const
@@ -222,6 +227,11 @@ QWidget* RequestDialog::buildPreview()
     effect->addWidget(m_effectNote);
     effect->addWidget(m_changes);
     effect->addWidget(m_postings);
+    if (isBulk(m_kind)) {
+        m_bulk = new BulkView(m_session);
+        m_bulk->hide();
+        effect->addWidget(m_bulk, 100);
+    }
     effect->addStretch(1);
     return preview;
 }
@@ -293,6 +303,8 @@ void RequestDialog::resetPreview()
     if (m_fields)
         m_fields->updateTexts();
     m_preview = {};
+    if (m_bulk)
+        m_bulk->hide();
     m_session->cancel(m_previewRequest);
     m_previewSoon.start();
     forgetSent();
@@ -361,8 +373,16 @@ void RequestDialog::takePreview(const Answer& got)
     } else {
         const QJsonObject answer = QJsonDocument::fromJson(got.rows.front().front().text(0).toUtf8()).object();
         const QString code = answer.value(u"code"_s).toString();
-        if (answer.value(u"outcome"_s).toString() == u"refused"_s) {
-            const RefusalWords words = refusalWords(code, answer.value(u"facts"_s).toObject());
+        const bool isRefused = answer.value(u"outcome"_s).toString() == u"refused"_s;
+        if (m_bulk) {
+            m_bulk->showPreview(isRefused ? answer.value(u"facts"_s).toObject() : answer);
+            m_bulk->setVisible(!isRefused || code == u"object_state"_s);
+        }
+        if (isRefused) {
+            const RefusalWords words = m_bulk && code == u"object_state"_s
+                                           ? RefusalWords{tr("None of these payments can be resolved."),
+                                                          tr("The list shows why.")}
+                                           : refusalWords(code, answer.value(u"facts"_s).toObject());
             band()->setKind(MessageBand::Kind::Failed);
             band()->setText(words.sentence,
                             (evidenceLines(answer.value(u"facts"_s).toObject()) << words.whatToDo).join(u' '));
@@ -379,12 +399,15 @@ void RequestDialog::takePreview(const Answer& got)
 void RequestDialog::showPreview()
 {
     const bool has = !m_preview.isEmpty();
-    m_changes->setVisible(has);
-    m_postings->setVisible(has);
+    m_changes->setVisible(has && !m_bulk);
+    m_postings->setVisible(has && !m_bulk);
     if (!has) {
         m_effectNote->setText(m_previewFailed ? QString() : tr("Complete the form to see the preview."));
         return;
     }
+    QStringList notes{tr("No money moves until another operator approves. You cannot approve your own request.")};
+    if (m_bulk)
+        return m_effectNote->setText(notes.front());
     RequestHead head;
     head.kind = m_kind;
     head.provider = m_subject.provider;
@@ -394,7 +417,6 @@ void RequestDialog::showPreview()
     if (!m_subject.words)
         head.amount = Amount{m_reading.minor, m_subject.amount.exponent, m_subject.amount.currency};
     const EffectView view = viewOf(m_preview, head);
-    QStringList notes{tr("No money moves until another operator approves. You cannot approve your own request.")};
     notes << view.warnings;
     m_effectNote->setText(notes.join(u'\n'));
     m_changes->setSteps(view.steps);
@@ -405,6 +427,8 @@ void RequestDialog::showPreview()
 
 QString RequestDialog::actText() const
 {
+    if (m_bulk && hasPreview())
+        return actionKind(m_kind).text({.object = bulkCountText(m_preview[u"bulk"_s].toObject())}).formButton;
     if (m_subject.words)
         return m_subject.words().act;
     const bool read = m_reading.kind == AmountReading::Kind::Read;
@@ -545,7 +569,9 @@ void RequestDialog::submit()
     if (m_preview.isEmpty() || !isComplete())
         return;
     const QString what = actText() + u", "_s
-                         + (m_subject.words ? m_subject.words().object : tr("invoice %1").arg(m_subject.invoice));
+                         + (m_bulk            ? bulkTotalsText(m_preview[u"bulk"_s].toObject())
+                            : m_subject.words ? m_subject.words().object
+                                              : tr("invoice %1").arg(m_subject.invoice));
     freeze(true);
     m_actId = m_session->acts().submit(requestAct(wanted(), m_preview, what), this,
                                        [this](const ActState& state) { onAct(state); });

@@ -22,6 +22,7 @@ class PostingTable;
 
 namespace tekil::ui::actions {
 
+class BulkView;
 struct ReadFile;
 
 // What the form says of an act that is about no payment.
@@ -60,6 +61,7 @@ public:
     QPlainTextEdit* reasonField() const { return m_reason; }
     QComboBox* evidenceKindField() const { return m_evidenceKind; }
     QPlainTextEdit* evidenceField() const { return m_evidence; }
+    BulkView* bulkView() const { return m_bulk; } // null for other kinds
     bool hasPreview() const { return !m_preview.isEmpty(); }
     // Reads the file and sends it to be kept as evidence; what went wrong is told under the field.
     void attach(const QString& path);
@@ -134,6 +136,7 @@ private:
     Label *m_effectTitle, *m_effectNote;
     ChangeTable* m_changes;
     PostingTable* m_postings;
+    BulkView* m_bulk = nullptr;
 };
 
 } // namespace tekil::ui::actions

@@ -15,7 +15,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
             then r.reason end as reason,
        case when console.reads_customers() or r.requested_by = (select m.operator_id from tekil.bound_operator m where m.login = session_user)
-            then r.evidence else r.evidence - 'text' - 'files' - 'owner' - 'customerId' end
+            then r.evidence else r.evidence - 'text' - 'files' - 'owner' - 'customerId' - 'references' end
            - case when (select pg_has_role(session_user, 'tekil_finance', 'member') or pg_has_role(session_user, 'tekil_admin', 'member'))
                   then '' else 'webhookUrl' end as evidence,
        coalesce(q.login, n.name || ' (API)') as requested_by, q.disabled is true as requester_disabled,
@@ -49,6 +49,7 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
             when r.kind = 'resolve_not_charged' and r.effect #>> '{after,status}' <> 'Failed'
                 then jsonb_build_object('becomes', r.effect #> '{after,status}')
             when y.withdrawal_id is not null then jsonb_build_object('reference', y.reference)
+            when r.effect ? 'bulk' then r.effect -> 'bulk' || jsonb_strip_nulls(jsonb_build_object('skipped', r.facts -> 'skipped'))
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
             else r.effect -> 'setup' end as about,
        y.withdrawal_id

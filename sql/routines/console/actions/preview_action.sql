@@ -24,6 +24,9 @@ begin
         look.effect := jsonb_set(look.effect, '{entries}', (select jsonb_agg(e.one - 'accountName' order by e.number)
             from jsonb_array_elements(look.effect -> 'entries') with ordinality e (one, number)));
     end if;
+    if look.facts ? 'items' then
+        look.effect := look.effect || jsonb_build_object('items', look.facts -> 'items');
+    end if;
     return look.effect || jsonb_build_object('objectId', look.object_id, 'objectVersion', look.object_version,
         'effectHash', look.effect_hash, 'currency', look.currency, 'amountMinor', look.amount_minor,
         'exponent', (select c.exponent from tekil.currency c where c.code = look.currency), 'warnings', look.warnings,

@@ -1,4 +1,4 @@
--- needs: console/version overview/unknown_staged_payment
+-- needs: console/version overview/unknown_staged_payment bulk/payment_request
 -- Payments whose outcome is not known: why, what is held,
 -- how often the provider was asked, when last and when again, who works on it, and what was asked for.
 -- A staged payment has the start and the inquiries of its open step, or else of its doubt.
@@ -12,8 +12,8 @@ select r.operation_id, r.created_at, (extract(epoch from r.created_at) * 1000000
          where k.merchant_id = r.merchant_id and k.idempotency_key = r.open_key and k.kind = 'inquiry'
          order by k.event_id desc limit 1) as asked_us,
        b.status as reservation, b.amount_minor as held_minor, o.login as taken_by, t.operator_id as taken_by_id,
-       (select q.request_id from tekil.action_request q join tekil.action_state s on s.state = q.state and s.is_open
-         where q.operation_id = r.operation_id order by q.created_at desc limit 1) as request_id
+       (select q.request_id from tekil.payment_request q
+         where q.operation_id = r.operation_id and q.is_open order by q.created_at desc limit 1) as request_id
   from (select x.operation_id, x.created_at, x.amount_minor, x.currency, x.invoice_id, x.merchant_id, x.idempotency_key, x.provider_id,
                x.idempotency_key as open_key, x.recovery_tries, x.lease_holder, x.locked_until
           from tekil.idempotency_record x where x.status = 'Unknown' and x.kind = 'payment'

@@ -1,0 +1,44 @@
+-- needs: bulk/match_references bulk/resolution_items bulk/payment_request bulk/item_json
+-- The effect of resolving the payments that these references name. facts.items lists them, and every reference that is left out with
+-- its reason. The object id is a hash of the payments, so the same id always stands for the same effect.
+create or replace function tekil.preview_new_bulk(charged boolean, names text[]) returns tekil.action_look
+    language plpgsql stable
+    set search_path = pg_catalog
+as $$
+declare
+    look tekil.action_look;
+begin
+    with matched as materialized (select * from tekil.match_references(names)),
+    items as materialized (
+        select i.*, (select j.facts from tekil.item_json j where j.operation_id = i.operation_id) as facts,
+               case when exists (select from tekil.payment_request q where q.operation_id = i.operation_id and q.is_open offset 0) then 'open_request'
+                    when not charged and i.provider_evidence @> '[{"unapplied":true}]' then 'contrary_evidence' end as problem
+          from tekil.resolution_items(array(select distinct m.operation_id from matched m where m.operation_id is not null), charged) i),
+    totals as (
+        select i.currency, count(*) as payments, least(sum(i.amount_minor), 9e18)::bigint as minor,
+               least(sum(i.at_stake_minor), 9e18)::bigint as at_stake
+          from items i where i.problem is null group by i.currency)
+    select (select encode(sha256(convert_to(string_agg(i.item_hash, '' order by i.operation_id), 'UTF8')), 'hex') from items i where i.problem is null),
+           (select min(t.minor) from totals t having count(*) = 1), (select min(t.currency) from totals t having count(*) = 1),
+           jsonb_build_object('entries', '[]'::jsonb, 'reservation', null, 'providerCall', null, 'bulk', jsonb_build_object(
+               'payments', (select sum(t.payments) from totals t),
+               'conflicts', (select count(i.conflict) from items i where i.problem is null),
+               'providers', (select jsonb_agg(distinct i.facts -> 'provider') from items i where i.problem is null),
+               'totals', (select jsonb_agg(jsonb_build_object('currency', t.currency, 'payments', t.payments, 'amountMinor', t.minor,
+                                     'atStakeMinor', t.at_stake) order by t.currency collate "C") from totals t))),
+           jsonb_build_object('items', (select coalesce(jsonb_agg(jsonb_strip_nulls(a.item)), '[]') from (
+               select i.facts || jsonb_build_object('amountMinor', i.amount_minor, 'itemHash', i.item_hash, 'conflict', i.conflict,
+                          'providerEvidence', i.provider_evidence, 'state', case when i.problem is null then 'waiting' else 'left_out' end,
+                          'code', i.problem)
+                 from items i
+               union all
+               select jsonb_build_object('reference', m.reference, 'state', 'left_out', 'code', m.problem)
+                 from matched m where m.problem is not null) a (item)))
+      into look.object_id, look.amount_minor, look.currency, look.effect, look.facts;
+    look.object_version := 1;
+    look.warnings := '[]';
+    look.code := case when look.object_id is null then 'object_state' end;
+    return look;
+end
+$$;
+revoke all on function tekil.preview_new_bulk from public;

@@ -1,0 +1,24 @@
+// The payments of a bulk request, as its preview and console.action_items list them, and their texts.
+#pragma once
+
+#include "ui/widgets/tables/snapshot_model.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace tekil::ui::actions {
+
+struct BulkItems {
+    QVector<SnapshotRecord> records; // contrary evidence first, then what is skipped or left out
+    int waiting = 0, applied = 0, skipped = 0, changed = 0, leftOut = 0;
+    int conflicts = 0; // among the payments that are or will be resolved
+};
+
+QVector<Column> bulkColumns();
+BulkItems bulkItemsOf(const QJsonArray& items);
+
+// Both take the member "bulk" of an effect.
+QString bulkCountText(const QJsonObject& bulk); // "37 payments"
+QString bulkTotalsText(const QJsonObject& bulk); // "1,180.00 EUR + 14,120.00 TRY"
+
+} // namespace tekil::ui::actions

@@ -1,0 +1,143 @@
+#include "ui/records/actions/bulk_view.h"
+
+#include "sql_console.h"
+#include "ui/db/list_query.h"
+#include "ui/db/problem.h"
+#include "ui/records/actions/provider_evidence.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/panels/facts_list.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/text/format.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QJsonDocument>
+#include <QProgressBar>
+
+namespace tekil::ui::actions {
+
+using namespace Qt::Literals::StringLiterals;
+
+BulkView::BulkView(Session* session)
+    : m_session(session), m_totals(new FactsList), m_summary(new Label({}, Face::Body, QFont::DemiBold)),
+      m_remark(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_progress(new QProgressBar),
+      m_model(new SnapshotModel(bulkColumns, this)), m_table(new RecordTable({}))
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(px(8));
+    m_summary->setWordWrap(true);
+    m_remark->setWordWrap(true);
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(px(8));
+    m_table->setModel(m_model);
+    m_table->setMinimumHeight(px(200));
+    column->addWidget(m_totals);
+    column->addWidget(m_summary);
+    column->addWidget(m_progress);
+    column->addWidget(m_table, 1);
+    column->addWidget(m_remark);
+    connect(m_table, &RecordTable::currentChanged, this, &BulkView::showRemark);
+    connect(m_table, &RecordTable::activated, this, &BulkView::paymentWanted);
+    showItems();
+}
+
+void BulkView::showPreview(const QJsonObject& preview)
+{
+    m_bulk = preview[u"bulk"_s].toObject();
+    m_items = preview[u"items"_s].toArray();
+    showItems();
+}
+
+void BulkView::follow(const RequestHead& head)
+{
+    constexpr qint64 kRunningMs = 900, kPendingMs = 15'000;
+    const bool isSame = head.id == m_head.id && head.version == m_head.version;
+    const bool isRunning = head.state == RequestState::Executing || !m_error.isEmpty();
+    const bool isDue = m_request == 0 && m_sinceRead.isValid()
+                       && (isRunning ? m_sinceRead.hasExpired(kRunningMs)
+                                     : head.state == RequestState::Pending && m_sinceRead.hasExpired(kPendingMs));
+    if (!m_session->state().reads() || (isSame && !isDue))
+        return;
+    if (head.id != m_head.id) {
+        m_items = {};
+        m_readId.clear();
+    }
+    m_head = head;
+    m_bulk = head.about;
+    if (!hasRead(head.id))
+        showItems();
+    m_session->cancel(m_request);
+    m_request = m_session->ask(Lane::Inspector,
+                               {statement(sql::console::actions::items, {{u":request_id"_s, head.id}})}, this,
+                               [this, id = head.id](const Answer& answer) { take(id, answer); });
+}
+
+void BulkView::take(const QString& requestId, const Answer& answer)
+{
+    m_request = 0;
+    m_sinceRead.start();
+    m_error = answer.failed() ? problemOf(*answer.error).what : QString();
+    if (!answer.failed()) {
+        m_items = QJsonDocument::fromJson(answer.rows.front().front().text(0).toUtf8()).array();
+        m_readId = requestId;
+    }
+    showItems();
+    Q_EMIT itemsRead();
+}
+
+QString BulkView::summary() const
+{
+    return m_summary->text();
+}
+
+void BulkView::showItems()
+{
+    QVector<Fact> totals;
+    const QJsonArray currencies = m_bulk[u"totals"_s].toArray();
+    for (const QJsonValue total : currencies)
+        totals << Fact{tr("Total in %1", "a currency").arg(total[u"currency"_s].toString()),
+                       moneyIn(total.toObject()) + u" · "_s + bulkCountText(total.toObject()), true};
+    m_totals->setFacts(totals);
+
+    const BulkItems items = bulkItemsOf(m_items);
+    const int all = items.waiting + items.applied + items.skipped, done = items.applied + items.skipped;
+    const bool isRunning = m_head.state == RequestState::Executing;
+    QStringList lines{m_error};
+    if (isRunning || done > 0)
+        lines << tr("Resolved: %1 of %2. Skipped: %3.")
+                     .arg(formatter().count(items.applied), formatter().count(all), formatter().count(items.skipped));
+    if (all > 0)
+        lines << (items.conflicts > 0 ? tr("Contrary evidence on %n payments, listed first.", nullptr, items.conflicts)
+                                      : tr("No contrary evidence."));
+    if (items.changed > 0)
+        lines << tr("Changed since the request, and will be skipped: %1.").arg(formatter().count(items.changed));
+    if (items.leftOut > 0)
+        lines << tr("Left out: %1.").arg(formatter().count(items.leftOut));
+    m_summary->setText(lines.join(u' ').trimmed());
+    m_progress->setVisible(isRunning);
+    m_progress->setRange(0, std::max(all, 1));
+    m_progress->setValue(done);
+    m_progress->setAccessibleName(tr("Progress"));
+    m_table->mainView()->setAccessibleName(tr("Payments of this request"));
+    m_table->setEmptyText({EmptyText::Kind::NothingYet, tr("Loading the payments."), {}, {}});
+    m_model->setRecords(items.records);
+    showRemark();
+}
+
+// The column is too narrow for several lines of evidence.
+void BulkView::showRemark()
+{
+    const int row = m_model->rowOf(m_table->currentId());
+    m_remark->setText(row < 0 ? QString() : m_model->raw(row, m_model->columnOf(u"remark"_s)).toString());
+}
+
+void BulkView::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange)
+        showItems();
+}
+
+} // namespace tekil::ui::actions
