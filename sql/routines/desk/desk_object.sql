@@ -1,5 +1,6 @@
 -- needs: people/uuid_of
 -- What work on the desk may be about: a payment, a withdrawal, a case or a request, by its id; its id in one form, or null.
+-- Handover notes all belong to one object.
 create or replace function tekil.desk_object(kind text, object_id text) returns text
     language sql stable
     set search_path = pg_catalog
@@ -10,6 +11,7 @@ as $$
         when 'case' then (select c.case_id::text from tekil.reconciliation_case c
                            where c.case_id = case when object_id ~ '^[0-9]{1,18}$' then object_id::bigint end)
         when 'request' then (select r.request_id::text from tekil.action_request r where r.request_id = tekil.uuid_of(object_id))
+        when 'handover' then 'shift'
         end
 $$;
 revoke all on function tekil.desk_object(text, text) from public;

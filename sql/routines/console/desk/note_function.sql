@@ -1,5 +1,5 @@
 -- needs: console/version people/begin_act people/end_act desk/note people/caller
--- Writes a note to a payment, a case or a request.
+-- Writes a note to a payment, a withdrawal, a case, a request or the handover.
 create function console.note(client_action_id uuid, kind text, id text, note text) returns jsonb
     language plpgsql security definer
     set search_path = pg_catalog

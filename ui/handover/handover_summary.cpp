@@ -1,0 +1,208 @@
+#include "ui/handover/handover_summary.h"
+
+#include "sql_console.h"
+#include "ui/handover/handover_source.h"
+#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
+#include "ui/widgets/tables/snapshot_model.h"
+#include "ui/widgets/text/format.h"
+#include "ui/widgets/text/moment.h"
+
+#include <QBoxLayout>
+#include <QComboBox>
+#include <QDateTimeEdit>
+#include <QEvent>
+
+namespace tekil::ui::handover {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr std::int64_t kMinuteUs = 60'000'000, kHourUs = 60 * kMinuteUs;
+constexpr std::array kPresetHours{8, 12, 24, 72};
+constexpr int kLastNotePreset = kPresetHours.size(), kCustomPreset = kLastNotePreset + 1;
+constexpr int kMaxDays = 31;
+
+QStringList countTitles()
+{
+    return {HandoverSummary::tr("Opened"), HandoverSummary::tr("Closed"), HandoverSummary::tr("Still waiting")};
+}
+
+QVector<Column> countColumns()
+{
+    QVector<Column> columns{{u"count"_s, HandoverSummary::tr("Work"), ColumnKind::Text, 120}};
+    for (const QString& kind : workKinds())
+        columns << Column{kind, workTitle(kind), ColumnKind::Number, columns.size() <= 3 ? 160 : 90};
+    return columns;
+}
+
+// The field holds the wall-clock time of the window's zone as UTC, because Qt 6.4's editor takes no zone.
+QDateTime wallClock(std::int64_t us)
+{
+    const QDateTime zoned = QDateTime::fromMSecsSinceEpoch(us / 1'000, formatter().zone());
+    return {zoned.date(), zoned.time(), Qt::UTC};
+}
+
+} // namespace
+
+HandoverSummary::HandoverSummary(Session* session)
+    : m_session(session), m_sinceLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
+      m_notesText(new Label({}, Face::Second)), m_presets(new QComboBox), m_since(new QDateTimeEdit),
+      m_model(new SnapshotModel(countColumns, this)), m_table(new RecordTable({}))
+{
+    for (int preset = 0; preset <= kCustomPreset; ++preset)
+        m_presets->addItem({});
+    m_presets->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_since->setTimeSpec(Qt::UTC);
+    m_since->setCalendarPopup(true);
+    m_since->setKeyboardTracking(false);
+    m_notesText->setWordWrap(true);
+    m_notesText->setSelectable();
+    m_notesText->setContentsMargins(px(16), px(8), px(16), px(8));
+    m_table->setModel(m_model);
+    m_table->setFixedHeight(px(4 * 28 + 4));
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(px(16), 0, px(16), px(8));
+    row->setSpacing(px(8));
+    row->addWidget(m_presets);
+    row->addWidget(m_sinceLabel);
+    row->addWidget(m_since);
+    row->addStretch(1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(row);
+    column->addWidget(m_table);
+    column->addWidget(m_notesText);
+    connect(m_presets, &QComboBox::activated, this, &HandoverSummary::choosePreset);
+    connect(m_since, &QDateTimeEdit::dateTimeChanged, this, &HandoverSummary::takeTypedTime);
+    choosePreset(0);
+}
+
+void HandoverSummary::choosePreset(int index)
+{
+    const std::int64_t now = m_session->serverNowUs();
+    if (index < kLastNotePreset)
+        setSince((now - kPresetHours.at(static_cast<std::size_t>(index)) * kHourUs) / kMinuteUs * kMinuteUs);
+    else if (index == kLastNotePreset && !m_notes.isEmpty())
+        setSince(std::max(m_notes.front().atUs, now - kHourUs * 24 * kMaxDays));
+    else
+        m_presets->setCurrentIndex(kCustomPreset);
+}
+
+void HandoverSummary::takeTypedTime()
+{
+    m_presets->setCurrentIndex(kCustomPreset);
+    setSince(QDateTime(m_since->date(), m_since->time(), formatter().zone()).toMSecsSinceEpoch() * 1'000);
+}
+
+void HandoverSummary::setSince(std::int64_t us)
+{
+    m_sinceUs = us;
+    m_counts.reset();
+    showAll();
+    Q_EMIT sinceChanged();
+}
+
+void HandoverSummary::read()
+{
+    const QVector<std::pair<QString, QVariant>> since{{u":since_us"_s, qint64{m_sinceUs}}};
+    m_session->cancel(m_request);
+    m_request = m_session->ask(
+        Lane::Read, {statement(sql::console::handover::counts, since), statement(sql::console::handover::notes, since)},
+        this, [this](const Answer& answer) { take(answer); });
+}
+
+void HandoverSummary::take(const Answer& answer)
+{
+    m_counts.reset();
+    if (!answer.failed()) { // otherwise the list shows the error
+        m_counts.emplace();
+        for (const Row& row : answer.rows.front())
+            m_counts->insert(row.text(0), {static_cast<int>(row.int64(1)), static_cast<int>(row.int64(2)),
+                                           static_cast<int>(row.int64(3))});
+        m_notes = payments::deskNotesOf(answer.rows.back());
+    }
+    showAll();
+    Q_EMIT wasRead();
+}
+
+std::array<int, 3> HandoverSummary::totals() const
+{
+    if (!m_counts)
+        return {-1, -1, -1};
+    std::array<int, 3> sums{};
+    for (const std::array<int, 3>& counts : *m_counts)
+        std::ranges::transform(sums, counts, sums.begin(), std::plus());
+    return sums;
+}
+
+QStringList HandoverSummary::noteLines() const
+{
+    QStringList lines;
+    for (const payments::DeskNote& note : m_notes)
+        lines << tr("Handover note by %1, %2: %3", "a person, a time, the note")
+                     .arg(note.who, momentText(note.atUs, m_session->serverNowUs()),
+                          note.text.isEmpty() ? tr("Hidden for your role.") : note.text);
+    return lines;
+}
+
+QString HandoverSummary::plainText() const
+{
+    QStringList lines{tr("Handover since %1")
+                          .arg(formatter().date(m_sinceUs) + u' ' + formatter().shortTime(m_sinceUs) + u' '
+                               + formatter().offset(m_sinceUs))};
+    for (const QString& kind : workKinds()) {
+        const std::array<int, 3> counts = m_counts ? m_counts->value(kind) : std::array<int, 3>{};
+        lines << tr("%1: %2 opened, %3 closed, %4 still waiting")
+                     .arg(workTitle(kind), formatter().count(counts[0]), formatter().count(counts[1]),
+                          formatter().count(counts[2]));
+    }
+    return (lines + noteLines()).join(u'\n');
+}
+
+void HandoverSummary::showAll()
+{
+    for (std::size_t preset = 0; preset < kPresetHours.size(); ++preset)
+        m_presets->setItemText(static_cast<int>(preset), tr("Last %1 hours").arg(kPresetHours.at(preset)));
+    m_presets->setItemText(kLastNotePreset, tr("Since the last handover note"));
+    m_presets->setItemText(kCustomPreset, tr("Chosen time"));
+    m_presets->setAccessibleName(tr("Period"));
+    m_sinceLabel->setText(tr("Since"));
+    m_since->setAccessibleName(tr("Since"));
+    if (!m_since->hasFocus()) {
+        const QSignalBlocker blocker(m_since);
+        const bool isTurkish = formatter().language() == Language::Turkish;
+        const QDate today = wallClock(m_session->serverNowUs()).date();
+        m_since->setLocale(isTurkish ? QLocale::Turkish : QLocale::English);
+        m_since->setDisplayFormat(isTurkish ? u"dd.MM.yyyy HH:mm"_s : u"yyyy-MM-dd HH:mm"_s);
+        m_since->setDateRange(today.addDays(-kMaxDays), today);
+        m_since->setDateTime(wallClock(m_sinceUs));
+    }
+
+    QVector<SnapshotRecord> records;
+    for (const QString& title : countTitles()) {
+        SnapshotRecord record{QString::number(records.size()), {title}};
+        for (const QString& kind : workKinds())
+            record.cells << (m_counts
+                                 ? QVariant(qint64{m_counts->value(kind).at(static_cast<std::size_t>(records.size()))})
+                                 : QVariant());
+        records << record;
+    }
+    m_model->setRecords(records);
+    m_table->mainView()->setAccessibleName(tr("Counts"));
+    constexpr int kShownCharacters = 400; // the Notes list has all of it
+    const QString latest = noteLines().value(0, tr("No handover note yet.")).simplified();
+    m_notesText->setText(latest.size() > kShownCharacters ? latest.left(kShownCharacters) + u'…' : latest);
+}
+
+void HandoverSummary::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange)
+        showAll();
+}
+
+} // namespace tekil::ui::handover

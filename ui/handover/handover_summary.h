@@ -1,0 +1,59 @@
+// The top of the Handover page: the chosen time, the counts by kind of work, and the handover notes.
+#pragma once
+
+#include "ui/db/session.h"
+#include "ui/records/payments/desk_standing.h"
+
+#include <QWidget>
+
+#include <array>
+
+class QComboBox;
+class QDateTimeEdit;
+
+namespace tekil::ui {
+class Label;
+class RecordTable;
+class SnapshotModel;
+} // namespace tekil::ui
+
+namespace tekil::ui::handover {
+
+class HandoverSummary : public QWidget {
+    Q_OBJECT
+public:
+    explicit HandoverSummary(Session* session);
+
+    std::int64_t sinceUs() const { return m_sinceUs; }
+    void read();
+    std::array<int, 3> totals() const; // opened, closed, waiting; -1 until they are read
+    QString plainText() const; // for a chat or an e-mail
+    QComboBox* presets() const { return m_presets; }
+    QDateTimeEdit* sinceField() const { return m_since; }
+
+Q_SIGNALS:
+    void sinceChanged();
+    void wasRead();
+
+private:
+    void changeEvent(QEvent* event) override;
+    void choosePreset(int index);
+    void takeTypedTime();
+    void setSince(std::int64_t us);
+    void take(const Answer& answer);
+    void showAll();
+    QStringList noteLines() const;
+
+    Session* m_session;
+    Label *m_sinceLabel, *m_notesText;
+    QComboBox* m_presets;
+    QDateTimeEdit* m_since;
+    SnapshotModel* m_model;
+    RecordTable* m_table;
+    std::int64_t m_sinceUs = 0;
+    std::optional<QHash<QString, std::array<int, 3>>> m_counts;
+    QVector<payments::DeskNote> m_notes;
+    quint64 m_request = 0;
+};
+
+} // namespace tekil::ui::handover
