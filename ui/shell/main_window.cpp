@@ -541,6 +541,12 @@ void MainWindow::addShortcuts()
         addShortcut(keys, [this] { m_page->focusFilter(); }, m_frame);
     for (int i = 0; i < m_pages.size() && i < 9; ++i)
         addShortcut(u"Ctrl+%1"_s.arg(i + 1), [this, i] { lead(m_pages.at(i)->id(), {}); }, m_frame);
+    for (const auto& [keys, step] :
+         {std::pair(u"Ctrl+PgDown"_s, m_pages.size() + 1), {u"Ctrl+PgUp"_s, m_pages.size() - 1}})
+        addShortcut(
+            keys,
+            [this, step = step] { lead(m_pages.at((m_pages.indexOf(m_page) + step) % m_pages.size())->id(), {}); },
+            m_frame);
     addShortcut(u"Alt+Left"_s, [this] { goBack(); }, m_frame);
     addShortcut(u"Alt+Right"_s, [this] { goForward(); }, m_frame);
     addShortcut(u"Ctrl+L"_s, [this] { lock(); }, m_frame);

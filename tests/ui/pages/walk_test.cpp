@@ -19,6 +19,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -28,6 +29,7 @@
 #include <QPushButton>
 #include <QSet>
 #include <QShortcut>
+#include <QTabBar>
 #include <QTest>
 
 using namespace tekil;
@@ -295,15 +297,25 @@ private Q_SLOTS:
             if (auto* table = page->findChild<RecordTable*>(); table && table->model()->rowCount() > 0)
                 table->select(table->model()->recordId(0));
             look(*m_window, page->id());
-        }
-        using Tab = reconciliation::ReconciliationPage::Tab;
-        reconciliation::ReconciliationPage* page = reconciliationPage();
-        for (const Tab tab : {Tab::Proposals, Tab::Payouts, Tab::Clearing, Tab::Files, Tab::Profiles}) {
-            page->showTab(tab);
-            settle();
-            look(*m_window, page->id() + u", tab %1"_s.arg(static_cast<int>(tab)));
+            auto* tabs = page->findChild<QTabBar*>();
+            for (int tab = 1; tabs && tabs->isVisible() && tab < tabs->count(); ++tab) {
+                tabs->setCurrentIndex(tab);
+                look(*m_window, page->id() + u", "_s + tabs->tabText(tab));
+            }
         }
         noComplaints();
+    }
+
+    void theKeyboardStepsThroughEveryPage()
+    {
+        m_window = m_console->signInAt(u"overview"_s, u"finance1"_s);
+        const auto pages = m_window->pages();
+        for (qsizetype step = 1; step <= pages.size(); ++step) {
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
+            QCOMPARE(m_window->page(), pages.at(step % pages.size()));
+        }
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageUp, Qt::ControlModifier);
+        QCOMPARE(m_window->page(), pages.back());
     }
 
     void whatIsOldIsPalerAndCanStillBeRead()
@@ -333,6 +345,8 @@ private Q_SLOTS:
         lookAtDialog<recovery::HandOverDialog>(unknown->acts()->button(u"handOver"_s), u"hand over"_s);
         Q_EMIT unknown->inspectorWanted(false); // with the record open, its own buttons ask
         lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"charged"_s), u"request"_s);
+        unknown->table()->mainView()->selectAll();
+        lookAtDialog<actions::RequestDialog>(unknown->acts()->button(u"charged"_s), u"bulk request"_s);
         reconciliation::ReconciliationPage* page = reconciliationPage();
         reconciliation::CasesPanel* cases = page->cases();
         QTRY_VERIFY_WITH_TIMEOUT(cases->model()->rowCount() > 0, kWait);
