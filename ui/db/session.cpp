@@ -16,6 +16,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kFeed = 250ms;
+constexpr auto kUnattendedFeed = 2'000ms;
 constexpr auto kThrottle = 1s;
 constexpr auto kPatience = 5s; // with questions that are not answered yet
 constexpr int kNetMs = 10'000;
@@ -131,8 +132,12 @@ void Session::onDoorbell()
     if (m_feed.isActive())
         return;
     const auto since = bootTime() - m_rangAt;
-    const auto wait = since >= kFeed ? 0ms : std::chrono::ceil<std::chrono::milliseconds>(kFeed - since);
-    m_feed.start(wait);
+    m_feed.start(std::max(0ms, std::chrono::ceil<std::chrono::milliseconds>(changeInterval() - since)));
+}
+
+std::chrono::milliseconds Session::changeInterval() const
+{
+    return m_unattended ? kUnattendedFeed : kFeed;
 }
 
 void Session::open()

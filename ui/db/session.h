@@ -79,6 +79,9 @@ public:
     // While its window is minimized, a session signals only alarmsChanged() and sends no heartbeat.
     void setMinimized(bool minimized);
     bool isMinimized() const { return m_minimized; }
+    // While nobody uses its window, a session signals changes every 2 s instead of every 250 ms.
+    void setUnattended(bool unattended) { m_unattended = unattended; }
+    std::chrono::milliseconds changeInterval() const;
 
     // The server's clock, as far as it is known.
     std::int64_t serverNowUs() const;
@@ -130,7 +133,7 @@ private:
     QHash<quint64, Waiting> m_waiting;
     quint64 m_nextId = 1;
     bool m_paused = false;
-    bool m_minimized = false;
+    bool m_minimized = false, m_unattended = false;
     bool m_workChanged = false, m_alarmsChanged = false, m_throttledChange = false; // since they were last signalled
     std::int64_t m_clockAheadUs = 0; // the server's clock less ours
     std::int64_t m_aliveAtUs = 0;

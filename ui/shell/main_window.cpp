@@ -620,6 +620,7 @@ void MainWindow::tick()
 {
     if (!m_frame)
         return;
+    m_session->setUnattended(m_idle->idleFor() > std::chrono::seconds(30));
     if (const auto limit = IdleWatch::limit(); limit.count() > 0 && m_idle->idleFor() > limit)
         lock();
     if (isMinimized())

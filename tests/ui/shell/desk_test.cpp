@@ -277,6 +277,16 @@ private Q_SLOTS:
         QVERIFY(!other->isLocked()); // never is never
     }
 
+    void anUnattendedWindowRefreshesLessOften()
+    {
+        open();
+        signIn(m_window);
+        m_window->idleWatch()->touchedBefore(std::chrono::minutes(1));
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->session()->changeInterval().count(), 2'000, kWait);
+        QTest::keyClick(m_window->page(), Qt::Key_Shift);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->session()->changeInterval().count(), 250, kWait);
+    }
+
     void openShowsThePaymentAfterTheSignIn()
     {
         const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
