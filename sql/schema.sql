@@ -123,7 +123,7 @@ CREATE TABLE action_kind (
     item_kind text,
     CONSTRAINT action_kind_pkey PRIMARY KEY (kind),
     CONSTRAINT action_kind_item_kind_fkey FOREIGN KEY (item_kind) REFERENCES action_kind(kind),
-    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'account'::text, 'day'::text, 'withdrawal'::text, 'payments'::text]))
+    CONSTRAINT action_kind_object CHECK (object = ANY (ARRAY['payment'::text, 'refund'::text, 'limit'::text, 'operator'::text, 'file'::text, 'case'::text, 'merchant'::text, 'provider'::text, 'webhook'::text, 'channel'::text, 'account'::text, 'day'::text, 'withdrawal'::text, 'payments'::text]))
 );
 
 CREATE TABLE action_limit (
@@ -1384,6 +1384,60 @@ CREATE TABLE metric_task (
     ran_at timestamp with time zone NOT NULL DEFAULT '1970-01-01 00:00:00+00'::timestamp with time zone,
     CONSTRAINT metric_task_pkey PRIMARY KEY (task)
 ) WITH (fillfactor=10);
+
+CREATE TABLE notification (
+    notification_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    channel_id bigint NOT NULL,
+    event text NOT NULL,
+    alarm_id bigint,
+    request_id uuid,
+    priority integer,
+    title text NOT NULL,
+    body text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    -- Equal for the notifications of one summary.
+    sent_at timestamp with time zone,
+    CONSTRAINT notification_pkey PRIMARY KEY (notification_id),
+    CONSTRAINT notification_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES notification_channel(channel_id) ON DELETE CASCADE,
+    CONSTRAINT notification_event_check CHECK (event = ANY (ARRAY['raised'::text, 'reminder'::text, 'cleared'::text, 'approval'::text])),
+    CONSTRAINT notification_topic CHECK (num_nonnulls(alarm_id, request_id) = 1)
+);
+CREATE INDEX notification_queue ON notification USING btree (channel_id, sent_at, notification_id);
+CREATE UNIQUE INDEX notification_of_alarm ON notification USING btree (alarm_id, channel_id, event) WHERE alarm_id IS NOT NULL;
+CREATE UNIQUE INDEX notification_of_request ON notification USING btree (request_id, channel_id) WHERE request_id IS NOT NULL;
+
+CREATE TABLE notification_channel (
+    channel_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    name text NOT NULL,
+    kind text NOT NULL,
+    -- Only the scheme, host and port.
+    url text NOT NULL,
+    allow_private boolean NOT NULL,
+    sender text,
+    recipients text,
+    -- Encrypted: the path and query of a chat URL, or the SMTP login.
+    secret bytea,
+    created_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    lease_epoch bigint NOT NULL DEFAULT 0,
+    leased_until timestamp with time zone,
+    retry_at timestamp with time zone,
+    failures integer NOT NULL DEFAULT 0,
+    failing_since timestamp with time zone,
+    last_error text,
+    last_sent_at timestamp with time zone,
+    test_requested_at timestamp with time zone,
+    test_result text,
+    test_detail text,
+    CONSTRAINT notification_channel_pkey PRIMARY KEY (channel_id),
+    CONSTRAINT notification_channel_name_key UNIQUE (name),
+    CONSTRAINT notification_channel_fields CHECK (
+    CASE kind
+        WHEN 'chat'::text THEN secret IS NOT NULL
+        ELSE sender IS NOT NULL AND recipients IS NOT NULL
+    END),
+    CONSTRAINT notification_channel_kind_check CHECK (kind = ANY (ARRAY['chat'::text, 'email'::text])),
+    CONSTRAINT notification_channel_test_result_check CHECK (test_result = ANY (ARRAY['passed'::text, 'failed'::text]))
+) WITH (fillfactor=50);
 
 CREATE TABLE open_transaction (
     pid integer NOT NULL,

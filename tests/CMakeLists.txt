@@ -110,7 +110,7 @@ tekil_tests(db stages tekil_recovery tekil_refunds tekil_reconciliation tekil_le
 tekil_tests(db outgoing tekil_recovery tekil_refunds tekil_reconciliation tekil_people tekil_ledger tekil_test_lab)
 tekil_tests(db storage tekil_setup tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
-tekil_tests(db people tekil_people tekil_secrets tekil_payments tekil_ledger tekil_test_lab)
+tekil_tests(db people tekil_people tekil_notifications tekil_secrets tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
 tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 3)

@@ -437,14 +437,16 @@ int main(int argc, char** argv)
     addServer(app, options, chosen);
     addSettlement(app, options, chosen);
     addDayCommands(app, {options.target, options.json, chosen});
-    CLI::App* admin = app.add_subcommand("admin", "Manages accounts, providers, merchants, operators, limits, "
-                                                  "webhooks and storage, in an existing workspace or database.");
+    CLI::App* admin = app.add_subcommand("admin",
+                                         "Manages accounts, providers, merchants, operators, limits, "
+                                         "webhooks, notifications and storage, in an existing workspace or database.");
     admin->require_subcommand(1);
     addAccounts(*admin, options, chosen);
     addParties(*admin, options, chosen);
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
     addCustomerCommands(*admin, {options.target, options.json, chosen});
+    addNotifyCommands(*admin, {options.target, options.json, chosen});
     addSecretsKeyCommands(*admin, {options.target, options.json, chosen});
     const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
         command->fallthrough();

@@ -10,28 +10,13 @@
 #include <CLI/CLI.hpp>
 #include <spdlog/spdlog.h>
 
-#include <fstream>
 #include <future>
 
 namespace tekil::daemon {
 
 namespace {
 
-constexpr std::size_t kLargestCredential = 64 * 1'024;
 constexpr const char* kNone = "none";
-
-Result<std::string> contentOf(const std::string& file)
-{
-    std::ifstream in(file, std::ios::binary);
-    std::string text(kLargestCredential + 1, '\0');
-    in.read(text.data(), static_cast<std::streamsize>(text.size()));
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    if (text.size() > kLargestCredential)
-        return Error{ErrorCode::InvalidArgument, "the file is larger than 64 KiB"};
-    text.erase(text.find_last_not_of(" \t\r\n") + 1);
-    // The option may have been given the secret instead of a file, so its value is not printed.
-    return text.empty() ? Result<std::string>(Error{ErrorCode::IoFailed, "the file is empty or cannot be read"}) : text;
-}
 
 // The two lines of a key pair or a login are joined with a colon.
 std::string oneLine(std::string text)
@@ -45,7 +30,7 @@ std::string oneLine(std::string text)
 Result<std::string> readCredential(const ProviderAccess& access, std::string_view name, const std::string& file,
                                    const providers::Adapter& adapter)
 {
-    auto text = contentOf(file);
+    auto text = readSecretFile(file);
     if (!text)
         return text;
     Result<void> valid;
@@ -59,7 +44,7 @@ Result<std::string> readCredential(const ProviderAccess& access, std::string_vie
     } else if (name == "ca") {
         valid = http::trustCa(nullptr, *text += '\n');
     } else {
-        const auto key = access.clientKey.empty() ? std::string() : contentOf(access.clientKey);
+        const auto key = access.clientKey.empty() ? std::string() : readSecretFile(access.clientKey);
         if (!key)
             return Error{key.error().code, "its key: " + key.error().detail};
         valid = http::useClientCertificate(nullptr, *text += "\n" + *key + "\n");
@@ -113,13 +98,8 @@ Result<void> ProviderAccess::addTo(setup::Change& change, db::Connection& owner,
         if (*file == kNone)
             continue;
         auto value = readCredential(*this, name, *file, *adapter);
-        if (value && file != &ca) {
-            const auto key = publicKeyOf(owner, target);
-            if (key && key->empty())
-                return Error{ErrorCode::InvalidArgument,
-                             "secrets are stored encrypted: add --secrets-key-file, and start the engines with it"};
-            value = key ? sealSecret(*value, *key) : key;
-        }
+        if (value && file != &ca)
+            value = sealWithRequiredKey(*value, owner, target);
         if (!value)
             return Error{value.error().code, option + (": " + value.error().detail)};
         values.member(name, hex(*value));

@@ -22,6 +22,7 @@ struct CommandContext {
 void addSetupCommands(CLI::App& admin, const CommandContext& context);
 void addStorageCommand(CLI::App& admin, const CommandContext& context);
 void addCustomerCommands(CLI::App& admin, const CommandContext& context);
+void addNotifyCommands(CLI::App& admin, const CommandContext& context);
 void addDayCommands(CLI::App& app, const CommandContext& context);
 void addSecretsKeyCommands(CLI::App& admin, const CommandContext& context);
 

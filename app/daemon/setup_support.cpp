@@ -20,6 +20,9 @@ std::string optionOf(std::string field)
         return "--secret-file";
     if (field == "grantedProvider")
         return "--provider";
+    for (const std::string_view prefix : {"channel", "mail"})
+        if (field.starts_with(prefix))
+            return "-" + optionOf(field.substr(prefix.size())).substr(2);
     if (field.ends_with("Ms") || field.ends_with("Id"))
         field.resize(field.size() - 2);
     std::string option = "--";
@@ -65,6 +68,8 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
         {"provider", {"name", "providerKind", "disabled", "capability", "apiSecret", "timeoutMs", "profile", "url"}},
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},
         {"webhook", {"name", "allowPrivate", "oldSecretExpiresAt", "webhookUrl"}},
+        {"channel",
+         {"name", "channelKind", "channelUrl", "mailTo", "unsent", "lastSentAt", "failingSince", "lastError"}},
         {"operator", {"login", "role", "disabled", "external", "hasLogin"}},
         {"day", {"day", "status", "timeZone", "entries", "carried", "approvedBy", "closedAt"}},
         {"item", {"item", "kind", "provider", "detail", "amount", "currency", "carriedBy", "note"}},
@@ -140,6 +145,29 @@ Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& targ
     if (published->hasEngine && published->publicKey != (*key)->publicKey())
         spdlog::warn("the running engines have another secrets key; restart them with this one");
     return (*key)->publicKey();
+}
+
+Result<std::string> sealWithRequiredKey(const std::string& secret, db::Connection& owner, const TargetOptions& target)
+{
+    const auto key = publicKeyOf(owner, target);
+    if (key && key->empty())
+        return Error{ErrorCode::InvalidArgument,
+                     "secrets are stored encrypted: add --secrets-key-file, and start the engines with it"};
+    return key ? sealSecret(secret, *key) : key;
+}
+
+Result<std::string> readSecretFile(const std::string& file)
+{
+    constexpr std::size_t kLargestCredential = std::size_t{64} * 1'024;
+    std::ifstream in(file, std::ios::binary);
+    std::string text(kLargestCredential + 1, '\0');
+    in.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    if (text.size() > kLargestCredential)
+        return Error{ErrorCode::InvalidArgument, "the file is larger than 64 KiB"};
+    text.erase(text.find_last_not_of(" \t\r\n") + 1);
+    // The option may have been given the secret instead of a file, so its value is not printed.
+    return text.empty() ? Result<std::string>(Error{ErrorCode::IoFailed, "the file is empty or cannot be read"}) : text;
 }
 
 Result<std::string> firstLineOf(const std::string& file)

@@ -23,6 +23,11 @@ Result<setup::Outcome> outcomeOf(db::Connection& owner, const setup::Change& cha
 // which may not be the one in use.
 Result<std::string> publicKeyOf(db::Connection& owner, const TargetOptions& target);
 
+// Encrypts a secret that must not be stored in clear text. InvalidArgument if there is no key.
+Result<std::string> sealWithRequiredKey(const std::string& secret, db::Connection& owner, const TargetOptions& target);
+
+// A file of at most 64 KiB, without trailing white space. An error does not repeat the file's name.
+Result<std::string> readSecretFile(const std::string& file);
 // The first line of a secret's file, without its line ending. Empty if no file is named.
 Result<std::string> firstLineOf(const std::string& file);
 

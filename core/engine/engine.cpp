@@ -15,6 +15,7 @@
 #include "core/jobs/database_task.h"
 #include "core/messages/brokers.h"
 #include "core/metrics/sampler.h"
+#include "core/notifications/notifier.h"
 #include "core/operations/provider_load.h"
 #include "core/providers/provider_store.h"
 #include "core/recovery/lost_commits.h"
@@ -99,6 +100,11 @@ struct Engine::Impl {
             [this] { return tellRefusals(); }));
         ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer)));
         ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
+        ownTasks.add(std::make_unique<jobs::DatabaseTask>(
+            jobs::DatabaseTask::Options{
+                .name = "notifications", .period = 1s, .niceness = options.niceness, .shared = &background},
+            std::bind_front(&notifications::Notifier::step,
+                            std::make_shared<notifications::Notifier>(options.secretsKey))));
         if (options.secretsKey)
             ownTasks.add(std::make_unique<jobs::DatabaseTask>(
                 jobs::DatabaseTask::Options{

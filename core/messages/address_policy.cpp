@@ -68,4 +68,13 @@ AddressKind classifyAddress(const std::string& text)
     return isPublic ? AddressKind::Public : AddressKind::Private;
 }
 
+bool isLoopback(const std::string& text)
+{
+    Bytes address{};
+    if (inet_pton(AF_INET, text.c_str(), address.data()) == 1)
+        return address[0] == 127;
+    return inet_pton(AF_INET6, text.c_str(), address.data()) == 1
+           && address == Bytes{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
+}
+
 } // namespace tekil::messages

@@ -14,5 +14,6 @@ enum class AddressKind : std::uint8_t {
 
 // Takes IPv4 or IPv6 text, without brackets or a zone.
 AddressKind classifyAddress(const std::string& text);
+bool isLoopback(const std::string& text);
 
 } // namespace tekil::messages

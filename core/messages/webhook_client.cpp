@@ -34,8 +34,10 @@ struct Transfer {
     WebhookRequest request;
     std::string refusedAddress;
     std::size_t responseBytes = 0;
+    std::size_t uploadedBytes = 0;
     std::array<char, CURL_ERROR_SIZE> error{};
     Owned<curl_slist, curl_slist_free_all> headers;
+    Owned<curl_slist, curl_slist_free_all> recipients;
     Owned<CURL, curl_easy_cleanup> handle;
 
     bool mayReach(const std::string& address)
@@ -69,19 +71,58 @@ std::size_t discard(char*, std::size_t size, std::size_t count, void* transfer)
     return total <= kMaxResponseBytes ? size * count : 0;
 }
 
-void configure(Transfer& transfer, std::chrono::milliseconds timeout)
+std::size_t upload(char* buffer, std::size_t size, std::size_t count, void* pointer)
+{
+    auto* const transfer = static_cast<Transfer*>(pointer);
+    const std::size_t copied = transfer->request.body.copy(buffer, size * count, transfer->uploadedBytes);
+    transfer->uploadedBytes += copied;
+    return copied;
+}
+
+void configureMail(Transfer& transfer, const MailEnvelope& mail, std::chrono::milliseconds timeout)
+{
+    CURL* const handle = transfer.handle.get();
+    for (const std::string& recipient : mail.recipients)
+        transfer.recipients.reset(curl_slist_append(transfer.recipients.release(), recipient.c_str()));
+    curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
+    curl_easy_setopt(handle, CURLOPT_USE_SSL, static_cast<long>(mail.requiresTls ? CURLUSESSL_ALL : CURLUSESSL_TRY));
+    if (!mail.user.empty()) {
+        curl_easy_setopt(handle, CURLOPT_USERNAME, mail.user.c_str());
+        curl_easy_setopt(handle, CURLOPT_PASSWORD, mail.password.c_str());
+    }
+    curl_easy_setopt(handle, CURLOPT_MAIL_FROM, mail.sender.c_str());
+    curl_easy_setopt(handle, CURLOPT_MAIL_RCPT, transfer.recipients.get());
+    curl_easy_setopt(handle, CURLOPT_UPLOAD, 1L);
+    curl_easy_setopt(handle, CURLOPT_READFUNCTION, upload);
+    curl_easy_setopt(handle, CURLOPT_READDATA, &transfer);
+    // The transfer's timeout does not cover QUIT. This one does, if the transfer itself closes the connection.
+    curl_easy_setopt(handle, CURLOPT_FORBID_REUSE, 1L);
+    curl_easy_setopt(handle, CURLOPT_SERVER_RESPONSE_TIMEOUT,
+                     static_cast<long>(std::chrono::ceil<std::chrono::seconds>(timeout).count()));
+}
+
+void configurePost(Transfer& transfer)
 {
     CURL* const handle = transfer.handle.get();
     for (const std::string& line : transfer.request.headers)
         transfer.headers.reset(curl_slist_append(transfer.headers.release(), line.c_str()));
-    curl_easy_setopt(handle, CURLOPT_URL, transfer.request.url.c_str());
     curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "http,https");
     curl_easy_setopt(handle, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
-    curl_easy_setopt(handle, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
-    curl_easy_setopt(handle, CURLOPT_PROXY, "");
     curl_easy_setopt(handle, CURLOPT_HTTPHEADER, transfer.headers.get());
     curl_easy_setopt(handle, CURLOPT_POSTFIELDSIZE, static_cast<long>(transfer.request.body.size()));
     curl_easy_setopt(handle, CURLOPT_POSTFIELDS, transfer.request.body.c_str());
+}
+
+void configure(Transfer& transfer, std::chrono::milliseconds timeout)
+{
+    CURL* const handle = transfer.handle.get();
+    if (transfer.request.mail)
+        configureMail(transfer, *transfer.request.mail, timeout);
+    else
+        configurePost(transfer);
+    curl_easy_setopt(handle, CURLOPT_URL, transfer.request.url.c_str());
+    curl_easy_setopt(handle, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
+    curl_easy_setopt(handle, CURLOPT_PROXY, "");
     curl_easy_setopt(handle, CURLOPT_TIMEOUT_MS, static_cast<long>(timeout.count()));
     curl_easy_setopt(handle, CURLOPT_CONNECTTIMEOUT_MS, kConnectTimeoutMs);
     curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
@@ -113,13 +154,21 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
     long status = 0;
     curl_easy_getinfo(transfer.handle.get(), CURLINFO_RESPONSE_CODE, &status);
     WebhookResult result{.ticket = transfer.ticket};
-    if (status >= 200) {
+    const bool isMail = transfer.request.mail.has_value();
+    if (isMail && code == CURLE_OK)
+        return result;
+    if (!isMail && status >= 200) {
         result.httpStatus = status;
         result.retryAfter = retryAfterOf(transfer);
         if (status >= 300)
             result.error = "HTTP " + std::to_string(status) + (status < 400 ? ": redirects are not followed" : "");
     } else if (!transfer.refusedAddress.empty()) {
-        result.error = "the private address " + transfer.refusedAddress + " is not allowed for this webhook";
+        result.error = "the private address " + transfer.refusedAddress + " is not allowed for this "
+                       + (isMail ? "channel" : "webhook");
+    } else if (isMail && status >= 400 && code != CURLE_USE_SSL_FAILED) {
+        result.error = (code == CURLE_LOGIN_DENIED ? "the mail server rejected the login: SMTP "
+                                                   : "the mail server refused the message: SMTP ")
+                       + std::to_string(status);
     } else {
         result.error = printable(transfer.error[0] != '\0' ? transfer.error.data() : curl_easy_strerror(code),
                                  CURL_ERROR_SIZE);

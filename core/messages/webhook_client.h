@@ -13,17 +13,25 @@
 
 namespace tekil::messages {
 
+struct MailEnvelope {
+    std::string sender;
+    std::vector<std::string> recipients;
+    std::string user, password; // empty: no login
+    bool requiresTls = true; // otherwise STARTTLS is used only if the server offers it
+};
+
 struct WebhookRequest {
     std::string url;
     bool allowPrivate = false;
     std::vector<std::string> headers = {}; // "name: value"
     std::string body = {};
+    std::optional<MailEnvelope> mail = {}; // sends the body through SMTP; run() then blocks while the server accepts it
 };
 
 struct WebhookResult {
     std::uint64_t ticket = 0;
     std::optional<std::int64_t> httpStatus = {};
-    std::optional<std::string> error = {}; // nothing: the endpoint responded with 2xx
+    std::optional<std::string> error = {}; // nothing: the endpoint responded with 2xx, or accepted the mail
     std::chrono::seconds retryAfter = {};
 };
 

@@ -106,6 +106,12 @@ groups:
         annotations:
           summary: Engines use different brokers, so RabbitMQ's subscribers miss messages.
           next_step: Start every relay and worker with the same broker.
+      - alert: TekilNotificationFailing
+        expr: job:alarm_firing:max{alarm="notification_failing"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: Notifications to a chat or e-mail channel have been failing for more than five minutes.
+          next_step: Read the channel's last error in Setup, or with tekild admin notify list.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

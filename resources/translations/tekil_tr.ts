@@ -1451,6 +1451,10 @@
         <source>Mark payments as not charged</source>
         <translation>Ödemeleri tahsil edilmedi olarak işaretle</translation>
     </message>
+    <message>
+        <source>Notification change</source>
+        <translation>Bildirim değişikliği</translation>
+    </message>
 </context>
 <context>
     <name>ActionWords</name>
@@ -2417,6 +2421,18 @@
     <message>
         <source>Check that engines with the actions and recovery roles run and can reach the provider.</source>
         <translation>actions ve recovery rollü motorların çalıştığını ve sağlayıcıya erişebildiğini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>An engine cannot decrypt the secret of notification channel %1</source>
+        <translation>Bir motor, %1 bildirim kanalının gizli bilgisini çözemiyor</translation>
+    </message>
+    <message>
+        <source>Notifications to %1 are failing</source>
+        <translation>%1 kanalına bildirimler gönderilemiyor</translation>
+    </message>
+    <message>
+        <source>Read the channel&apos;s last error in Setup, fix the cause and send a test.</source>
+        <translation>Tanımlar&apos;da kanalın son hatasını okuyun, nedenini giderin ve deneme iletisi gönderin.</translation>
     </message>
 </context>
 <context>
@@ -3516,6 +3532,25 @@
     <message>
         <source>The seal at entry %1 has no valid signature from a trusted key.</source>
         <translation>%1 numaralı kayıttaki mühürde güvenilen bir anahtarın geçerli imzası yok.</translation>
+    </message>
+</context>
+<context>
+    <name>ChannelFields</name>
+    <message>
+        <source>smtp://host:587 for STARTTLS, or smtps://host:465.</source>
+        <translation>STARTTLS için smtp://sunucu:587 veya smtps://sunucu:465.</translation>
+    </message>
+    <message>
+        <source>The incoming webhook&apos;s https:// URL. Only its host can be shown again.</source>
+        <translation>Gelen webhook&apos;un https:// adresi. Daha sonra yalnızca sunucu adı gösterilebilir.</translation>
+    </message>
+    <message>
+        <source>Enter this user&apos;s password, on one line.</source>
+        <translation>Bu kullanıcının parolasını tek satırda girin.</translation>
+    </message>
+    <message>
+        <source>Secrets cannot be stored until an engine is started with --secrets-key-file.</source>
+        <translation>Bir motor --secrets-key-file ile başlatılana kadar gizli anahtarlar saklanamaz.</translation>
     </message>
 </context>
 <context>
@@ -9900,6 +9935,18 @@
         <source>Fetch a period again</source>
         <translation>Bir dönemi yeniden çek</translation>
     </message>
+    <message>
+        <source>Add notification channel</source>
+        <translation>Bildirim kanalı ekle</translation>
+    </message>
+    <message>
+        <source>Send test message</source>
+        <translation>Deneme iletisi gönder</translation>
+    </message>
+    <message>
+        <source>Remove notification channel</source>
+        <translation>Bildirim kanalını kaldır</translation>
+    </message>
 </context>
 <context>
     <name>SetupColumns</name>
@@ -10767,6 +10814,102 @@
         <source>This customer&apos;s withdrawal %1 is still Processing or Unknown.</source>
         <translation>Bu müşterinin %1 para çekme işlemi hâlâ İşleniyor veya Belirsiz durumunda.</translation>
     </message>
+    <message>
+        <source>Channel type</source>
+        <translation>Kanal türü</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>Adres (URL)</translation>
+    </message>
+    <message>
+        <source>Stored secret</source>
+        <translation>Saklanan gizli bilgi</translation>
+    </message>
+    <message>
+        <source>Sender address</source>
+        <translation>Gönderen adresi</translation>
+    </message>
+    <message>
+        <source>Recipients</source>
+        <translation>Alıcılar</translation>
+    </message>
+    <message>
+        <source>E-mail addresses, separated by commas.</source>
+        <translation>Virgülle ayrılmış e-posta adresleri.</translation>
+    </message>
+    <message>
+        <source>SMTP user</source>
+        <translation>SMTP kullanıcısı</translation>
+    </message>
+    <message>
+        <source>Leave empty to use the sender address.</source>
+        <translation>Gönderen adresini kullanmak için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>SMTP password</source>
+        <translation>SMTP parolası</translation>
+    </message>
+    <message>
+        <source>Leave empty if the server needs no login.</source>
+        <translation>Sunucu oturum açmayı gerektirmiyorsa boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Unsent notifications</source>
+        <translation>Gönderilmemiş bildirimler</translation>
+    </message>
+    <message>
+        <source>Last delivery</source>
+        <translation>Son teslim</translation>
+    </message>
+    <message>
+        <source>Failing since</source>
+        <translation>Hatanın başlangıcı</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>Son hata</translation>
+    </message>
+    <message>
+        <source>Chat webhook</source>
+        <translation>Sohbet webhook&apos;u</translation>
+    </message>
+    <message>
+        <source>E-mail</source>
+        <translation>E-posta</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Enter https://host/path for chat, or smtp://host:port for e-mail, without credentials.</source>
+        <translation>Sohbet için https://sunucu/yol, e-posta için smtp://sunucu:port girin; kimlik bilgisi eklemeyin.</translation>
+    </message>
+    <message>
+        <source>Enter the whole https:// URL, in ASCII and without spaces.</source>
+        <translation>https:// adresinin tamamını ASCII karakterlerle ve boşluksuz girin.</translation>
+    </message>
+    <message>
+        <source>Enter smtp://host:port or smtps://host:port, without a path.</source>
+        <translation>smtp://sunucu:port veya smtps://sunucu:port girin; yol eklemeyin.</translation>
+    </message>
+    <message>
+        <source>Plain text is allowed only on loopback. Use https://.</source>
+        <translation>Şifresiz bağlantıya yalnızca loopback adresinde izin verilir. https:// kullanın.</translation>
+    </message>
+    <message>
+        <source>A chat channel does not have this setting.</source>
+        <translation>Sohbet kanalında bu ayar yoktur.</translation>
+    </message>
+    <message>
+        <source>Enter one address such as tekil@example.com, without a display name.</source>
+        <translation>Görünen ad olmadan, tekil@example.com gibi tek bir adres girin.</translation>
+    </message>
+    <message>
+        <source>List up to 20 addresses such as ops@example.com, separated by commas.</source>
+        <translation>ops@example.com gibi en çok 20 adresi virgülle ayırarak yazın.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -11085,6 +11228,34 @@
     <message>
         <source>Imports the rows of these days that are missing, including those of a voided import.</source>
         <translation>Bu günlerin eksik satırlarını, iptal edilmiş bir aktarımınkiler dahil, içe aktarır.</translation>
+    </message>
+    <message>
+        <source>Notifications</source>
+        <translation>Bildirimler</translation>
+    </message>
+    <message>
+        <source>No notification channels.</source>
+        <translation>Bildirim kanalı yok.</translation>
+    </message>
+    <message>
+        <source>Add a chat webhook or a mail server to receive alarms and waiting approvals.</source>
+        <translation>Alarmları ve bekleyen onayları almak için bir sohbet webhook&apos;u veya e-posta sunucusu ekleyin.</translation>
+    </message>
+    <message>
+        <source>The channel receives alarms and waiting approvals, without customer data.</source>
+        <translation>Kanala alarmlar ve bekleyen onaylar gönderilir; müşteri verisi gönderilmez.</translation>
+    </message>
+    <message>
+        <source>An engine sends a test message. The result appears in the list.</source>
+        <translation>Bir motor deneme iletisi gönderir. Sonuç listede görünür.</translation>
+    </message>
+    <message>
+        <source>Unsent notifications are discarded.</source>
+        <translation>Gönderilmemiş bildirimler silinir.</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Hata veriyor</translation>
     </message>
 </context>
 <context>

@@ -104,6 +104,18 @@ QVector<QVariant> limitCells(const SetupEntry& entry)
             statusCell(entry)};
 }
 
+QVector<Column> channelColumns()
+{
+    return {column(u"name"_s, 130), statusColumn(), column(u"channelKind"_s, 130), column(u"connection"_s, 150),
+            column(u"channelUrl"_s, 240)};
+}
+
+QVector<QVariant> channelCells(const SetupEntry& entry)
+{
+    return {entry.id, statusCell(entry), cell(entry, u"channelKind"_s), cell(entry, u"connection"_s),
+            cell(entry, u"channelUrl"_s)};
+}
+
 QVector<Column> webhookColumns()
 {
     return {column(u"merchant"_s, 160), statusColumn(), column(u"webhookUrl"_s, 400)};

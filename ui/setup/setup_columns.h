@@ -15,6 +15,8 @@ QVector<Column> operatorColumns();
 QVector<QVariant> operatorCells(const SetupEntry& entry);
 QVector<Column> limitColumns();
 QVector<QVariant> limitCells(const SetupEntry& entry);
+QVector<Column> channelColumns();
+QVector<QVariant> channelCells(const SetupEntry& entry);
 QVector<Column> webhookColumns();
 QVector<QVariant> webhookCells(const SetupEntry& entry);
 

@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/records/actions/setup_text.h"
+#include "ui/setup/channel_fields.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
@@ -28,7 +29,7 @@ QJsonObject initialValues(const SetupEntry& entry)
     QJsonObject values{{u"overlapMs"_s, 86'400'000},      {u"timeoutMs"_s, 5'000},
                        {u"keyWindowMs"_s, 86'400'000},    {u"inquiryGraceMs"_s, 30'000},
                        {u"accountKind"_s, u"customer"_s}, {u"sameAccount"_s, false},
-                       {u"providerKind"_s, u"generic"_s}};
+                       {u"providerKind"_s, u"generic"_s}, {u"channelKind"_s, u"chat"_s}};
     for (auto setting = entry.settings.begin(); setting != entry.settings.end(); ++setting)
         values[setting.key()] = *setting;
     if (values[u"owner"_s].toString().startsWith(u"•••"_s))
@@ -66,6 +67,15 @@ SetupDialog::SetupDialog(Session* session, SetupAction action, SetupEntry entry,
             if (id != u"providerKind"_s)
                 return;
             m_provider->showFieldsOfKind();
+            grow();
+        });
+    }
+    if (m_form->has(u"channelKind"_s)) {
+        showChannelFields(*m_form);
+        connect(m_form, &SetupForm::edited, this, [this](const QString& id) {
+            if (id != u"channelKind"_s)
+                return;
+            showChannelFields(*m_form);
             grow();
         });
     }
@@ -141,8 +151,9 @@ std::optional<Act> SetupDialog::actOf(QJsonObject values)
         // A server may run without a secrets key.
         if (const auto sealed = sealSecret(secret.stored.toStdString(), m_publicKey))
             secret.stored = QByteArray::fromStdString(*sealed);
-    } else if (m_provider) {
-        const std::optional<QByteArray> credentials = m_provider->takeCredentials(values, m_publicKey);
+    } else if (m_provider || m_form->has(u"channelKind"_s)) {
+        const std::optional<QByteArray> credentials = m_provider ? m_provider->takeCredentials(values, m_publicKey)
+                                                                 : takeChannelSecret(*m_form, values, m_publicKey);
         if (!credentials)
             return std::nullopt;
         secret.stored = *credentials;

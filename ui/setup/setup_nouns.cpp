@@ -301,6 +301,26 @@ SetupNoun webhooks()
               Texts::tr("Undelivered events are discarded.")}}};
 }
 
+SetupNoun channels()
+{
+    const QString kind = u"change_channel"_s;
+    return {u"channel"_s,
+            Texts::tr("Notifications"),
+            Texts::tr("No notification channels."),
+            Texts::tr("Add a chat webhook or a mail server to receive alarms and waiting approvals."),
+            channelColumns,
+            channelCells,
+            ids("channelKind channelUrl mailFrom mailTo channelSecret allowPrivate unsent lastSentAt failingSince "
+                "lastError connection connectionDetail connectionTestedAt"),
+            {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
+              Texts::tr("The channel receives alarms and waiting approvals, without customer data."),
+              ids("name channelKind channelUrl mailFrom mailTo mailUser mailPassword allowPrivate")},
+             {u"test"_s, kind, u"test"_s, Immediate, Texts::tr("Test…"),
+              Texts::tr("An engine sends a test message. The result appears in the list.")},
+             {u"remove"_s, kind, u"remove"_s, Approval, Texts::tr("Remove…"),
+              Texts::tr("Unsent notifications are discarded.")}}};
+}
+
 } // namespace
 
 SetupEntry SetupEntry::from(const Row& row)
@@ -316,6 +336,8 @@ StateWord SetupEntry::status() const
         return {Shape::Released, Texts::tr("Disabled"), u"disabled"_s};
     if (settings[u"keyCreatedAt"_s].isNull())
         return {Shape::Warning, Texts::tr("No API key"), u"no_key"_s};
+    if (settings[u"failingSince"_s].isString() || settings[u"channelSecret"_s] == u"unreadable"_s)
+        return {Shape::Warning, Texts::tr("Failing"), u"failing"_s};
     if (!requestId.isEmpty())
         return {Shape::Waiting, Texts::tr("Change pending"), u"pending"_s};
     return {Shape::Completed, Texts::tr("Active"), u"active"_s};
@@ -328,12 +350,12 @@ bool SetupAction::addsEntry() const
 
 QStringList setupNounIds()
 {
-    return ids("merchant provider account operator limit webhook");
+    return ids("merchant provider account operator limit webhook channel");
 }
 
 SetupNoun setupNoun(const QString& id)
 {
-    const QVector<SetupNoun (*)()> all{merchants, providers, accounts, operators, limits, webhooks};
+    const QVector<SetupNoun (*)()> all{merchants, providers, accounts, operators, limits, webhooks, channels};
     return all.at(setupNounIds().indexOf(id))();
 }
 

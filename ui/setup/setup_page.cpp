@@ -12,4 +12,10 @@ SetupPage::SetupPage(Session* session)
     setTabs(panels);
 }
 
+void SetupPage::showFiltered(const QString& filter)
+{
+    if (const qsizetype tab = setupNounIds().indexOf(filter.section(u':', 1)); tab >= 0)
+        tabs()->setCurrentIndex(static_cast<int>(tab));
+}
+
 } // namespace tekil::ui::setup

@@ -10,6 +10,7 @@ class SetupPage : public TabbedPage {
     Q_OBJECT
 public:
     explicit SetupPage(Session* session);
+    void showFiltered(const QString& filter) override; // "tab:channel"
 
     QString id() const override { return QStringLiteral("setup"); }
     QString word() const override { return tr("Setup"); }

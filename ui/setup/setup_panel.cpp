@@ -120,10 +120,10 @@ void SetupDetail::retranslate()
     const QJsonObject& settings = m_entry->settings;
     QVector<Fact> facts;
     for (const QString& id : setupNoun(m_noun).facts) {
-        if (m_noun == u"provider"_s
+        if ((m_noun == u"provider"_s || m_noun == u"channel"_s)
             && (settings[id].isNull() || settings[id] == u""_s
                 || (settings[u"providerKind"_s] == u"internal"_s && id != u"providerKind"_s)))
-            continue; // a provider has many settings, and most are optional
+            continue; // these have many settings, and most are optional
         const bool isCut = settings[id].toArray().size() > kListedAccounts;
         facts << Fact{setupField(id).label, setupValueText(id, settings[id]) + (isCut ? u", …"_s : QString())};
     }

@@ -112,6 +112,8 @@ QString keyAlarmTitle(const QString& subject)
         return Words::tr("An engine cannot decrypt the secrets of provider %1").arg(name);
     if (subject.startsWith(u"webhook "_s))
         return Words::tr("An engine cannot decrypt the webhook secret of %1").arg(name);
+    if (subject.startsWith(u"channel "_s))
+        return Words::tr("An engine cannot decrypt the secret of notification channel %1").arg(name);
     return subject == u"unencrypted"_s ? Words::tr("Secrets or card tokens are stored unencrypted")
                                        : Words::tr("An engine cannot decrypt the card tokens of open payments");
 }
@@ -226,6 +228,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Webhooks to %1 are failing").arg(alarm.subject);
     if (alarm.kind == u"webhook_disabled"_s)
         return Words::tr("Webhooks to %1 are disabled after HTTP 410").arg(alarm.subject);
+    if (alarm.kind == u"notification_failing"_s)
+        return Words::tr("Notifications to %1 are failing").arg(alarm.subject);
     if (alarm.kind == u"mixed_brokers"_s)
         return Words::tr("Engines use different brokers");
     if (alarm.kind == u"long_transaction"_s)
@@ -302,6 +306,8 @@ QString alarmNextStep(const Alarm& alarm)
     if (alarm.kind == u"webhook_disabled"_s)
         return Words::tr("Its events are kept. Contact the merchant, then retry one on the Messages page or set a new "
                          "URL in Setup.");
+    if (alarm.kind == u"notification_failing"_s)
+        return Words::tr("Read the channel's last error in Setup, fix the cause and send a test.");
     if (alarm.kind == u"mixed_brokers"_s)
         return Words::tr("RabbitMQ's subscribers miss messages. Start every relay and worker with the same broker.");
     if (alarm.kind == u"long_transaction"_s)
@@ -339,6 +345,8 @@ AlarmPlace placeOf(const Alarm& alarm)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
         return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
+    if (alarm.kind == u"notification_failing"_s)
+        return {u"setup"_s, u"tab:channel"_s};
     if (alarm.kind == u"fetch_rejected"_s)
         return {u"reconciliation"_s, u"tab:files"_s};
     if (alarm.kind == u"fetch_failing"_s || (alarm.kind == u"provider_refusing"_s && alarm.cause == u"disabled"_s))

@@ -31,15 +31,14 @@ select 'tekil_alarms_active', 'Active alarms by priority, acknowledged and shelv
 union all
 select 'tekil_alarm_firing', 'Whether an alarm is active.', 'alarm', n.name,
        exists (select from tekil.alarm a where a.cleared_at is null and a.raised_at is not null
-                  and n.name = case a.kind when 'metric' then a.subject when 'unknown' then 'unknown_age'
-                                           when 'case' then a.subject || '_case' else a.kind end)::int, 1
+                  and n.name = tekil.alarm_name(a.kind, a.subject))::int, 1
   from (select r.metric from tekil.alarm_rule r
         union all select unnest(array['books', 'unknown_age', 'critical_case', 'warning_case', 'provider', 'engine',
                                       'dispute_deadline', 'refund', 'restore', 'override', 'parked_messages', 'outbox_overdue',
                                       'webhook_failing', 'mixed_brokers', 'long_transaction', 'holidays_ending',
                                       'fetch_failing', 'fetch_rejected',
                                       'provider_refusing', 'clock', 'webhook_disabled', 'secrets_key',
-                                      'authorization_expiring', 'withdrawal'])) n (name)
+                                      'authorization_expiring', 'withdrawal', 'notification_failing'])) n (name)
 union all
 select 'tekil_last_sample_timestamp_seconds', 'When the database-wide gauges were last sampled.', null, null,
        extract(epoch from t.ran_at)::bigint, 1

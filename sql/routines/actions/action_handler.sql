@@ -36,6 +36,7 @@ as $$
         ('change_merchant',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('change_provider',      'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('change_webhook',       'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
+        ('change_channel',       'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('change_account',       'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)'),
         ('fund_account',         'preview_setup(kind, object_id, amount_minor, evidence)',   'run_setup(held, posted_by)')
       ) h (kind, preview, execution)

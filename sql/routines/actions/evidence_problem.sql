@@ -19,7 +19,7 @@ begin
     end if;
     if kind = 'change_operator' then
         told := told - 'change' - 'role';
-    elsif kind in ('change_merchant', 'change_provider', 'change_webhook', 'change_account', 'fund_account') then
+    elsif kind in ('change_merchant', 'change_provider', 'change_webhook', 'change_channel', 'change_account', 'fund_account') then
         -- tekil.preview_setup checks the other members.
         told := (select coalesce(jsonb_object_agg(m.key, m.value), '{}') from jsonb_each(told) m where m.key in ('kind', 'text', 'files'));
     elsif kind = 'force_match' then

@@ -1,5 +1,5 @@
 -- needs: secrets/stored_secret
--- What running engines cannot decrypt: "provider NAME", "webhook NAME" or "card tokens". The subject "unencrypted" means that
+-- What running engines cannot decrypt: "provider NAME", "webhook NAME", "channel NAME" or "card tokens". "unencrypted" means that
 -- an engine has no key, while secrets are stored in clear text or token payments arrive.
 -- Only the first 1,000 open payments of each state, and the newest 1,000 payments, are read.
 create or replace function tekil.key_problems(moment timestamptz)
@@ -19,7 +19,8 @@ begin
     end if;
     return query
     with stored as (
-        select s.kind || ' ' || s.name as subject, s.key_id from tekil.stored_secret s where s.kind in ('provider', 'webhook') and s.is_needed
+        select s.kind || ' ' || s.name as subject, s.key_id from tekil.stored_secret s
+         where s.kind in ('provider', 'webhook', 'channel') and s.is_needed
         union
         select 'card tokens', tekil.secret_key_id(convert_to(r.payment_method, 'UTF8'))
           from ((select x.payment_method from tekil.idempotency_record x where x.status = 'Processing' order by x.provider_id limit 1000)

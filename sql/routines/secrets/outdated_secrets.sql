@@ -9,7 +9,7 @@ as $$
     select s.operation_id, s.value from tekil.stored_secret s
      where s.key_id = any (key_ids[2:])
         or s.key_id is null and not exists (select from tekil.stored_secret o
-                                             where o.kind in ('provider', 'webhook') and o.is_needed and o.key_id <> all (key_ids))
+                                             where o.kind in ('provider', 'webhook', 'channel') and o.is_needed and o.key_id <> all (key_ids))
      limit most
 $$;
 revoke all on function tekil.outdated_secrets(text[], int) from public;

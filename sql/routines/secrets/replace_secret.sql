@@ -27,6 +27,7 @@ begin
     update tekil.provider_secret e set events_secret = encrypted where sha256(e.events_secret) = old_hash;
     update tekil.provider_secret e set old_secret = encrypted where sha256(e.old_secret) = old_hash;
     update tekil.webhook_secret w set secret = encrypted where sha256(w.secret) = old_hash;
+    update tekil.notification_channel n set secret = encrypted where sha256(n.secret) = old_hash;
 end
 $$;
 revoke all on function tekil.replace_secret(uuid, bytea, bytea) from public;

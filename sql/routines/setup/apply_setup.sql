@@ -1,4 +1,4 @@
--- needs: setup/apply_merchant_change setup/apply_provider_change setup/open_account customers/erase_customer actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
+-- needs: setup/apply_merchant_change setup/apply_provider_change setup/apply_channel_change setup/open_account customers/erase_customer actions/action_run actions/run_limit people/change_operator people/make_operator people/adopt_login people/set_password messages/set_webhook messages/remove_webhook ledger/close_account ledger/post_transfer ledger/system_account
 -- Applies a change that tekil.preview_setup has accepted under tekil.lock_setup. `id` is the request's or the command's,
 -- and becomes the id of a funding transaction. The caller writes the audit row.
 create or replace function tekil.apply_setup(kind text, look tekil.action_look, change jsonb, secret bytea, id uuid, made_by text)
@@ -26,6 +26,8 @@ begin
         result := tekil.set_webhook(look.object_id, case when action <> 'rotate_secret' then coalesce(change ->> 'webhookUrl', endpoint.url) end,
             coalesce((change ->> 'allowPrivate')::boolean, endpoint.allow_private, false), secret,
             interval '1 millisecond' * coalesce((change ->> 'overlapMs')::bigint, 0), null);
+    elsif kind = 'change_channel' then
+        perform tekil.apply_channel_change(look.object_id, change, secret);
     elsif kind = 'fund_account' then
         result := tekil.post_transfer(id, 'funding', tekil.system_account('funding', look.currency, null), look.object_id::bigint,
             look.amount_minor, made_by);

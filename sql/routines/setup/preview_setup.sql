@@ -1,4 +1,4 @@
--- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/account_change setup/operator_change setup/setup_context setup/preview_funding customers/customer_erasure actions/look_at_operator actions/look_at_limit
+-- needs: setup/setup_rule setup/setup_field_problem setup/setup_entry setup/merchant_change setup/provider_change setup/webhook_change setup/channel_change setup/account_change setup/operator_change setup/setup_context setup/preview_funding customers/customer_erasure actions/look_at_operator actions/look_at_limit
 -- Validates a setup change and returns the settings that it changes, before and after. The effect's hash covers both, so a
 -- request is stale once somebody else changes one of them. The members kind, text and files are the request's evidence.
 create or replace function tekil.preview_setup(kind text, object_id text, amount_minor bigint, evidence jsonb)
@@ -46,7 +46,7 @@ begin
         return look;
     end if;
     look.facts := coalesce(
-        case when change = 'add' and object_kind in ('merchant', 'provider') then tekil.setup_problem('name',
+        case when change = 'add' and object_kind in ('merchant', 'provider', 'channel') then tekil.setup_problem('name',
             case when coalesce(object_id, '') !~ '^[a-z0-9][a-z0-9_-]{0,62}$' then 'name' when known is not null then 'taken' end) end,
         (select tekil.setup_problem(f, 'required') from unnest(rule.required) f where fields ->> f is null limit 1),
         (select tekil.setup_problem(f, 'unknown_field') from jsonb_object_keys(fields) f
@@ -64,6 +64,7 @@ begin
         when object_kind = 'merchant' then result := tekil.merchant_change(change, fields, known);
         when object_kind = 'provider' then result := tekil.provider_change(change, fields, known);
         when object_kind = 'webhook' then result := tekil.webhook_change(change, fields, known);
+        when object_kind = 'channel' then result := tekil.channel_change(change, fields, known);
         when object_kind = 'account' then result := tekil.account_change(change, fields, account);
         else result := tekil.operator_change(object_id, change, fields, known);
     end case;

@@ -1,5 +1,5 @@
 -- needs: people/bound_operator payments/utc_text setup/secret_status setup/provider_is_shared
--- Merchants, providers, webhooks, operators and limits, each with its settings under the field names of setup changes.
+-- Merchants, providers, webhooks, channels, operators and limits, with their settings under the field names of setup changes.
 -- The command line and the console list these. It holds no secret, and no query of a webhook URL.
 create or replace view tekil.setup_entry as
 with access as (
@@ -64,6 +64,14 @@ select 'webhook', m.name, jsonb_build_object('name', m.name, 'webhookUrl', regex
            'oldSecretExpiresAt', (select tekil.utc_text(max(s.expires_at)) from tekil.webhook_secret s
                                    where s.merchant_id = e.merchant_id and s.expires_at > statement_timestamp()))
   from tekil.webhook_endpoint e join tekil.merchant m on m.merchant_id = e.merchant_id
+union all
+select 'channel', c.name, jsonb_build_object('name', c.name, 'channelKind', c.kind, 'channelUrl', c.url,
+           'allowPrivate', c.allow_private, 'mailFrom', c.sender, 'mailTo', c.recipients, 'channelSecret', tekil.secret_status(c.secret),
+           'unsent', (select count(*) from tekil.notification n where n.channel_id = c.channel_id and n.sent_at is null),
+           'lastSentAt', tekil.utc_text(c.last_sent_at), 'failingSince', tekil.utc_text(c.failing_since), 'lastError', c.last_error,
+           'connection', case when c.test_requested_at is not null then coalesce(c.test_result, 'waiting') end,
+           'connectionDetail', c.test_detail, 'connectionTestedAt', tekil.utc_text(c.test_requested_at))
+  from tekil.notification_channel c
 union all
 select 'operator', o.login, jsonb_build_object('operatorId', o.operator_id, 'login', o.login, 'role', o.role,
            'disabled', o.disabled, 'external', o.external, 'hasLogin', b.operator_id is not null,

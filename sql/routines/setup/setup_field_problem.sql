@@ -7,7 +7,8 @@ as $$
 declare
     given text := value #>> '{}';
     host constant text := '(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9._-]+)(:[0-9]{1,5})?';
-    has_port boolean := coalesce(substring(given from '^https?://[^/?]*:([0-9]{1,5})(?:[/?]|$)')::int, 1) between 1 and 65535;
+    address constant text := '[A-Za-z0-9_+=''-]+([.][A-Za-z0-9_+=''-]+)*@[A-Za-z0-9-]+([.][A-Za-z0-9-]+)*';
+    has_port boolean := coalesce(substring(given from '^[a-z]+://[^/?]*:([0-9]{1,5})(?:[/?]|$)')::int, 1) between 1 and 65535;
     bounds int8range := case field
         when 'timeoutMs' then '[100,120000]' when 'keyWindowMs' then '[1,31536000000]' when 'inquiryGraceMs' then '[0,86400000]'
         when 'overlapMs' then '[0,2592000000]' when 'maxConcurrency' then '[1,1024]' when 'rate' then '[1,1000000]'
@@ -45,6 +46,13 @@ begin
         when field = 'providerKind' then case when not exists (select from tekil.provider_kind k where k.kind = given) then 'choice' end
         when field = 'webhookUrl' then
             case when given !~ ('^https?://' || host || '([/?][!-~]*)?$') or not has_port or length(given) > 2000 then 'webhook_url' end
+        when field = 'channelKind' then case when given not in ('chat', 'email') then 'choice' end
+        when field = 'channelUrl' then
+            case when given !~ ('^(https?|smtps?)://' || host || '$') or not has_port or length(given) > 300 then 'channel_url' end
+        when field = 'mailFrom' then case when given !~ ('^' || address || '$') or length(given) > 254 then 'mail_address' end
+        when field = 'mailTo' then
+            case when given !~ ('^' || address || '( *, *' || address || ')*$') or given ~ '[^,]{255}'
+                      or cardinality(string_to_array(given, ',')) > 20 then 'mail_addresses' end
         when field = 'capability' then case when given not in ('idempotent,inquiry', 'idempotent', 'inquiry', 'none') then 'choice' end
         when field = 'accountKind' then case when given not in ('customer', 'merchant') then 'choice' end
         when field = 'role' then case when not exists (select from tekil.operator_role r where r.role = given) then 'choice' end

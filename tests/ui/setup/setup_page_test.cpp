@@ -198,6 +198,29 @@ private Q_SLOTS:
         QCOMPARE(setting("cards", "fetchStatus"), "off");
         change(u"provider"_s, {}, u"add"_s, {{u"name"_s, u"wallets"_s}, {u"providerKind"_s, u"internal"_s}});
         QCOMPARE(setting("wallets", "providerKind"), "internal");
+
+        const auto channelSecret = [&](const std::string& name) {
+            const std::string value = m_console->sql(
+                "select url || ' ' || encode(secret, 'hex') from tekil.notification_channel where name = '" + name
+                + "'");
+            const std::size_t space = value.find(' ') + 1;
+            return value.substr(0, space) + key.decrypt(QByteArray::fromHex(&value[space]).toStdString()).value_or("");
+        };
+        change(u"channel"_s, {}, u"add"_s, {{u"name"_s, u"chat"_s}, {u"channelUrl"_s, u"https://c.example/h?t=1"_s}});
+        QCOMPARE(channelSecret("chat"), "https://c.example /h?t=1");
+        change(u"channel"_s, {}, u"add"_s,
+               {{u"name"_s, u"mail"_s},
+                {u"channelKind"_s, u"email"_s},
+                {u"channelUrl"_s, u"smtp://m.example:587"_s},
+                {u"mailFrom"_s, u"t@example.org"_s},
+                {u"mailTo"_s, u"a@example.org, b@example.org"_s},
+                {u"mailPassword"_s, u"pass word"_s}});
+        QCOMPARE(channelSecret("mail"), "smtp://m.example:587 t@example.org\npass word");
+        change(u"channel"_s, u"mail"_s, u"test"_s);
+        QCOMPARE(setting("mail", "connection"), "waiting");
+        shootScreens(*m_window, u"setup-channels"_s);
+        change(u"channel"_s, u"chat"_s, u"remove"_s);
+        QCOMPARE(m_console->sql("select string_agg(name, ' ') from tekil.notification_channel"), "mail");
     }
 
     void aProblemIsMarkedAtItsFieldAndNothingIsLost()

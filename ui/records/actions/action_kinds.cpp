@@ -358,6 +358,11 @@ ActionText changeWebhook(const ActionFacts& f)
     return setupChange(Text::tr("Webhook change"), f);
 }
 
+ActionText changeChannel(const ActionFacts& f)
+{
+    return setupChange(Text::tr("Notification change"), f);
+}
+
 ActionText changeAccount(const ActionFacts& f)
 {
     return setupChange(Text::tr("Account change"), f);
@@ -406,6 +411,7 @@ const QVector<ActionKind>& actionKinds()
         {u"change_merchant"_s, Setup, false, changeMerchant},
         {u"change_provider"_s, Setup, false, changeProvider},
         {u"change_webhook"_s, Setup, false, changeWebhook},
+        {u"change_channel"_s, Setup, false, changeChannel},
         {u"change_account"_s, Setup, false, changeAccount},
         {u"fund_account"_s, Setup, false, fundAccount},
     };

@@ -61,6 +61,9 @@ QString setupChangeTitle(const QString& kind, const QString& change)
                                          {u"webhook set"_s, Texts::tr("Edit webhook")},
                                          {u"webhook rotate_secret"_s, Texts::tr("Rotate signing secret")},
                                          {u"webhook remove"_s, Texts::tr("Remove webhook")},
+                                         {u"channel add"_s, Texts::tr("Add notification channel")},
+                                         {u"channel test"_s, Texts::tr("Send test message")},
+                                         {u"channel remove"_s, Texts::tr("Remove notification channel")},
                                          {u"account open"_s, Texts::tr("Open account")},
                                          {u"account set"_s, Texts::tr("Rename account")},
                                          {u"account close"_s, Texts::tr("Close account")},
@@ -120,7 +123,7 @@ QStringList setupNotes(const QJsonObject& effect)
 {
     const QJsonObject after = effect[u"after"_s].toObject();
     QStringList notes;
-    for (const QString& id : {u"url"_s, u"proxy"_s, u"webhookUrl"_s, u"folder"_s})
+    for (const QString& id : {u"url"_s, u"proxy"_s, u"webhookUrl"_s, u"channelUrl"_s, u"mailTo"_s, u"folder"_s})
         if (after[id].isString())
             notes << Texts::tr("Check this value: %1").arg(after[id].toString());
     if (effect[u"setup"_s][u"change"_s] == u"erase_customer"_s)

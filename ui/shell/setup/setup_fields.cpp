@@ -157,6 +157,22 @@ Fields fetchFields()
             {u"to"_s, {Text, Texts::tr("Last day")}}};
 }
 
+Fields channelFields()
+{
+    return {{u"channelKind"_s, {Choice, Texts::tr("Channel type")}},
+            {u"channelUrl"_s, {Text, Texts::tr("URL")}},
+            {u"channelSecret"_s, {Choice, Texts::tr("Stored secret")}},
+            {u"mailFrom"_s, {Text, Texts::tr("Sender address")}},
+            {u"mailTo"_s, {Text, Texts::tr("Recipients"), Texts::tr("E-mail addresses, separated by commas.")}},
+            {u"mailUser"_s, {Text, Texts::tr("SMTP user"), Texts::tr("Leave empty to use the sender address."), true}},
+            {u"mailPassword"_s,
+             {Password, Texts::tr("SMTP password"), Texts::tr("Leave empty if the server needs no login.")}},
+            {u"unsent"_s, {Whole, Texts::tr("Unsent notifications")}},
+            {u"lastSentAt"_s, {Time, Texts::tr("Last delivery")}},
+            {u"failingSince"_s, {Time, Texts::tr("Failing since")}},
+            {u"lastError"_s, {Text, Texts::tr("Last error")}}};
+}
+
 Fields otherFields()
 {
     return {{u"currency"_s, {Choice, Texts::tr("Currency")}},
@@ -195,6 +211,7 @@ Fields allFields()
     fields.insert(providerFields());
     fields.insert(accessFields());
     fields.insert(fetchFields());
+    fields.insert(channelFields());
     fields.insert(otherFields());
     return fields;
 }
@@ -236,6 +253,7 @@ QStringList fixedChoices(const QString& id)
         {u"capability"_s, {u"none"_s, u"inquiry"_s, u"idempotent"_s, u"idempotent,inquiry"_s}},
         {u"accountKind"_s, {u"customer"_s, u"merchant"_s}},
         {u"role"_s, {u"support"_s, u"operations"_s, u"finance"_s, u"auditor"_s, u"admin"_s}},
+        {u"channelKind"_s, {u"chat"_s, u"email"_s}},
         {u"bank"_s, {u"simulated"_s, u"own"_s}},
         {u"label"_s, {u"test"_s, u"prod"_s}}};
     return choices.value(id);
@@ -274,6 +292,9 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"overdue"_s, Texts::tr("Overdue")},
                                         {u"rate_limited"_s, Texts::tr("Rate limit reached")},
                                         {u"import_failed"_s, Texts::tr("Import failed")},
+                                        {u"chat"_s, Texts::tr("Chat webhook")},
+                                        {u"email"_s, Texts::tr("E-mail")},
+                                        {u"failed"_s, Texts::tr("Failed")},
                                         {u"passed"_s, Texts::tr("Passed")},
                                         {u"reachable"_s, Texts::tr("Reachable")},
                                         {u"unauthorized"_s, Texts::tr("Credentials rejected")},
@@ -327,6 +348,14 @@ QString setupProblemText(const QJsonObject& facts)
         {u"not_for_kind"_s, Texts::tr("This type of provider does not have this setting.")},
         {u"webhook_url"_s, Texts::tr("Enter the whole http:// or https:// URL, in ASCII and without credentials.")},
         {u"private_address"_s, Texts::tr("This is a private address. Allow private addresses if that is intended.")},
+        {u"channel_url"_s,
+         Texts::tr("Enter https://host/path for chat, or smtp://host:port for e-mail, without credentials.")},
+        {u"chat_url"_s, Texts::tr("Enter the whole https:// URL, in ASCII and without spaces.")},
+        {u"smtp_url"_s, Texts::tr("Enter smtp://host:port or smtps://host:port, without a path.")},
+        {u"plain_text"_s, Texts::tr("Plain text is allowed only on loopback. Use https://.")},
+        {u"not_for_chat"_s, Texts::tr("A chat channel does not have this setting.")},
+        {u"mail_address"_s, Texts::tr("Enter one address such as tekil@example.com, without a display name.")},
+        {u"mail_addresses"_s, Texts::tr("List up to 20 addresses such as ops@example.com, separated by commas.")},
         {u"statuses"_s, Texts::tr("List HTTP statuses from 400 to 499, except 408, 409, 425 and 429.")},
         {u"time"_s, Texts::tr("Enter a time such as 23:00.")},
         {u"date"_s, Texts::tr("Enter a date such as 2026-03-05 that is not in the future.")},
