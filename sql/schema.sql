@@ -913,6 +913,7 @@ CREATE INDEX dispute_merchant_status ON dispute USING btree (merchant_id, status
 CREATE INDEX dispute_open ON dispute USING btree (evidence_due_at) WHERE status = 'open'::text;
 CREATE INDEX dispute_payment ON dispute USING btree (operation_id);
 CREATE INDEX dispute_waiting ON dispute USING btree (operation_id) WHERE is_waiting;
+CREATE TRIGGER insight_changed AFTER INSERT OR DELETE OR UPDATE OF status, is_inquiry, merchant_id ON dispute FOR EACH ROW EXECUTE FUNCTION log_insight_change();
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE ON dispute FOR EACH ROW EXECUTE FUNCTION notify_consoles('work', 'alarms');
 
 CREATE TABLE dispute_posting (
@@ -1097,6 +1098,74 @@ CREATE TABLE inquiry_allowance (
     CONSTRAINT inquiry_allowance_pkey PRIMARY KEY (provider_id),
     CONSTRAINT inquiry_allowance_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
+
+CREATE TABLE insight_change (
+    change_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    sign smallint NOT NULL,
+    operation_id uuid NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    merchant_id bigint NOT NULL,
+    provider_id bigint NOT NULL,
+    currency text NOT NULL,
+    status text NOT NULL,
+    stage text,
+    code text,
+    charged_minor bigint NOT NULL,
+    refunded_minor bigint NOT NULL,
+    completed_at timestamp with time zone,
+    CONSTRAINT insight_change_pkey PRIMARY KEY (change_id)
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+CREATE INDEX insight_change_created ON insight_change USING btree (created_at);
+
+CREATE TABLE insight_decline (
+    width integer NOT NULL,
+    bucket bigint NOT NULL,
+    merchant_id bigint NOT NULL,
+    provider_id bigint NOT NULL,
+    currency text NOT NULL,
+    code text NOT NULL,
+    payments bigint NOT NULL,
+    CONSTRAINT insight_decline_pkey PRIMARY KEY (width, bucket, merchant_id, provider_id, currency, code)
+) WITH (fillfactor=90);
+
+CREATE TABLE insight_disputed (
+    operation_id uuid NOT NULL,
+    CONSTRAINT insight_disputed_pkey PRIMARY KEY (operation_id)
+);
+
+CREATE TABLE insight_progress (
+    only_row boolean NOT NULL DEFAULT true,
+    counted_from timestamp with time zone,
+    counted_until timestamp with time zone,
+    payments bigint NOT NULL DEFAULT 0,
+    horizon timestamp with time zone,
+    next_horizon timestamp with time zone,
+    next_xid xid8,
+    CONSTRAINT insight_progress_pkey PRIMARY KEY (only_row),
+    CONSTRAINT insight_progress_only_row_check CHECK (only_row)
+);
+
+CREATE TABLE insight_rollup (
+    width integer NOT NULL,
+    bucket bigint NOT NULL,
+    merchant_id bigint NOT NULL,
+    provider_id bigint NOT NULL,
+    currency text NOT NULL,
+    payments bigint NOT NULL,
+    completed bigint NOT NULL,
+    failed bigint NOT NULL,
+    unknown bigint NOT NULL,
+    refunded bigint NOT NULL,
+    disputed bigint NOT NULL,
+    checkouts_ended bigint NOT NULL,
+    checkouts_completed bigint NOT NULL,
+    responses bigint NOT NULL,
+    slow_responses bigint NOT NULL,
+    response_ms bigint NOT NULL,
+    volume_minor numeric NOT NULL,
+    refunded_minor numeric NOT NULL,
+    CONSTRAINT insight_rollup_pkey PRIMARY KEY (width, bucket, merchant_id, provider_id, currency)
+) WITH (fillfactor=90);
 
 CREATE TABLE kept_body (
     operation_id uuid NOT NULL,
@@ -1557,6 +1626,8 @@ CREATE INDEX payment_merchant_failed ON payment USING btree (merchant_id, create
 CREATE INDEX payment_merchant_stage ON payment USING btree (merchant_id, stage, created_at NULLS FIRST) WHERE stage <> 'Completed'::text;
 CREATE INDEX payment_stage ON payment USING btree (stage, created_at, operation_id) WHERE stage IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF status ON payment FOR EACH ROW WHEN (new.source <> 'account'::text AND new.status = 'Completed'::text) EXECUTE FUNCTION queue_clearing_change();
+CREATE TRIGGER insight_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.created_at < (clock_timestamp() - '00:00:20'::interval)) EXECUTE FUNCTION log_insight_change();
+CREATE TRIGGER insight_changed AFTER UPDATE OF status, stage, captured_minor, refunded_minor, created_at ON payment FOR EACH ROW WHEN (LEAST(old.created_at, new.created_at) < (clock_timestamp() - '00:00:20'::interval)) EXECUTE FUNCTION log_insight_change();
 CREATE TRIGGER metadata_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('payment');
 CREATE TRIGGER metadata_changed AFTER UPDATE OF metadata, created_at ON payment FOR EACH ROW WHEN (COALESCE(old.metadata, new.metadata) IS NOT NULL) EXECUTE FUNCTION index_metadata('payment');
 CREATE TRIGGER other_parties AFTER UPDATE OF merchant_id, provider_id, account_id, collection_account_id, currency ON payment FOR EACH ROW EXECUTE FUNCTION check_parties();

@@ -12,6 +12,7 @@
 #include "core/messages/relay.h"
 #include "core/messages/webhook_sender.h"
 #include "core/messages/worker.h"
+#include "core/metrics/insights.h"
 #include "core/operations/pipeline.h"
 #include "core/payments/retention.h"
 #include "core/recovery/reevaluation.h"
@@ -97,6 +98,11 @@ void addRecovery(const RoleContext& context, jobs::TaskGroup& tasks)
     tasks.add(every(2s, "reevaluation", context, unlessHalted(context, reevaluate)));
 }
 
+void addInsights(const RoleContext& context, jobs::TaskGroup& tasks)
+{
+    tasks.add(every(5s, "insights", context, metrics::rollUpInsights, kBackgroundNiceness));
+}
+
 void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
 {
     const EngineOptions& options = context.options;
@@ -105,6 +111,8 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
         return applySettlementEffects(connection, context.instance);
     };
     tasks.add(every(1s, "reconcile", context, unlessHalted(context, apply), kBackgroundNiceness));
+    if (!hasRole(options, "metrics")) // this role includes that one
+        addInsights(context, tasks);
     tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
     tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, niceness,
                                                   [context] { return !context.pipeline.halted(); }));
@@ -148,7 +156,7 @@ constexpr Role kRoles[] = {
     {"recovery", addRecovery},
     {"reconcile", addReconciliation},
     {"actions", addActions},
-    {"metrics"}, // adds database gauges and alarms to the sampler that every engine has
+    {"metrics", addInsights}, // also adds database gauges and alarms to the sampler that every engine has
     {"retention", addRetention},
 };
 
