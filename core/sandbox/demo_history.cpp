@@ -71,6 +71,7 @@ public:
     {
         addSettlementFiles();
         addPayouts();
+        addCheckouts();
         addRefunds();
         addUnknownPayments();
         addCases();
@@ -143,6 +144,7 @@ private:
     void addSettlementFiles();
     void addPayouts();
     void importPayouts(int newest, int oldest);
+    void addCheckouts();
     void addRefunds();
     void addUnknownPayments();
     void addCases();
@@ -225,6 +227,16 @@ void Story::addPayouts()
         m_writer.note("operations1", "case", caseOf("payout_short"),
                       "Asked the bank whether it took its fee twice (ticket 89240).");
     });
+}
+
+// Two a day, of which about one in four is abandoned.
+void Story::addCheckouts()
+{
+    for (int number = 1; number < 2 * kHistoryDays - 2; ++number)
+        at(number * 12h + number * 37 % 170 * 1min + 7s, [this, number] {
+            m_writer.checkout("WEB-" + std::to_string(6'900 - number), 4'000 + number * 13 % 20 * 500,
+                              number % 5 != 2 && number % 16 != 4);
+        });
 }
 
 void Story::addRefunds()
@@ -328,7 +340,7 @@ void Story::addDisputes()
     pay(Days(19) + 7h, "TOP-7322", 75'000, "C-20417");
     report(Days(12) + 4h, "TOP-7322", "disputed", "fraudulent");
     report(Days(2) + 5h, "TOP-7322", "dispute_lost", "fraudulent");
-    pay(Days(8) + 9h, "WEB-7589", 289'000, {});
+    pay(Days(5) + 9h, "WEB-7589", 289'000, {});
     report(Days(1) + 3h, "WEB-7589", "disputed", "product_unacceptable");
 }
 
@@ -435,8 +447,8 @@ Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::pat
 
     HistoryWriter writer(*std::move(owner), ownerDsn, world);
     Story story(writer, worldBeganUs / 1'000'000 * 1'000'000);
-    for (const sql::Statement& statement :
-         {history::rhythm, history::rewriteTimes, history::timeline, history::planTable, history::cardPayments})
+    for (const sql::Statement& statement : {history::rhythm, history::rewriteTimes, history::timeline,
+                                            history::planTable, history::cardPayments, history::checkouts})
         writer.run(statement);
     writer.run(history::beginStep, db::Params().add(story.time(Days(kHistoryDays) + 5h)).add(rfc3339(worldBeganUs)));
     writer.run(history::engine, db::Params().add(writer.engine()).add(story.time({})).add(TEKIL_VERSION));
@@ -450,6 +462,7 @@ Result<void> seedHistory(const std::string& ownerDsn, const std::filesystem::pat
 
     writer.processPlannedPayments();
     story.play();
+    writer.run(history::stopInquiries);
     writer.run(history::backdateSteps);
     writer.run(history::parkWebhooks, db::Params().add(story.time({})));
     writer.run(history::alarms, outageParams(story));

@@ -11,6 +11,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <array>
+
 namespace tekil::sandbox {
 
 namespace {
@@ -21,9 +23,13 @@ constexpr std::int64_t kHistoryBatch = 250;
 // How the bank books a planned payment; see sql/demo/history/plan.sql.
 BankRule ruleFor(std::string_view outcome, std::string_view tag, const BankOperation& charge)
 {
+    constexpr std::array kDeclineCodes{"insufficient_funds", "do_not_honor",       "insufficient_funds", "expired_card",
+                                       "do_not_honor",       "insufficient_funds", "suspected_fraud"};
     BankRule rule;
-    if (outcome == "declined")
+    if (outcome == "declined") {
         rule.act = BankAct::Decline;
+        rule.declineCode = kDeclineCodes.at(static_cast<std::size_t>(charge.amountMinor) % kDeclineCodes.size());
+    }
     rule.twice = tag.ends_with(" duplicate");
     if (tag.ends_with(" difference"))
         rule.books = decimalFromMinor(charge.amountMinor / 1'000 * 900, charge.currency.exponent());
@@ -132,6 +138,24 @@ void HistoryWriter::sendWaiting(bool areAnswered)
             response = m_banks.at(std::string(waiting->text(row, 2)))->takePast(operation, {}, m_stepUs);
         textOf(sql::demo::history::finishOperation, db::Params().add(id).add(response).add(m_engine));
     }
+}
+
+void HistoryWriter::checkout(const std::string& invoice, std::int64_t amountMinor, bool isPaid)
+{
+    const std::string id = textOf(sql::demo::history::openCheckout,
+                                  db::Params().add(m_engine).add(invoice).add(amountMinor));
+    std::optional<std::string> response;
+    if (isPaid && !m_error)
+        response = m_banks.at(kModernBank)
+                       ->takePast({.kind = BankKind::Charge,
+                                   .idempotencyKey = id,
+                                   .operationId = id,
+                                   .originalOperationId = {},
+                                   .merchantReference = invoice,
+                                   .amountMinor = amountMinor,
+                                   .currency = *Currency::fromCode("TRY")},
+                                  {}, m_stepUs);
+    run(sql::demo::history::endCheckout, db::Params().add(id).add(response).add(m_engine));
 }
 
 void HistoryWriter::returnWithdrawal(const std::string& provider, const std::string& id)

@@ -42,6 +42,7 @@ public:
 
     void processPlannedPayments();
     void sendWaiting(bool areAnswered = true); // refunds and withdrawals
+    void checkout(const std::string& invoice, std::int64_t amountMinor, bool isPaid); // in lira, at the modern bank
     void returnWithdrawal(const std::string& provider, const std::string& id); // its next file reports that
 
     std::string settlementCsv(const std::string& provider, std::int64_t fromUs, std::int64_t untilUs);
