@@ -21,6 +21,41 @@
     </message>
 </context>
 <context>
+    <name>AccountFilter</name>
+    <message>
+        <source>Kind</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Merchant accounts</source>
+        <translation>İşyeri hesapları</translation>
+    </message>
+    <message>
+        <source>Open customer accounts</source>
+        <translation>Açık müşteri hesapları</translation>
+    </message>
+    <message>
+        <source>System accounts</source>
+        <translation>Sistem hesapları</translation>
+    </message>
+    <message>
+        <source>Closed accounts</source>
+        <translation>Kapalı hesaplar</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Hesap sahibi</translation>
+    </message>
+</context>
+<context>
     <name>AccountWords</name>
     <message>
         <source>funding</source>
@@ -289,6 +324,10 @@
         <source>withdrawal: %1</source>
         <comment>its status</comment>
         <translation>para çekme: %1</translation>
+    </message>
+    <message>
+        <source>A quotation mark is not closed.</source>
+        <translation>Bir tırnak işareti kapanmamış.</translation>
     </message>
 </context>
 <context>
@@ -2524,6 +2563,66 @@
         <source>The start date cannot be after the end date.</source>
         <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
     </message>
+    <message>
+        <source>Requests and approvals</source>
+        <translation>Talepler ve onaylar</translation>
+    </message>
+    <message>
+        <source>Manual outcomes</source>
+        <translation>Elle girilen sonuçlar</translation>
+    </message>
+    <message>
+        <source>Setup changes</source>
+        <translation>Kurulum değişiklikleri</translation>
+    </message>
+    <message>
+        <source>Exports</source>
+        <translation>Dışa aktarımlar</translation>
+    </message>
+    <message>
+        <source>Sign-ins</source>
+        <translation>Oturum açmalar</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Alarmlar</translation>
+    </message>
+    <message>
+        <source>Day close</source>
+        <translation>Gün sonu</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operatör</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>İşlem</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Nesne</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bitiş</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>%1, last 30 days</source>
+        <translation>%1, son 30 gün</translation>
+    </message>
+    <message>
+        <source>A quotation mark is not closed.</source>
+        <translation>Bir tırnak işareti kapanmamış.</translation>
+    </message>
 </context>
 <context>
     <name>AuditSentence</name>
@@ -2937,6 +3036,48 @@
     <message>
         <source>Payment</source>
         <translation>Ödeme</translation>
+    </message>
+</context>
+<context>
+    <name>CaseFilter</name>
+    <message>
+        <source>Critical</source>
+        <translation>Kritik</translation>
+    </message>
+    <message>
+        <source>Duplicate charges</source>
+        <translation>Mükerrer tahsilatlar</translation>
+    </message>
+    <message>
+        <source>Missing payouts</source>
+        <translation>Gelmeyen hakedişler</translation>
+    </message>
+    <message>
+        <source>Created today</source>
+        <translation>Bugün oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Older than a week</source>
+        <translation>Bir haftadan eski olanlar</translation>
+    </message>
+</context>
+<context>
+    <name>CaseFilterText</name>
+    <message>
+        <source>Case type</source>
+        <translation>Vaka türü</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Önem</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Kritik</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Uyarı</translation>
     </message>
 </context>
 <context>
@@ -5561,6 +5702,208 @@
     </message>
 </context>
 <context>
+    <name>InsightBreakdown</name>
+    <message>
+        <source>Name</source>
+        <translation>Ad</translation>
+    </message>
+    <message>
+        <source>This period</source>
+        <translation>Bu dönem</translation>
+    </message>
+    <message>
+        <source>Period before</source>
+        <translation>Önceki dönem</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Değişim</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>Ödemeler</translation>
+    </message>
+    <message>
+        <source>Out of</source>
+        <translation>Toplam</translation>
+    </message>
+</context>
+<context>
+    <name>InsightExport</name>
+    <message>
+        <source>Refunded amount</source>
+        <translation>İade tutarı</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>Ödemeler</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>Tamamlanan</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Başarısız</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Belirsiz</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade edilen</translation>
+    </message>
+    <message>
+        <source>Disputed</source>
+        <translation>İtiraz edilen</translation>
+    </message>
+    <message>
+        <source>Ended checkouts</source>
+        <translation>Sonuçlanan ödeme sayfaları</translation>
+    </message>
+    <message>
+        <source>Paid checkouts</source>
+        <translation>Ödenen ödeme sayfaları</translation>
+    </message>
+    <message>
+        <source>Provider responses</source>
+        <translation>Sağlayıcı yanıtları</translation>
+    </message>
+    <message>
+        <source>Responses over 1 s</source>
+        <translation>1 sn&apos;yi aşan yanıtlar</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>Kod</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Neden</translation>
+    </message>
+    <message>
+        <source>Insights</source>
+        <translation>Analizler</translation>
+    </message>
+    <message>
+        <source>Filter</source>
+        <translation>Filtre</translation>
+    </message>
+    <message>
+        <source>Incomplete before</source>
+        <translation>Şu tarihten öncesi eksik</translation>
+    </message>
+    <message>
+        <source>This period</source>
+        <translation>Bu dönem</translation>
+    </message>
+    <message>
+        <source>Period before</source>
+        <translation>Önceki dönem</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Başlangıç</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>Bitiş</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+</context>
+<context>
+    <name>InsightFigures</name>
+    <message>
+        <source>Volume</source>
+        <translation>Hacim</translation>
+    </message>
+    <message>
+        <source>Success rate</source>
+        <translation>Başarı oranı</translation>
+    </message>
+    <message>
+        <source>Provider latency</source>
+        <translation>Sağlayıcı gecikmesi</translation>
+    </message>
+    <message>
+        <source>Checkout completion</source>
+        <translation>Ödeme sayfası başarısı</translation>
+    </message>
+    <message>
+        <source>Refund rate</source>
+        <translation>İade oranı</translation>
+    </message>
+    <message>
+        <source>Dispute rate</source>
+        <translation>İtiraz oranı</translation>
+    </message>
+    <message>
+        <source>Failure rate</source>
+        <translation>Başarısızlık oranı</translation>
+    </message>
+    <message>
+        <source>Unknown rate</source>
+        <translation>Belirsiz oranı</translation>
+    </message>
+    <message>
+        <source>Slow responses</source>
+        <translation>Yavaş yanıtlar</translation>
+    </message>
+    <message>
+        <source>The amount charged for Completed payments, before refunds.</source>
+        <translation>Tamamlanan ödemelerde tahsil edilen tutar; iadeler düşülmez.</translation>
+    </message>
+    <message>
+        <source>Completed out of Completed and Failed. Unknown payments count as neither.</source>
+        <translation>Tamamlananların, tamamlanan ve başarısızlara oranı. Belirsiz ödemeler sayılmaz.</translation>
+    </message>
+    <message>
+        <source>The mean time to the provider&apos;s response. Timeouts are not included.</source>
+        <translation>Sağlayıcının ortalama yanıt süresi. Zaman aşımları dahil değildir.</translation>
+    </message>
+    <message>
+        <source>Paid checkouts out of all that have ended.</source>
+        <translation>Ödenen sayfaların, sonuçlanan tüm ödeme sayfalarına oranı.</translation>
+    </message>
+    <message>
+        <source>Payments with a full or partial refund, out of Completed.</source>
+        <translation>Tam veya kısmi iadesi olan ödemelerin tamamlananlara oranı.</translation>
+    </message>
+    <message>
+        <source>Payments with a dispute, out of Completed.</source>
+        <translation>İtiraz edilen ödemelerin tamamlananlara oranı.</translation>
+    </message>
+    <message>
+        <source>Failed out of Completed and Failed. Unknown payments count as neither.</source>
+        <translation>Başarısızların, tamamlanan ve başarısızlara oranı. Belirsiz ödemeler sayılmaz.</translation>
+    </message>
+    <message>
+        <source>Payments that are still Unknown, out of all.</source>
+        <translation>Hâlâ belirsiz olan ödemelerin tüm ödemelere oranı.</translation>
+    </message>
+    <message>
+        <source>Provider responses that took more than a second, out of all.</source>
+        <translation>Bir saniyeden uzun süren sağlayıcı yanıtlarının tüm yanıtlara oranı.</translation>
+    </message>
+    <message>
+        <source>pp</source>
+        <comment>percentage points</comment>
+        <translation>puan</translation>
+    </message>
+</context>
+<context>
     <name>MappingLabels</name>
     <message>
         <source>Ignore</source>
@@ -6018,6 +6361,54 @@
     <message>
         <source>“%1” is not a complete payment ID.</source>
         <translation>“%1” tam bir ödeme kimliği değil.</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Aşama</translation>
+    </message>
+    <message>
+        <source>Outbox</source>
+        <translation>Giden kutusu</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>Kuyruk</translation>
+    </message>
+    <message>
+        <source>Webhook</source>
+        <translation>Webhook</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Tür</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Payment ID</source>
+        <translation>Ödeme kimliği</translation>
+    </message>
+    <message>
+        <source>Webhooks</source>
+        <translation>Webhook&apos;lar</translation>
+    </message>
+    <message>
+        <source>Webhooks of completed payments</source>
+        <translation>Tamamlanan ödemelerin webhook&apos;ları</translation>
+    </message>
+    <message>
+        <source>Payment requests in the queue</source>
+        <translation>Kuyruktaki ödeme istekleri</translation>
+    </message>
+    <message>
+        <source>Not yet at the broker</source>
+        <translation>Kuyruğa henüz iletilmeyenler</translation>
     </message>
 </context>
 <context>
@@ -6641,6 +7032,93 @@
     <message>
         <source>Expires</source>
         <translation>Süre sonu</translation>
+    </message>
+</context>
+<context>
+    <name>PaymentControls</name>
+    <message>
+        <source>Fully refunded</source>
+        <translation>Tam iade</translation>
+    </message>
+    <message>
+        <source>Partly refunded</source>
+        <translation>Kısmi iade</translation>
+    </message>
+    <message>
+        <source>Expires soon</source>
+        <translation>Süresi doluyor</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Evet</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Hayır</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Oluşturma</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Maximum amount</source>
+        <translation>En yüksek tutar</translation>
+    </message>
+    <message>
+        <source>Invoice</source>
+        <translation>Fatura</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Decline code</source>
+        <translation>Ret kodu</translation>
+    </message>
+    <message>
+        <source>Refunded</source>
+        <translation>İade edilen</translation>
+    </message>
+    <message>
+        <source>Disputed</source>
+        <translation>İtiraz edilen</translation>
+    </message>
+    <message>
+        <source>Checkout</source>
+        <translation>Ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>Case</source>
+        <translation>Vaka</translation>
+    </message>
+    <message>
+        <source>Any open case</source>
+        <translation>Açık vakası olan</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Kritik</translation>
     </message>
 </context>
 <context>
@@ -7575,6 +8053,22 @@
         <source>“%1” is not a complete ID.</source>
         <translation>“%1” tam bir kimlik değil.</translation>
     </message>
+    <message>
+        <source>“%1” is not a currency. Use a code such as TRY.</source>
+        <translation>“%1” bir para birimi değil. TRY gibi bir kod kullanın.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a value of this field. Use one of: %2.</source>
+        <translation>“%1” bu alanın değerlerinden biri değil. Şunlardan birini kullanın: %2.</translation>
+    </message>
+    <message>
+        <source>“%1” ends before it begins.</source>
+        <translation>“%1” aralığının sonu başından önce.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a value of this field.</source>
+        <translation>“%1” bu alanın değerlerinden biri değil.</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -7821,6 +8315,10 @@
     <message>
         <source>Nothing was changed. Details: %1</source>
         <translation>Değişiklik yapılmadı. Ayrıntı: %1</translation>
+    </message>
+    <message>
+        <source>The database rejected a value as invalid or out of range.</source>
+        <translation>Veritabanı, geçersiz veya sınır dışı bir değeri reddetti.</translation>
     </message>
 </context>
 <context>
@@ -11562,6 +12060,21 @@
     </message>
 </context>
 <context>
+    <name>UnknownPresets</name>
+    <message>
+        <source>Created today</source>
+        <translation>Bugün oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Created before today</source>
+        <translation>Bugünden önce oluşturulanlar</translation>
+    </message>
+    <message>
+        <source>Older than a week</source>
+        <translation>Bir haftadan eski olanlar</translation>
+    </message>
+</context>
+<context>
     <name>UnknownWork</name>
     <message>
         <source>assign %1 to me</source>
@@ -11786,6 +12299,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::ChoiceBox</name>
+    <message>
+        <source>All</source>
+        <translation>Tümü</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::CopyBox</name>
     <message>
         <source>Use %1 to %2 characters.</source>
@@ -11812,6 +12332,25 @@
         <translation>
             <numerusform>%1, %n</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::DayField</name>
+    <message>
+        <source>Previous month</source>
+        <translation>Önceki ay</translation>
+    </message>
+    <message>
+        <source>Next month</source>
+        <translation>Sonraki ay</translation>
+    </message>
+    <message>
+        <source>Open calendar</source>
+        <translation>Takvimi aç</translation>
+    </message>
+    <message>
+        <source>Type a date, or press Down for a calendar.</source>
+        <translation>Tarih yazın veya takvim için Aşağı tuşuna basın.</translation>
     </message>
 </context>
 <context>
@@ -11949,6 +12488,29 @@
     <message>
         <source>Filter</source>
         <translation>Filtre</translation>
+    </message>
+    <message>
+        <source>%1 This filter was not applied.</source>
+        <translation>%1 Bu filtre uygulanmadı.</translation>
+    </message>
+    <message>
+        <source>Filters</source>
+        <translation>Filtreler</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::FilterPanel</name>
+    <message>
+        <source>%1: comparison</source>
+        <translation>%1: karşılaştırma</translation>
+    </message>
+    <message>
+        <source>%1 from</source>
+        <translation>%1, ilk gün</translation>
+    </message>
+    <message>
+        <source>%1 to</source>
+        <translation>%1, son gün</translation>
     </message>
 </context>
 <context>
@@ -14630,6 +15192,219 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::insights::InsightsPage</name>
+    <message>
+        <source>The figures below are still those of the last valid period.</source>
+        <translation>Aşağıdaki rakamlar son geçerli döneme aittir.</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Dışa aktar</translation>
+    </message>
+    <message>
+        <source>Provider</source>
+        <translation>Sağlayıcı</translation>
+    </message>
+    <message>
+        <source>All providers</source>
+        <translation>Tüm sağlayıcılar</translation>
+    </message>
+    <message>
+        <source>Merchant</source>
+        <translation>İşyeri</translation>
+    </message>
+    <message>
+        <source>All merchants</source>
+        <translation>Tüm işyerleri</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>Para birimi</translation>
+    </message>
+    <message>
+        <source>All currencies</source>
+        <translation>Tüm para birimleri</translation>
+    </message>
+    <message>
+        <source>Figure</source>
+        <translation>Gösterge</translation>
+    </message>
+    <message>
+        <source>By provider</source>
+        <translation>Sağlayıcı bazında</translation>
+    </message>
+    <message>
+        <source>By merchant</source>
+        <translation>İşyeri bazında</translation>
+    </message>
+    <message>
+        <source>By period</source>
+        <translation>Dönem bazında</translation>
+    </message>
+    <message>
+        <source>Decline reasons</source>
+        <translation>Ret nedenleri</translation>
+    </message>
+    <message>
+        <source>Breakdown</source>
+        <translation>Kırılım</translation>
+    </message>
+    <message>
+        <source>No Failed payments in this period.</source>
+        <translation>Bu dönemde başarısız ödeme yok.</translation>
+    </message>
+    <message>
+        <source>No payments in this period.</source>
+        <translation>Bu dönemde ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Show payments</source>
+        <translation>Ödemeleri göster</translation>
+    </message>
+    <message>
+        <source>Show those of the period before</source>
+        <translation>Önceki döneminkileri göster</translation>
+    </message>
+    <message>
+        <source>Counting needs a running engine with the metrics role, and waits for long transactions.</source>
+        <translation>Sayım, metrics rolünde çalışan bir motor gerektirir ve uzun veritabanı işlemlerini bekler.</translation>
+    </message>
+    <message>
+        <source>Payments have not been counted yet.</source>
+        <translation>Ödemeler henüz sayılmadı.</translation>
+    </message>
+    <message>
+        <source>Earlier payments are being counted: %1 done.</source>
+        <translation>Eski ödemeler sayılıyor: %1 tamamlandı.</translation>
+    </message>
+    <message>
+        <source>Figures are complete from %1.</source>
+        <translation>Rakamlar %1 itibarıyla tamdır.</translation>
+    </message>
+    <message>
+        <source>Payments after %1 have not been counted yet.</source>
+        <translation>%1 sonrasındaki ödemeler henüz sayılmadı.</translation>
+    </message>
+    <message>
+        <source>Completed</source>
+        <translation>Tamamlanan</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1, önce %2</translation>
+    </message>
+    <message>
+        <source>No comparison</source>
+        <translation>Karşılaştırma yok</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 over 1 s</source>
+        <translation>1 sn üzeri: %1</translation>
+    </message>
+    <message>
+        <source>%1 Unknown</source>
+        <translation>%1 belirsiz</translation>
+    </message>
+    <message>
+        <source>payments by the day they were created, compared with %1</source>
+        <translation>oluşturma gününe göre ödemeler; karşılaştırılan dönem: %1</translation>
+    </message>
+    <message>
+        <source>Counted up to %1</source>
+        <translation>%1 anına kadar sayıldı</translation>
+    </message>
+    <message>
+        <source>Insights</source>
+        <translation>Analizler</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::insights::PeriodPicker</name>
+    <message>
+        <source>“%1” is not a date between 2000 and 2199.</source>
+        <translation>“%1”, 2000 ile 2199 arasında bir tarih değil.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be after the end date.</source>
+        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be in the future.</source>
+        <translation>Başlangıç tarihi gelecekte olamaz.</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Dün</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Son 7 gün</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Son 30 gün</translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation>Bu ay</translation>
+    </message>
+    <message>
+        <source>Last month</source>
+        <translation>Geçen ay</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>Son 90 gün</translation>
+    </message>
+    <message>
+        <source>Last 12 months</source>
+        <translation>Son 12 ay</translation>
+    </message>
+    <message>
+        <source>Custom period</source>
+        <translation>Özel dönem</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>First day</source>
+        <translation>İlk gün</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Son gün</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::insights::TrendChart</name>
+    <message>
+        <source>Trend: %1</source>
+        <translation>Eğilim: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2, before %3</source>
+        <translation>%1: %2, önceki %3</translation>
+    </message>
+    <message>
+        <source>This period</source>
+        <translation>Bu dönem</translation>
+    </message>
+    <message>
+        <source>Period before</source>
+        <translation>Önceki dönem</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::ledger::AccountDetail</name>
     <message>
         <source>Ledger</source>
@@ -15934,8 +16709,44 @@
         <translation>üst veri</translation>
     </message>
     <message>
-        <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: metadata.NAME:</source>
-        <translation>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: metadata.AD:</translation>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Failed today</source>
+        <translation>Bugün başarısız olanlar</translation>
+    </message>
+    <message>
+        <source>Waiting for the customer</source>
+        <translation>Müşteriyi bekleyenler</translation>
+    </message>
+    <message>
+        <source>Unknown outcome</source>
+        <translation>Sonucu belirsiz olanlar</translation>
+    </message>
+    <message>
+        <source>With an open case</source>
+        <translation>Açık vakası olanlar</translation>
+    </message>
+    <message>
+        <source>Slow provider responses today</source>
+        <translation>Bugünkü yavaş sağlayıcı yanıtları</translation>
+    </message>
+    <message>
+        <source>Completed yesterday</source>
+        <translation>Dünün tamamlananları</translation>
+    </message>
+    <message>
+        <source>Refunded payments of the last 30 days</source>
+        <translation>Son 30 günün iade edilen ödemeleri</translation>
+    </message>
+    <message>
+        <source>Disputed</source>
+        <translation>İtiraz edilen</translation>
+    </message>
+    <message>
+        <source>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:</source>
+        <translation>state: invoice: key: merchant: account: amount&gt; created: id: currency: type: provider: customer: reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:</translation>
     </message>
 </context>
 <context>
@@ -16191,6 +17002,18 @@
     <message>
         <source>Drop a file on this window, or press Ctrl+O.</source>
         <translation>Dosyayı bu pencereye sürükleyin veya Ctrl+O tuşlarına basın.</translation>
+    </message>
+    <message>
+        <source>No case matches this filter.</source>
+        <translation>Bu filtreyle eşleşen vaka yok.</translation>
+    </message>
+    <message>
+        <source>Clear filter</source>
+        <translation>Filtreyi temizle</translation>
+    </message>
+    <message>
+        <source>field:value, for example type:duplicate_charge or merchant:shop</source>
+        <translation>alan:değer, örneğin type:duplicate_charge veya merchant:shop</translation>
     </message>
 </context>
 <context>
@@ -18241,6 +19064,30 @@
     <message>
         <source>Transfers</source>
         <translation>Virmanlar</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Completed yesterday</source>
+        <translation>Dünün tamamlananları</translation>
+    </message>
+    <message>
+        <source>Failed in the last 7 days</source>
+        <translation>Son 7 günün başarısızları</translation>
+    </message>
+    <message>
+        <source>Awaiting approval</source>
+        <translation>Onay bekliyor</translation>
+    </message>
+    <message>
+        <source>Unknown outcome</source>
+        <translation>Sonucu belirsiz olanlar</translation>
+    </message>
+    <message>
+        <source>Returned by the bank</source>
+        <translation>Bankadan geri döndü</translation>
     </message>
 </context>
 <context>

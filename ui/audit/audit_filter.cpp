@@ -48,11 +48,44 @@ QString addTerm(AuditFilter& filter, const QString& key, const QString& value, s
     return value.isEmpty() ? Text::tr("Enter a value after %1:").arg(key) : QString();
 }
 
+QVector<std::pair<QString, QString>> auditActions()
+{
+    return {{u"action.*"_s, Text::tr("Requests and approvals")},
+            {u"*.override"_s, Text::tr("Manual outcomes")},
+            {u"setup.change"_s, Text::tr("Setup changes")},
+            {u"data.export"_s, Text::tr("Exports")},
+            {u"session.open"_s, Text::tr("Sign-ins")},
+            {u"alarm.*"_s, Text::tr("Alarms")},
+            {u"day.*"_s, Text::tr("Day close")}};
+}
+
+QVector<FilterControl> auditControls()
+{
+    using Kind = FilterControl::Kind;
+    return {{Kind::Text, u"person"_s, Text::tr("Operator")},
+            {Kind::Choice, u"action"_s, Text::tr("Action"), auditActions()},
+            {Kind::Text, u"object"_s, Text::tr("Object")},
+            {Kind::Day, u"from"_s, Text::tr("From")},
+            {Kind::Day, u"to"_s, Text::tr("To")}};
+}
+
+QVector<PresetView> auditPresets()
+{
+    QVector<PresetView> presets{{Text::tr("Today"), u"from:today"_s}};
+    for (const auto& [pattern, label] : auditActions())
+        presets.append({Text::tr("%1, last 30 days").arg(label), u"action:%1 from:-29d"_s.arg(pattern)});
+    return presets;
+}
+
 } // namespace
 
 AuditFilter AuditFilter::parse(const QString& typed, std::int64_t nowUs)
 {
     AuditFilter filter;
+    if (QString(typed).remove(u"\"\"\""_s).count(u'"') % 2 != 0) {
+        filter.error = Text::tr("A quotation mark is not closed.");
+        return filter;
+    }
     QStringList keys;
     QStringList words;
     for (const QString& term : QProcess::splitCommand(typed)) {
@@ -93,10 +126,11 @@ FilterSyntax auditSyntax()
             .completions =
                 [] {
                     return QStringList{u"person:"_s,     u"object:"_s,    u"action:"_s,        u"action:data.export"_s,
-
                                        u"from:"_s,       u"from:today"_s, u"from:yesterday"_s, u"to:"_s,
                                        u"to:yesterday"_s};
-                }};
+                },
+            .controls = auditControls,
+            .presets = auditPresets};
 }
 
 // Three quotes stand for one, as QProcess::splitCommand reads them.

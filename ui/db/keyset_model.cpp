@@ -203,6 +203,7 @@ void KeysetModel::onPage(const Page& page)
     switch (job) {
     case Job::First:
         m_sameRows = true;
+        m_shownFilter = m_query.filter;
         m_atHead = true;
         m_tailMore = page.more;
         applyAll(page.rows);
@@ -229,6 +230,11 @@ void KeysetModel::onFailure(const PageFailure& failure)
         return;
     m_failed = m_failed || *found == Job::First;
     m_asked.erase(found);
+    if (m_failed && m_query.filter != m_shownFilter) {
+        Q_EMIT filterFailed(m_shownFilter, failure);
+        if (isAsking(Job::First))
+            return;
+    }
     if (m_failed && !m_sameRows) {
         removeRowsAt(0, rowCount());
         m_tailMore = false;

@@ -116,6 +116,10 @@ public:
     bool canFetchMore(const QModelIndex& parent) const override;
     void fetchMore(const QModelIndex& parent) override;
 
+Q_SIGNALS:
+    // The first page under another filter has failed. If a slot returns to `shownFilter`, the rows stay.
+    void filterFailed(const QString& shownFilter, const tekil::ui::PageFailure& failure);
+
 private:
     // Window: a refresh from the first shown row on, while too many rows are held back to read them again too.
     enum class Job : std::uint8_t { First, Tail, Head, Refresh, Window, Grow };
@@ -145,6 +149,7 @@ private:
     QVector<Column> m_columns;
     PageSource* m_source;
     PageQuery m_query;
+    QString m_shownFilter; // of the last first page that came
     std::deque<RecordRow> m_rows;
     QSet<QString> m_ids; // of m_rows
     QVector<RecordRow> m_held; // stand before the first row, not shown yet

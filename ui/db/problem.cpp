@@ -24,6 +24,9 @@ Problem problemOf(const Error& error)
     if (code == u"57014"_s)
         return {Words::tr("The search reached its 5 s timeout."),
                 Words::tr("Nothing was changed. Narrow the filter, or try again."), code};
+    if (code.startsWith(u"22"_s)) // data exception
+        return {Words::tr("The database rejected a value as invalid or out of range."),
+                Words::tr("Nothing was changed. Details: %1").arg(detail), code};
     if (error.code == ErrorCode::PermissionDenied)
         return {Words::tr("Your role cannot view this data."), Words::tr("Ask an admin for access."), code};
     if (error.code == ErrorCode::DatabaseUnavailable)

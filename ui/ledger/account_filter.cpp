@@ -4,6 +4,7 @@
 #include "core/base/currency.h"
 #include "ui/ledger/account_words.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 namespace tekil::ui::ledger {
@@ -46,17 +47,58 @@ QString currencyOf(const QString& word)
     return Currency::fromCode(code.toStdString()).ok() ? code : QString();
 }
 
+QStringList accountFilterOffers()
+{
+    QStringList offers{u"account:"_s, u"owner:"_s, u"kind:"_s, u"currency:"_s, u"state:"_s};
+    for (const QString& kind : kKinds)
+        offers << u"kind:"_s + kindWord(kind).toLower();
+    for (const QString& state : kStates)
+        offers << u"state:"_s + statusWord(state).toLower();
+    return offers;
+}
+
+struct FilterText {
+    Q_DECLARE_TR_FUNCTIONS(AccountFilter)
+};
+
+QVector<FilterControl> accountControls()
+{
+    using Control = FilterControl::Kind;
+    QVector<std::pair<QString, QString>> kinds, states;
+    for (const QString& kind : kKinds)
+        kinds.append({kind, kindWord(kind)});
+    for (const QString& state : kStates)
+        states.append({state, statusWord(state)});
+    return {{Control::Choice, u"kind"_s, FilterText::tr("Kind"), kinds},
+            {Control::Choice, u"state"_s, FilterText::tr("Status"), states},
+            {Control::Name, u"currency"_s, FilterText::tr("Currency")},
+            {Control::Text, u"owner"_s, FilterText::tr("Owner")}};
+}
+
+QVector<PresetView> accountPresets()
+{
+    return {{FilterText::tr("Merchant accounts"), u"kind:merchant"_s},
+            {FilterText::tr("Open customer accounts"), u"kind:customer state:open"_s},
+            {FilterText::tr("System accounts"), u"kind:system"_s},
+            {FilterText::tr("Closed accounts"), u"state:closed"_s}};
+}
+
 } // namespace
 
 std::variant<AccountFilter, AccountFilterProblem> AccountFilter::parse(const QString& text)
 {
+    if (text.count(u'"') % 2 != 0)
+        return AccountFilterProblem{Kind::QuoteOpen, {}};
     AccountFilter filter;
     QStringList owner;
-    for (const QString& word : text.split(QRegularExpression(u"\\s+"_s), Qt::SkipEmptyParts))
-        if (const auto problem = filter.read(word, owner))
+    for (QString word : splitTerms(text))
+        if (const auto problem = filter.read(word.remove(u'"'), owner))
             return *problem;
-    if (!owner.isEmpty())
-        filter.m_terms << Term{u"owner"_s, {{u":owner"_s, u'%' + owner.join(u'%') + u'%'}}};
+    if (const QString name = owner.join(u' '); !name.isEmpty()) {
+        filter.m_terms << Term{u"owner"_s,
+                               {{u":owner"_s, QString(u'%' + likeEscaped(name).replace(u' ', u'%') + u'%')}}};
+        filter.m_words << quotedTerm(u"owner:"_s, name);
+    }
     return filter;
 }
 
@@ -76,7 +118,7 @@ std::optional<AccountFilterProblem> AccountFilter::read(const QString& word, QSt
         return readField(u"state"_s, word, owner);
     if (!currencyOf(word).isEmpty())
         return readField(u"currency"_s, word, owner);
-    owner << likeEscaped(word);
+    owner << word;
     return std::nullopt;
 }
 
@@ -89,13 +131,14 @@ std::optional<AccountFilterProblem> AccountFilter::readField(const QString& fiel
         for (const QString& end : ends)
             if (ends.size() > 2 || !number.match(end).hasMatch())
                 return AccountFilterProblem{Kind::NotANumber, value};
+        m_words << u"account:"_s + value;
         if (ends.size() == 1)
             return add(value, u"number"_s, {{u":number"_s, value.toLongLong()}});
         return add(value, u"range"_s,
                    {{u":range_from"_s, ends.at(0).toLongLong()}, {u":range_to"_s, ends.at(1).toLongLong()}});
     }
     if (field == u"owner"_s) {
-        owner << likeEscaped(value);
+        owner << value;
         return std::nullopt;
     }
     const bool isKind = field == u"kind"_s, isState = field == u"state"_s;
@@ -104,6 +147,7 @@ std::optional<AccountFilterProblem> AccountFilter::readField(const QString& fiel
     const QString code = isKind ? kindOf(value) : isState ? statusOf(value) : currencyOf(value);
     if (code.isEmpty())
         return AccountFilterProblem{isKind ? Kind::NotAKind : isState ? Kind::NotAState : Kind::NotACurrency, value};
+    m_words << field + u':' + code;
     const QString fragment = isState ? u"status"_s : field;
     return add(value, fragment, {{u':' + fragment, code}});
 }
@@ -118,14 +162,23 @@ std::optional<AccountFilterProblem> AccountFilter::add(const QString& word, cons
     return std::nullopt;
 }
 
-QStringList accountFilterOffers()
+FilterSyntax accountSyntax()
 {
-    QStringList offers{u"account:"_s, u"owner:"_s, u"kind:"_s, u"currency:"_s, u"state:"_s};
-    for (const QString& kind : kKinds)
-        offers << u"kind:"_s + kindWord(kind).toLower();
-    for (const QString& state : kStates)
-        offers << u"state:"_s + statusWord(state).toLower();
-    return offers;
+    const auto parse = [](const QString& typed, std::int64_t /*nowUs*/) {
+        const auto parsed = AccountFilter::parse(typed);
+        const auto* problem = std::get_if<AccountFilterProblem>(&parsed);
+        return ParsedFilter{typed, problem ? sentenceOf(*problem) : QString()};
+    };
+    const auto expand = [](const QString& text) {
+        const auto parsed = AccountFilter::parse(text);
+        const auto* filter = std::get_if<AccountFilter>(&parsed);
+        return filter ? filter->text() : text;
+    };
+    return {.parse = parse,
+            .completions = accountFilterOffers,
+            .controls = accountControls,
+            .presets = accountPresets,
+            .expand = expand};
 }
 
 void AccountFilter::applyTo(ListQuery& query) const

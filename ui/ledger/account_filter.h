@@ -3,13 +3,23 @@
 #pragma once
 
 #include "ui/db/list_query.h"
+#include "ui/lists/filter_syntax.h"
 
 #include <variant>
 
 namespace tekil::ui::ledger {
 
 struct AccountFilterProblem {
-    enum class Kind : std::uint8_t { NotAField, ValueMissing, NotANumber, NotAKind, NotACurrency, NotAState, Twice };
+    enum class Kind : std::uint8_t {
+        NotAField,
+        ValueMissing,
+        NotANumber,
+        NotAKind,
+        NotACurrency,
+        NotAState,
+        Twice,
+        QuoteOpen
+    };
     Kind kind;
     QString word; // what was written
 };
@@ -20,6 +30,7 @@ public:
 
     void applyTo(ListQuery& query) const;
     bool isEmpty() const { return m_terms.isEmpty(); }
+    QString text() const { return m_words.join(u' '); } // every term with its field, in English
 
 private:
     struct Term {
@@ -31,9 +42,9 @@ private:
     std::optional<AccountFilterProblem> add(const QString& word, const QString& fragment,
                                             QVector<std::pair<QString, QVariant>> values);
     QVector<Term> m_terms;
+    QStringList m_words;
 };
 
-// "kind:", "kind:merchant": what a filter may be made of, for completion.
-QStringList accountFilterOffers();
+FilterSyntax accountSyntax();
 
 } // namespace tekil::ui::ledger

@@ -244,6 +244,7 @@ QString sentenceOf(const AccountFilterProblem& problem)
         return Words::tr("“%1” is not an account kind. Use customer, merchant or system.").arg(problem.word);
     case Kind::NotACurrency: return Words::tr("“%1” is not a currency.").arg(problem.word);
     case Kind::NotAState: return Words::tr("“%1” is not a status. Use open or closed.").arg(problem.word);
+    case Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.");
     case Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word);
     }
     return {};

@@ -17,13 +17,6 @@ namespace {
 
 constexpr std::chrono::seconds kBooksLeast{2};
 
-ParsedFilter parseFilter(const QString& typed, std::int64_t /*nowUs*/)
-{
-    const auto parsed = AccountFilter::parse(typed);
-    const auto* problem = std::get_if<AccountFilterProblem>(&parsed);
-    return {typed, problem ? sentenceOf(*problem) : QString()};
-}
-
 FindHit hitOf(const Row& row)
 {
     FindHit hit;
@@ -42,7 +35,7 @@ AccountsPage::AccountsPage(Session* session)
                          .detail = new AccountDetail(session),
                          .sortColumn = u"account"_s,
                          .order = Qt::AscendingOrder,
-                         .syntax = FilterSyntax{parseFilter, accountFilterOffers},
+                         .syntax = accountSyntax(),
                          .listWidth = 448,
                          .followsPayments = true}),
       m_books(new overview::BooksLine)

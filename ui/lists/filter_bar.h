@@ -1,7 +1,8 @@
-// A list's filter field and saved views. The last typed filter is restored at the operator's next sign-in.
+// A list's filter field, its controls and its views. The last typed filter is restored at the operator's next sign-in.
 #pragma once
 
 #include "ui/db/session.h"
+#include "ui/lists/filter_syntax.h"
 #include "ui/lists/saved_views.h"
 #include "ui/widgets/inputs/field.h"
 
@@ -9,16 +10,7 @@
 
 namespace tekil::ui {
 
-struct ParsedFilter {
-    QString filter; // in a notation that does not depend on the language
-    QString error = {};
-};
-
-struct FilterSyntax {
-    ParsedFilter (*parse)(const QString& typed, std::int64_t nowUs);
-    QStringList (*completions)();
-    QString (*display)(const QString& filter) = [](const QString& filter) { return filter; };
-};
+class FilterPanel;
 
 class FilterBar : public QWidget {
     Q_OBJECT
@@ -29,9 +21,12 @@ public:
     void showFiltered(const QString& filter); // not restored at the next sign-in
     void clear();
     void retranslate();
+    // The database could not run filter(): returns to `previous`, and leaves the text in the field with the reason.
+    void reject(const QString& previous, const QString& reason);
 
     Field* field() const { return m_field; }
     ViewsButton* views() const { return m_views; }
+    Button* panelButton() const { return m_panelButton; } // hidden if the syntax has no controls
     QHBoxLayout* row() const { return m_row; }
 
 Q_SIGNALS:
@@ -40,13 +35,18 @@ Q_SIGNALS:
 
 private:
     bool parse(const QString& typed); // whether the filter changed
+    void choose(const QString& typed);
     void keep() const;
+    void showPanel(bool isShown);
+    void updatePanel();
 
     Session* m_session;
     const QString m_listId;
     const FilterSyntax m_syntax;
     Field* m_field;
     ViewsButton* m_views;
+    Button* m_panelButton;
+    FilterPanel* m_panel = nullptr; // while it is open
     QHBoxLayout* m_row;
     QString m_filter;
 };

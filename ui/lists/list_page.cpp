@@ -106,16 +106,7 @@ void ListPage::buildLayout()
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addWidget(m_header.widget);
-    if (m_spec.syntax) {
-        m_filterBar = new FilterBar(m_session, m_spec.id, *m_spec.syntax, m_table);
-        m_column->addWidget(m_filterBar);
-        connect(m_filterBar, &FilterBar::chosen, this, &ListPage::requery);
-        connect(m_filterBar, &FilterBar::parsed, this, &ListPage::updateSoon);
-    } else if (!m_spec.scopes.isEmpty()) {
-        m_scopes = new ScopeChips(m_spec.scopes);
-        m_column->addWidget(m_scopes);
-        connect(m_scopes, &ScopeChips::scopeChosen, this, &ListPage::showFiltered);
-    }
+    buildFilters();
     m_column->addWidget(m_table, 1);
     m_column->addWidget(m_result);
     m_column->addWidget(m_actions);
@@ -123,6 +114,28 @@ void ListPage::buildLayout()
     m_actions->setHidden(m_spec.actions.isEmpty());
     for (const QString& action : m_spec.actions)
         m_actions->add(action, {});
+}
+
+void ListPage::buildFilters()
+{
+    if (!m_spec.scopes.isEmpty()) {
+        m_scopes = new ScopeChips(m_spec.scopes);
+        m_column->addWidget(m_scopes);
+        connect(m_scopes, &ScopeChips::scopeChosen, this, [this](const QString& scope) {
+            showFiltered(m_filterBar ? QString(scope + u' ' + m_filterBar->filter()) : scope);
+        });
+    }
+    if (!m_spec.syntax)
+        return;
+    m_filterBar = new FilterBar(m_session, m_spec.id, *m_spec.syntax, m_table);
+    m_column->addWidget(m_filterBar);
+    connect(m_filterBar, &FilterBar::chosen, this, &ListPage::requery);
+    connect(m_filterBar, &FilterBar::parsed, this, &ListPage::updateSoon);
+    connect(m_model, &KeysetModel::filterFailed, this, [this](const QString& shown, const PageFailure& failure) {
+        const QString typed = m_scopes ? shown.section(u' ', 1) : shown;
+        if (typed != m_filterBar->filter() && !failure.code.isEmpty()) // a search that the operator stopped has no code
+            m_filterBar->reject(typed, u"%1 (%2)"_s.arg(failure.what, failure.code));
+    });
 }
 
 void ListPage::connectDetail()
@@ -149,24 +162,25 @@ void ListPage::connectDetail()
 
 QString ListPage::filter() const
 {
-    if (m_filterBar)
-        return m_filterBar->filter();
-    return m_scopes ? m_scopes->chosen() : QString();
+    QStringList parts{m_scopes ? m_scopes->chosen() : QString(), m_filterBar ? m_filterBar->filter() : QString()};
+    parts.removeAll(QString());
+    return parts.join(u' ');
 }
 
 void ListPage::showFiltered(const QString& filter)
 {
-    if (m_filterBar) {
-        m_filterBar->showFiltered(filter);
-    } else if (m_scopes) {
-        m_scopes->choose(m_spec.scopes.contains(filter) ? filter : m_spec.scopes.front());
+    const QString scope = filter.section(u' ', 0, 0);
+    if (m_scopes)
+        m_scopes->choose(m_spec.scopes.contains(scope) ? scope : m_spec.scopes.front());
+    if (m_filterBar)
+        m_filterBar->showFiltered(m_scopes ? filter.section(u' ', 1) : filter);
+    if (m_scopes)
         requery();
-    }
 }
 
 bool ListPage::clearFilter()
 {
-    if (!m_filterBar || filter().isEmpty())
+    if (!m_filterBar || (m_filterBar->filter().isEmpty() && filterField()->error().isEmpty()))
         return false;
     m_filterBar->clear();
     return true;
@@ -348,7 +362,8 @@ void ListPage::updateState()
     m_header.subtitle->setText(staleText().isEmpty() ? subtitle() : staleText());
     if (m_filterBar) {
         const QString matches = m_model->status().kind == RecordStatus::Kind::Loading ? tr("searching") : matchText();
-        filterField()->setTrailing(filter().isEmpty() || !filterField()->error().isEmpty() ? QString() : matches);
+        filterField()->setTrailing(m_filterBar->filter().isEmpty() || !filterField()->error().isEmpty() ? QString()
+                                                                                                        : matches);
     }
     updateActions();
     Q_EMIT statusChanged();

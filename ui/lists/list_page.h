@@ -27,7 +27,7 @@ struct ListSpec {
     QString sortColumn = {};
     Qt::SortOrder order = Qt::DescendingOrder;
     std::optional<FilterSyntax> syntax = {}; // a filter field with saved views
-    QStringList scopes = {}; // or fixed filters, of which the first is the default
+    QStringList scopes = {}; // fixed filters; the first is the default. filter() has the scope before the typed terms
     QStringList actions = {}; // buttons below the table
     QStringList hiddenColumns = {}; // until the operator chooses
     bool selectsMany = false;
@@ -111,6 +111,7 @@ protected:
 private:
     void buildLayout();
     void buildTable();
+    void buildFilters();
     void connectDetail();
     void addShortcut(const QString& key, const std::function<void()>& handler);
     void refreshIfShown();

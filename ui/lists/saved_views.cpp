@@ -103,10 +103,9 @@ void ViewsButton::fill()
     m_menu->clear();
     const QVector<SavedView> all = savedViews(m_page, m_person);
     QVector<SavedView> offered = all;
-    for (const auto preset : std::as_const(m_presets)) {
-        offered << preset();
-        offered.last().columns += m_shown().columns;
-    }
+    const SavedView shown = m_shown();
+    for (const PresetView& preset : m_presets ? m_presets() : QVector<PresetView>())
+        offered << SavedView{preset.name, preset.filter, shown.sortColumn, shown.order, shown.columns + preset.columns};
     for (const SavedView& view : std::as_const(offered))
         connect(m_menu->addAction(QString(view.name).replace(u'&', u"&&"_s)), &QAction::triggered, this, [this, view] {
             Q_EMIT chosen(view);

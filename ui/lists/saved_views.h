@@ -2,6 +2,7 @@
 // for each person.
 #pragma once
 
+#include "ui/lists/filter_syntax.h"
 #include "ui/widgets/inputs/controls.h"
 
 #include <QStringList>
@@ -39,8 +40,7 @@ public:
                 QWidget* parent = nullptr);
     QMenu* viewsMenu() const { return m_menu; }
     QLineEdit* nameField() const { return m_name; } // null until the menu was opened
-    // A view that everybody has. Its columns are added to the shown ones. Called again for each language.
-    void addPreset(SavedView (*preset)()) { m_presets << preset; }
+    void setPresets(QVector<PresetView> (*presets)()) { m_presets = presets; } // the views that everybody has
     void setChosen(const QString& name); // the view that is shown; empty: none
 
 Q_SIGNALS:
@@ -54,7 +54,7 @@ private:
 
     QString m_page, m_person, m_chosen;
     std::function<SavedView()> m_shown;
-    QVector<SavedView (*)()> m_presets;
+    QVector<PresetView> (*m_presets)() = nullptr;
     QMenu* m_menu;
     QLineEdit* m_name = nullptr;
 };

@@ -70,6 +70,39 @@ QStringList completions()
     return offers;
 }
 
+QVector<FilterControl> messageControls()
+{
+    using Kind = FilterControl::Kind;
+    QVector<std::pair<QString, QString>> typeChoices;
+    for (const QString& type : types())
+        typeChoices.append({type, type});
+    return {{Kind::Choice,
+             u"stage"_s,
+             Text::tr("Stage"),
+             {{u"outbox"_s, Text::tr("Outbox")}, {u"queue"_s, Text::tr("Queue")}, {u"webhook"_s, Text::tr("Webhook")}}},
+            {Kind::Name, u"merchant"_s, Text::tr("Merchant")},
+            {Kind::Choice, u"type"_s, Text::tr("Type"), typeChoices},
+            {Kind::Text, u"invoice"_s, Text::tr("Invoice")},
+            {Kind::Text, u"payment"_s, Text::tr("Payment ID")}};
+}
+
+QVector<PresetView> messagePresets()
+{
+    return {{Text::tr("Webhooks"), u"stage:webhook"_s},
+            {Text::tr("Webhooks of completed payments"), u"stage:webhook type:payment.completed"_s},
+            {Text::tr("Payment requests in the queue"), u"stage:queue type:payment.requested"_s},
+            {Text::tr("Not yet at the broker"), u"stage:outbox"_s}};
+}
+
+QString expandMessageFilter(const QString& filter)
+{
+    const MessageFilter parsed = parseMessageFilter(filter);
+    QStringList terms;
+    for (const auto& [field, value] : parsed.terms.asKeyValueRange())
+        terms << quotedTerm(field + u':', value);
+    return terms.join(u' ');
+}
+
 } // namespace
 
 MessageFilter parseMessageFilter(const QString& text)
@@ -94,8 +127,12 @@ MessageFilter parseMessageFilter(const QString& text)
 
 FilterSyntax messageFilterSyntax()
 {
-    return {[](const QString& typed, std::int64_t) { return ParsedFilter{typed, parseMessageFilter(typed).error}; },
-            completions};
+    return {.parse = [](const QString& typed,
+                        std::int64_t) { return ParsedFilter{typed, parseMessageFilter(typed).error}; },
+            .completions = completions,
+            .controls = messageControls,
+            .presets = messagePresets,
+            .expand = expandMessageFilter};
 }
 
 } // namespace tekil::ui::messages

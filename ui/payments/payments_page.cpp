@@ -22,6 +22,20 @@ const QString kListHit = u"list "_s; // a hit that is a list: its filter follows
 const QString kKeyHit = u"key "_s;   // a hit that is a key's history: the key follows
 const QString kExpiring = u"state:expiring"_s;
 
+QVector<PresetView> paymentPresets()
+{
+    return {{PaymentsPage::tr("Authorizations that expire soon"), kExpiring, {u"expires"_s}},
+            {PaymentsPage::tr("Today"), u"created:today"_s},
+            {PaymentsPage::tr("Failed today"), u"state:failed created:today"_s},
+            {PaymentsPage::tr("Waiting for the customer"), u"state:awaiting_customer"_s, {u"expires"_s}},
+            {PaymentsPage::tr("Unknown outcome"), u"state:unknown"_s, {u"provider"_s}},
+            {PaymentsPage::tr("With an open case"), u"case:open"_s},
+            {PaymentsPage::tr("Slow provider responses today"), u"latency:slow created:today"_s, {u"provider"_s}},
+            {PaymentsPage::tr("Completed yesterday"), u"state:completed created:yesterday"_s},
+            {PaymentsPage::tr("Refunded payments of the last 30 days"), u"refunded:yes created:-29d.."_s},
+            {PaymentsPage::tr("Disputed"), u"disputed:yes"_s}};
+}
+
 } // namespace
 
 PaymentsPage::PaymentsPage(Session* session)
@@ -30,17 +44,13 @@ PaymentsPage::PaymentsPage(Session* session)
                          .source = new PaymentSource(session),
                          .detail = new PaymentInspector(session),
                          .sortColumn = u"created"_s,
-                         .syntax = paymentSyntax<PaymentFilter::parse>(filterOffers),
+                         .syntax = paymentSyntax<PaymentFilter::parse, paymentTerms>(filterOffers, paymentPresets),
                          .hiddenColumns = {u"customer"_s, u"provider"_s, u"account"_s, u"type"_s, u"expires"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,
                          .followsPayments = true})
 {
     connect(static_cast<PaymentSource*>(spec().source), &PaymentSource::rowsRead, model(), &KeysetModel::updateRows);
-    views()->addPreset([] {
-        return SavedView{
-            tr("Authorizations that expire soon"), kExpiring, u"created"_s, Qt::DescendingOrder, {u"expires"_s}};
-    });
     start();
 }
 
@@ -229,7 +239,7 @@ void PaymentsPage::retranslate()
         tr("field:value, for example state:unknown or amount>%1").arg(formatter().amount(100'000, 2)));
     filterField()->setToolTip(
         tr("state: invoice: key: merchant: account: amount> created: id: currency: type: provider: customer: "
-           "reference: case: metadata.NAME:"));
+           "reference: case: reason: refunded: disputed: checkout: latency: metadata.NAME:"));
 }
 
 } // namespace tekil::ui::payments

@@ -46,7 +46,7 @@ PaymentsPanel::PaymentsPanel(Session* session)
                          .detail = new payments::PaymentInspector(session),
                          .sortColumn = kByTime,
                          .order = Qt::AscendingOrder,
-                         .syntax = payments::paymentSyntax<unknownFilter>(unknownFilterOffers),
+                         .syntax = unknownSyntax(),
                          .actions = {u"ask"_s, u"note"_s, u"take"_s, u"handOver"_s},
                          .selectsMany = true,
                          .reading = ListSpec::Reading::FromSignIn,

@@ -1,11 +1,24 @@
 // Each of these fields has its fragments in sql/console/recovery/list.sql.
 #include "ui/recovery/unknown_filter.h"
 
+#include <QCoreApplication>
+
 namespace tekil::ui::recovery {
 
 using namespace Qt::Literals::StringLiterals;
 
 namespace {
+
+struct PresetText {
+    Q_DECLARE_TR_FUNCTIONS(UnknownPresets)
+};
+
+QVector<PresetView> unknownPresets()
+{
+    return {{PresetText::tr("Created today"), u"created:today"_s},
+            {PresetText::tr("Created before today"), u"created:..yesterday"_s},
+            {PresetText::tr("Older than a week"), u"created:..-8d"_s}};
+}
 
 payments::FilterTerms unknownTerms()
 {
@@ -20,9 +33,10 @@ std::variant<payments::PaymentFilter, payments::FilterProblem> unknownFilter(con
     return payments::PaymentFilter::parseWith(unknownTerms(), text, clock);
 }
 
-QStringList unknownFilterOffers()
+FilterSyntax unknownSyntax()
 {
-    return payments::offersOf(unknownTerms());
+    return payments::paymentSyntax<unknownFilter, unknownTerms>([] { return payments::offersOf(unknownTerms()); },
+                                                                unknownPresets);
 }
 
 } // namespace tekil::ui::recovery

@@ -33,6 +33,21 @@ QStringList movementOffers()
     return payments::offersOf(movementTerms());
 }
 
+QVector<PresetView> transferPresets()
+{
+    return {{MovementPanel::tr("Today"), u"created:today"_s},
+            {MovementPanel::tr("Completed yesterday"), u"state:completed created:yesterday"_s},
+            {MovementPanel::tr("Failed in the last 7 days"), u"state:failed created:-6d.."_s}};
+}
+
+QVector<PresetView> withdrawalPresets()
+{
+    return QVector<PresetView>{{MovementPanel::tr("Awaiting approval"), u"state:awaiting_approval"_s},
+                               {MovementPanel::tr("Unknown outcome"), u"state:unknown"_s},
+                               {MovementPanel::tr("Returned by the bank"), u"state:returned"_s}}
+           + transferPresets();
+}
+
 // `own` has the columns that the other kind lacks. The last ones go first when the page is narrow.
 QVector<Column> movementColumns(const QVector<Column>& own)
 {
@@ -114,7 +129,8 @@ MovementPanel::MovementPanel(Session* session, MovementKind kind)
                          .source = new MovementSource(session, kind),
                          .detail = new MovementDetail(session),
                          .sortColumn = u"created"_s,
-                         .syntax = payments::paymentSyntax<parseMovementFilter>(movementOffers),
+                         .syntax = payments::paymentSyntax<parseMovementFilter, movementTerms>(
+                             movementOffers, kind == MovementKind::Withdrawal ? withdrawalPresets : transferPresets),
                          .selectsMany = true,
                          .adjustExport = [](TableExport& table) { table.useField(u"#id"_s, ColumnKind::Id, 0); }}),
       m_kind(kind)

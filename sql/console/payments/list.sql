@@ -53,6 +53,26 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ where case
    and p.operation_id = any (array(select c.operation_id from console.reconciliation_case c
                                     where c.is_pending and :case in ('open', c.severity, c.kind)))
+--@ where reason
+   and p.ledger_status = 'Failed' and coalesce(p.decline_code, p.failure_code) = :reason
+--@ where refunded_yes
+   and p.refunded_minor > 0
+--@ where refunded_no
+   and p.refunded_minor = 0
+--@ where disputed_yes
+   and p.operation_id in (select d.operation_id from console.disputed_payment d)
+--@ where disputed_no
+   and not exists (select from console.disputed_payment d where d.operation_id = p.operation_id)
+--@ where checkout_yes
+   and p.stage is not null and exists (select from console.staged_payment s where s.operation_id = p.operation_id and s.is_checkout)
+--@ where checkout_no
+   and not exists (select from console.staged_payment s where s.operation_id = p.operation_id and s.is_checkout)
+--@ where latency_measured
+   and (select r.ms from console.provider_response r where r.operation_id = p.operation_id and r.ended_us <= p.completed_us
+         order by r.attempt limit 1) is not null
+--@ where latency_slow
+   and (select r.is_slow from console.provider_response r where r.operation_id = p.operation_id and r.ended_us <= p.completed_us
+         order by r.attempt limit 1)
 --@ where merchant
    and p.merchant = :merchant
 --@ where provider

@@ -25,6 +25,38 @@ select c.case_id, c.opened_us, c.kind, c.severity, c.at_risk_minor, c.currency, 
    and c.is_pending and d.is_mine
 --@ where resolved
    and not c.is_pending
+--@ where alarm
+   and c.severity = :alarm
+--@ where type
+   and c.kind = :type
+--@ where merchant
+   and c.merchant = :merchant
+--@ where provider
+   and c.provider = :provider
+--@ where currency
+   and c.currency = :currency
+--@ where operation
+   and :operation_id::uuid in (c.operation_id, c.withdrawal_id, c.payout_id)
+--@ where word
+   and (coalesce(c.invoice_id, c.withdrawal_reference) like :word_prefix or :word in (c.idempotency_key, c.case_id::text))
+--@ where invoice
+   and coalesce(c.invoice_id, c.withdrawal_reference) = :invoice
+--@ where invoice_prefix
+   and coalesce(c.invoice_id, c.withdrawal_reference) like :invoice_prefix
+--@ where amount_over
+   and c.at_risk_minor > :amount_over::numeric * 10::numeric ^ c.exponent
+--@ where amount_from
+   and c.at_risk_minor >= :amount_from::numeric * 10::numeric ^ c.exponent
+--@ where amount_under
+   and c.at_risk_minor < :amount_under::numeric * 10::numeric ^ c.exponent
+--@ where amount_to
+   and c.at_risk_minor <= :amount_to::numeric * 10::numeric ^ c.exponent
+--@ where amount
+   and c.at_risk_minor = :amount::numeric * 10::numeric ^ c.exponent
+--@ where created_from
+   and c.opened_us >= :created_from::bigint
+--@ where created_before
+   and c.opened_us < :created_before::bigint
 --@ where severity
    and c.severity = :severity
 --@ where case

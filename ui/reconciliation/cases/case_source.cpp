@@ -2,6 +2,7 @@
 #include "ui/reconciliation/cases/case_source.h"
 
 #include "sql_console.h"
+#include "ui/reconciliation/cases/case_filter.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/records/payments/desk_standing.h"
 
@@ -36,7 +37,7 @@ QString filterOf(CaseScope scope)
 std::optional<CaseScope> caseScopeOf(const QString& filter)
 {
     for (const auto& [scope, name] : kScopes)
-        if (name == filter)
+        if (name == filter.section(u' ', 0, 0))
             return scope;
     return std::nullopt;
 }
@@ -76,9 +77,14 @@ std::optional<QVector<Query>> CaseSource::queriesFor(const PageRequest& request)
     TEKIL_CHECK(scope.has_value());
     ListQuery list(sql::console::reconciliation::cases);
     if (scope == CaseScope::Critical || scope == CaseScope::Warning)
-        list.where(u"open"_s, {}).where(u"severity"_s, {{u":severity"_s, request.query.filter}});
+        list.where(u"open"_s, {}).where(u"alarm"_s, {{u":alarm"_s, filterOf(*scope)}});
     else
-        list.where(request.query.filter, {});
+        list.where(filterOf(*scope), {});
+    const auto typed = parseCaseFilter(request.query.filter.section(u' ', 1),
+                                       {session()->serverNowUs(), formatter().zone()});
+    if (!std::holds_alternative<payments::PaymentFilter>(typed))
+        return std::nullopt;
+    std::get<payments::PaymentFilter>(typed).applyTo(list);
     return QVector<Query>{paged(list, request, {u":cursor"_s})};
 }
 

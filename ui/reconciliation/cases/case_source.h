@@ -7,7 +7,7 @@
 
 namespace tekil::ui::reconciliation {
 
-// The filter is one of these, by its fragment's name; "critical" and "warning" are open ones of that severity.
+// The filter begins with one of these, by its fragment's name; "critical" and "warning" are open ones of that severity.
 enum class CaseScope : std::uint8_t { Open, Overdue, Mine, Resolved, Critical, Warning };
 QString filterOf(CaseScope scope);
 std::optional<CaseScope> caseScopeOf(const QString& filter);

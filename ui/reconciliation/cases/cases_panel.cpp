@@ -3,6 +3,7 @@
 
 #include "core/base/clock.h"
 #include "sql_console.h"
+#include "ui/reconciliation/cases/case_filter.h"
 #include "ui/reconciliation/cases/case_words.h"
 #include "ui/reconciliation/requests.h"
 #include "ui/records/recovery/work_dialogs.h"
@@ -32,6 +33,7 @@ CasesPanel::CasesPanel(Session* session)
                          .detail = new CaseDetail(session),
                          .sortColumn = kOpened,
                          .order = Qt::AscendingOrder,
+                         .syntax = caseSyntax(),
                          .scopes = {filterOf(CaseScope::Open), filterOf(CaseScope::Overdue), filterOf(CaseScope::Mine),
                                     filterOf(CaseScope::Resolved)},
                          .actions = {u"take"_s, u"note"_s, u"handOver"_s},
@@ -57,6 +59,7 @@ void CasesPanel::showFiltered(const QString& filter)
     const CaseScope scope = caseScopeOf(filter).value_or(CaseScope::Open);
     scopes()->choose(filterOf(scope));
     table()->setSort(kOpened, scope == CaseScope::Resolved ? Qt::DescendingOrder : Qt::AscendingOrder);
+    filterBar()->showFiltered(filter.section(u' ', 1));
     requery();
 }
 
@@ -96,6 +99,8 @@ void CasesPanel::showScopes()
 EmptyText CasesPanel::emptyText() const
 {
     const std::optional<CaseScope> scope = caseScopeOf(filter());
+    if (!filterBar()->filter().isEmpty())
+        return {EmptyText::Kind::NothingMatches, tr("No case matches this filter."), {}, tr("Clear filter")};
     if (scope == CaseScope::Open && !m_hasFiles)
         return {EmptyText::Kind::NothingYet,
                 tr("No settlement file has been imported yet."),
@@ -194,6 +199,7 @@ void CasesPanel::retranslate()
     acts()->button(u"note"_s)->setText(tr("Add note…"));
     acts()->button(u"handOver"_s)->setText(tr("Reassign…"));
     scopes()->setAccessibleName(tr("Case filter"));
+    filterField()->setPlaceholderText(tr("field:value, for example type:duplicate_charge or merchant:shop"));
     showScopes();
 }
 

@@ -1,6 +1,7 @@
 // Reads terms from left to right; the first that cannot be understood is the problem told.
 #include "ui/records/payments/payment_filter.h"
 
+#include "core/base/currency.h"
 #include "core/base/payment_state.h"
 #include "core/base/uuid.h"
 #include "ui/records/metadata/metadata_pair.h"
@@ -26,8 +27,18 @@ const QStringList& fields()
     static const QStringList all{u"state"_s,    u"invoice"_s,  u"key"_s,        u"merchant"_s,  u"account"_s,
                                  u"amount"_s,   u"created"_s,  u"id"_s,         u"currency"_s,  u"type"_s,
                                  u"provider"_s, u"customer"_s, u"beside"_s,     u"reference"_s, u"case"_s,
-                                 u"retried"_s,  u"unknown"_s,  u"customerof"_s, u"metadata"_s};
+                                 u"retried"_s,  u"unknown"_s,  u"customerof"_s, u"metadata"_s,  u"reason"_s,
+                                 u"refunded"_s, u"disputed"_s, u"checkout"_s,   u"latency"_s};
     return all;
+}
+
+// The values of a field that has a fragment for each, such as refunded_yes.
+QStringList choicesOf(const QString& field)
+{
+    if (field == u"latency"_s)
+        return {u"measured"_s, u"slow"_s};
+    const bool isFlag = field == u"refunded"_s || field == u"disputed"_s || field == u"checkout"_s;
+    return isFlag ? QStringList{u"yes"_s, u"no"_s} : QStringList();
 }
 
 int editDistance(const QString& a, const QString& b)
@@ -58,12 +69,6 @@ QString nearest(const QString& word, const QStringList& known)
         }
     }
     return best;
-}
-
-QString snakeCase(QString name)
-{
-    static const QRegularExpression laterCapital(u"(?<=.)(?=[A-Z])"_s);
-    return name.replace(laterCapital, u"_"_s).toLower();
 }
 
 QString statusCode(Shape status)
@@ -204,9 +209,32 @@ private:
         }
         if ((field == u"invoice"_s || field == u"key"_s) && value.endsWith(u'*'))
             return add(field + u"_prefix"_s, {{u':' + field + u"_prefix"_s, likeEscaped(value.chopped(1)) + u'%'}});
+        if (!choicesOf(field).isEmpty())
+            return readChoice(field, value, valueAt);
+        for (const FilterControl& control : std::as_const(m_terms.choices)) {
+            QStringList known;
+            for (const auto& [choice, label] : control.choices)
+                known << choice;
+            if (control.field == field && !known.contains(value))
+                return fail(FilterProblem::Kind::NotAValue, value, nearest(lowered(value), known), valueAt);
+        }
         const QString code = field == u"currency"_s ? value.toUpper() : value;
+        if (field == u"currency"_s && !Currency::fromCode(code.toStdString()).ok())
+            return fail(FilterProblem::Kind::NotACurrency, value, {}, valueAt);
         m_term = field + u':' + code;
         add(field, {{u':' + field, code}});
+    }
+
+    void readChoice(const QString& field, const QString& value, int at)
+    {
+        const QStringList choices = choicesOf(field);
+        if (!choices.contains(value.toLower()))
+            return fail(FilterProblem::Kind::NotAChoice, value, choices.join(u", "_s), at);
+        m_term = field + u':' + value.toLower();
+        for (const QString& choice : choices)
+            if (m_filter.m_words.contains(field + u':' + choice))
+                return fail(FilterProblem::Kind::Twice, m_term, {}, 0);
+        add(field + u'_' + value.toLower(), {});
     }
 
     void bareWord()
@@ -278,6 +306,8 @@ private:
             return fail(FilterProblem::Kind::NotAnAccount, value, {}, at);
         if (ends.size() == 1)
             return add(u"account"_s, {{u":account"_s, value.toLongLong()}});
+        if (ends.at(0).toLongLong() > ends.at(1).toLongLong())
+            return fail(FilterProblem::Kind::ReversedRange, value, {}, at);
         add(u"account_range"_s,
             {{u":account_from"_s, ends.at(0).toLongLong()}, {u":account_to"_s, ends.at(1).toLongLong()}});
     }
@@ -303,9 +333,12 @@ private:
     void readPeriod(const QString& field, const QString& value, int at)
     {
         const QStringList ends = value.split(u".."_s);
-        const auto first = spanOf(ends.front()), last = spanOf(ends.back());
-        if (ends.size() > 2 || !first || !last || last->second <= first->first)
+        const auto first = spanOf(ends.front().isEmpty() ? u"1970-01-02"_s : ends.front());
+        const auto last = spanOf(ends.back().isEmpty() ? u"2199-12-31"_s : ends.back());
+        if (ends.size() > 2 || !first || !last || value == u".."_s)
             return fail(FilterProblem::Kind::NotADate, value, {}, at);
+        if (last->second <= first->first)
+            return fail(FilterProblem::Kind::ReversedRange, value, {}, at);
         if (field != u"created"_s)
             return add(field, {{u':' + field + u"_from"_s, first->first}, {u':' + field + u"_before"_s, last->second}});
         add(u"created_from"_s, {{u":created_from"_s, first->first}});
@@ -347,7 +380,7 @@ private:
 
 std::variant<PaymentFilter, FilterProblem> PaymentFilter::parse(const QString& text, const FilterClock& clock)
 {
-    return parseWith({fields()}, text, clock);
+    return parseWith(paymentTerms(), text, clock);
 }
 
 std::variant<PaymentFilter, FilterProblem> PaymentFilter::parseWith(const FilterTerms& terms, const QString& text,
@@ -369,6 +402,17 @@ QString filterFor(const QString& text, Language language)
     return written;
 }
 
+QString snakeCase(QString name)
+{
+    static const QRegularExpression laterCapital(u"(?<=.)(?=[A-Z])"_s);
+    return name.replace(laterCapital, u"_"_s).toLower();
+}
+
+FilterTerms paymentTerms()
+{
+    return {fields()};
+}
+
 QString statusFilter(Shape status)
 {
     return u"state:"_s + statusCode(status);
@@ -384,6 +428,9 @@ QStringList filterOffers()
         offers << u"state:"_s + typedWord(status);
     for (const QString& code : derivedStates())
         offers << u"state:"_s + code;
+    for (const QString& field : fields())
+        for (const QString& choice : choicesOf(field))
+            offers << field + u':' + choice;
     offers << u"created:today"_s << u"created:yesterday"_s << u"case:open"_s << u"case:critical"_s;
     return offers;
 }
@@ -395,6 +442,9 @@ QStringList offersOf(const FilterTerms& terms)
         offers << field + u':';
     for (const auto& [name, word] : terms.statuses)
         offers << u"state:"_s + lowered(word).replace(u' ', u'_');
+    for (const FilterControl& control : terms.choices)
+        for (const auto& [choice, label] : control.choices)
+            offers << control.field + u':' + choice;
     return offers << u"created:today"_s << u"created:yesterday"_s;
 }
 

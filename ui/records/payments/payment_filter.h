@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/db/list_query.h"
+#include "ui/lists/filter_syntax.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/state_shape.h"
 
@@ -20,6 +21,10 @@ struct FilterProblem {
         NotADate,
         NotAnAccount,
         NotAnId,
+        NotACurrency,
+        NotAChoice, // the suggestion lists them
+        NotAValue,
+        ReversedRange,
         Twice,
         ValueMissing,
         QuoteOpen,
@@ -41,6 +46,7 @@ struct FilterClock {
 struct FilterTerms {
     QStringList fields;
     QVector<std::pair<QString, QString>> statuses = {}; // each one's name and its translation
+    QVector<FilterControl> choices = {}; // of the fields that allow only certain values
 };
 
 class PaymentFilter {
@@ -66,8 +72,10 @@ private:
 
 // A PaymentFilter's text() as this reader would write it.
 QString filterFor(const QString& text, Language language);
-// "state:", "state:unknown", "created:today": what a filter may be made of, for completion.
 QString statusFilter(Shape status); // "state:awaiting_customer"
+FilterTerms paymentTerms();
+QString snakeCase(QString name); // of a status, as filters write it
+// "state:", "state:unknown", "created:today": what a filter may be made of, for completion.
 QStringList filterOffers();
 QStringList offersOf(const FilterTerms& terms);
 // The filter for what somebody knows who knows no id: an amount, perhaps its currency and its day. Empty: it is none.

@@ -6,8 +6,10 @@
 
 namespace tekil::ui::payments {
 
-template <auto Parse>
-FilterSyntax paymentSyntax(QStringList (*completions)())
+QVector<FilterControl> controlsOf(const FilterTerms& terms);
+
+template <auto Parse, auto Terms>
+FilterSyntax paymentSyntax(QStringList (*completions)(), QVector<PresetView> (*presets)())
 {
     const auto parse = [](const QString& typed, std::int64_t nowUs) -> ParsedFilter {
         const auto parsed = Parse(typed, {nowUs, formatter().zone(), formatter().language()});
@@ -15,7 +17,8 @@ FilterSyntax paymentSyntax(QStringList (*completions)())
             return {{}, sentenceOf(*problem)};
         return {std::get<PaymentFilter>(parsed).text()};
     };
-    return {parse, completions, [](const QString& filter) { return filterFor(filter, formatter().language()); }};
+    return {parse, completions, [](const QString& filter) { return filterFor(filter, formatter().language()); },
+            [] { return controlsOf(Terms()); }, presets};
 }
 
 } // namespace tekil::ui::payments

@@ -124,6 +124,14 @@ QString sentenceOf(const FilterProblem& problem)
     case FilterProblem::Kind::NotAnAccount:
         return Words::tr("“%1” is not an account number. Use 101 or 101..199.").arg(problem.word) + at;
     case FilterProblem::Kind::NotAnId: return Words::tr("“%1” is not a complete ID.").arg(problem.word) + at;
+    case FilterProblem::Kind::NotACurrency:
+        return Words::tr("“%1” is not a currency. Use a code such as TRY.").arg(problem.word) + at;
+    case FilterProblem::Kind::NotAChoice:
+        return Words::tr("“%1” is not a value of this field. Use one of: %2.").arg(problem.word, problem.suggestion)
+               + at;
+    case FilterProblem::Kind::NotAValue:
+        return Words::tr("“%1” is not a value of this field.").arg(problem.word) + meant + at;
+    case FilterProblem::Kind::ReversedRange: return Words::tr("“%1” ends before it begins.").arg(problem.word) + at;
     case FilterProblem::Kind::Twice: return Words::tr("“%1” repeats an earlier filter term.").arg(problem.word) + at;
     case FilterProblem::Kind::ValueMissing: return Words::tr("“%1:” needs a value.").arg(problem.word) + at;
     case FilterProblem::Kind::QuoteOpen: return Words::tr("A quotation mark is not closed.") + at;

@@ -1,6 +1,7 @@
 #include "ui/widgets/text/day.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 
 namespace tekil::ui {
 
@@ -13,6 +14,9 @@ QDate parseDay(const QString& text, QDate today)
         return today;
     if (word == u"yesterday"_s || word == u"dün"_s)
         return today.addDays(-1);
+    static const QRegularExpression daysAgo(u"\\A(-[0-9]{1,4})d\\z"_s);
+    if (const QRegularExpressionMatch match = daysAgo.match(word); match.hasMatch())
+        return today.addDays(match.captured(1).toInt());
     const QDate iso = QDate::fromString(word, Qt::ISODate);
     return iso.isValid() ? iso : QDate::fromString(word, u"d.M.yyyy"_s);
 }

@@ -133,6 +133,9 @@ QPainterPath controlPath(Icon icon)
     case Icon::ChevronUp: return polyline({{4.2, 9.8}, {8, 6}, {11.8, 9.8}});
     case Icon::ChevronRight: return polyline({{6.2, 4.2}, {10, 8}, {6.2, 11.8}});
     case Icon::ArrowRight: return join({polyline({{2, 8}, {13.6, 8}}), polyline({{9.6, 4}, {13.6, 8}, {9.6, 12}})});
+    case Icon::Calendar:
+        return join({box(2, 3.2, 12, 10.8), polyline({{2, 6.8}, {14, 6.8}}), polyline({{5.2, 1.6}, {5.2, 4.4}}),
+                     polyline({{10.8, 1.6}, {10.8, 4.4}})});
     case Icon::Question: return join({disc(8, 8, 6), question()});
     default: return {};
     }
@@ -159,6 +162,7 @@ QPainterPath pagePath(Icon icon)
     case Icon::Metrics:
         return join(
             {polyline({{2.2, 2}, {2.2, 13.8}, {14, 13.8}}), polyline({{4.6, 10.4}, {7.2, 7}, {9.4, 9}, {13.4, 4}})});
+    case Icon::Insights: return join({box(2, 9, 3, 5), box(6.5, 2.2, 3, 11.8), box(11, 6, 3, 8)});
     case Icon::Reports:
         return join({box(3, 1.8, 10, 12.4), polyline({{5.6, 11.4}, {5.6, 8.6}}), polyline({{8, 11.4}, {8, 5}}),
                      polyline({{10.4, 11.4}, {10.4, 7}})});

@@ -1,0 +1,22 @@
+// A drop-down list of a filter's values, led by "All".
+#pragma once
+
+#include "ui/db/connection.h"
+
+#include <QComboBox>
+
+namespace tekil::ui {
+
+class ChoiceBox : public QComboBox {
+    Q_OBJECT
+public:
+    explicit ChoiceBox(QWidget* parent = nullptr);
+
+    static Query namesQuery(); // the merchants, providers and currencies of the database
+    void addNames(const Rows& names, const QString& field); // those of its rows that are not listed yet
+
+    QString value() const { return currentData().toString(); } // empty for all
+    void setValue(const QString& value); // adds one that is not listed
+};
+
+} // namespace tekil::ui

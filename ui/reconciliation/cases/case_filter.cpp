@@ -1,0 +1,59 @@
+// Each of these fields has its fragments in sql/console/reconciliation/cases.sql.
+#include "ui/reconciliation/cases/case_filter.h"
+
+#include "ui/records/cases/case_kinds.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace tekil::ui::reconciliation {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+struct CaseFilterText {
+    Q_DECLARE_TR_FUNCTIONS(CaseFilter)
+};
+
+payments::FilterTerms caseTerms()
+{
+    QVector<std::pair<QString, QString>> kinds;
+    for (const QString& kind : cases::knownCases())
+        kinds.append({kind, cases::caseWords(kind).name});
+    std::ranges::sort(kinds, {}, &std::pair<QString, QString>::second);
+    return {.fields = {u"type"_s, u"severity"_s, u"merchant"_s, u"provider"_s, u"currency"_s, u"amount"_s, u"created"_s,
+                       u"invoice"_s, u"id"_s},
+            .choices = {
+                {FilterControl::Kind::Choice, u"type"_s, CaseFilterText::tr("Case type"), kinds},
+                {FilterControl::Kind::Choice,
+                 u"severity"_s,
+                 CaseFilterText::tr("Severity"),
+                 {{u"critical"_s, CaseFilterText::tr("Critical")}, {u"warning"_s, CaseFilterText::tr("Warning")}}}}};
+}
+
+QVector<PresetView> casePresets()
+{
+    return {{CaseFilterText::tr("Critical"), u"severity:critical"_s},
+            {CaseFilterText::tr("Duplicate charges"), u"type:duplicate_charge"_s},
+            {CaseFilterText::tr("Missing payouts"), u"type:payout_not_arrived"_s},
+            {CaseFilterText::tr("Created today"), u"created:today"_s},
+            {CaseFilterText::tr("Older than a week"), u"created:..-8d"_s}};
+}
+
+} // namespace
+
+std::variant<payments::PaymentFilter, payments::FilterProblem> parseCaseFilter(const QString& text,
+                                                                               const payments::FilterClock& clock)
+{
+    return payments::PaymentFilter::parseWith(caseTerms(), text, clock);
+}
+
+FilterSyntax caseSyntax()
+{
+    return payments::paymentSyntax<parseCaseFilter, caseTerms>([] { return payments::offersOf(caseTerms()); },
+                                                               casePresets);
+}
+
+} // namespace tekil::ui::reconciliation
