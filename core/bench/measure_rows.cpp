@@ -152,6 +152,8 @@ Result<void> seedWorkspace(const Options& options, Report& report)
                                           .provider = (*site)->parties().directProvider});
         !seeded)
         return seeded;
+    if (const auto counted = runLong((*site)->owner(), sql::bench::seed::insights); !counted)
+        return counted.error();
     if (const auto history = runLong((*site)->owner(), sql::bench::seed::metricHistory); !history)
         return history.error();
     const auto seeding = std::chrono::steady_clock::now() - start;

@@ -1,6 +1,8 @@
 // Keys and clicks go in as events; a step is over when what it asked for has been painted.
 #include "ui/bench/desk_run.h"
 
+#include "ui/insights/insights_page.h"
+#include "ui/insights/period_picker.h"
 #include "ui/metrics/metrics_page.h"
 #include "ui/pages/all_pages.h"
 #include "ui/payments/payments_page.h"
@@ -68,7 +70,7 @@ public:
     {
         const bool entered = signIn();
         m_result.times.signInStall = m_beat.takeLongest();
-        const bool done = entered && lookUp() && narrow() && turnPages() && openCharts();
+        const bool done = entered && lookUp() && narrow() && turnPages() && openCharts() && openInsights();
         m_result.times.longestStall = m_beat.takeLongest();
         if (!done)
             m_result.problem = m_doing + u" did not come to its end"_s;
@@ -201,6 +203,27 @@ private:
         m_result.times.hourChartsUs = times[kHour].at(kRounds / 2);
         m_result.times.yearChartsUs = times[kYear].at(kRounds / 2);
         return true;
+    }
+
+    bool openInsights()
+    {
+        using Preset = insights::PeriodPicker::Preset;
+        auto* page = qobject_cast<insights::InsightsPage*>(m_window->page(u"insights"_s));
+        const auto measure = [&](const QString& what, const std::function<void()>& act) {
+            const auto rangeShown = [page] {
+                const std::optional<insights::Reading>& reading = page->reading();
+                return reading ? reading->selection.period.current : charts::TimeRange();
+            };
+            const auto us = time(u"Insights, "_s + what, act,
+                                 [&, before = rangeShown()] { return rangeShown() != before; });
+            if (us)
+                m_result.times.insights.append({what, *us});
+            return us.has_value();
+        };
+        return measure(u"first opening"_s, [this] { m_window->showPage(u"insights"_s); })
+               && measure(u"30 days"_s, [page] { page->periodPicker()->choose(Preset::ThirtyDays); })
+               && measure(u"90 days"_s, [page] { page->periodPicker()->choose(Preset::Quarter); })
+               && measure(u"12 months"_s, [page] { page->periodPicker()->choose(Preset::Year); });
     }
 
     DeskRun m_run;

@@ -30,6 +30,8 @@ struct DeskTimes {
     QVector<TimedStep> pages;
     // From choosing the range until all charts are painted: the median of alternating rounds.
     qint64 hourChartsUs = 0, yearChartsUs = 0;
+    // From the click in the rail until Insights has read and painted its figures: the first time, then for each period.
+    QVector<TimedStep> insights;
     // The longest that the GUI thread did not come back to its event loop while the window was made and the person
     // signed in, and after it, with what the person did then.
     TimedStep signInStall, longestStall;

@@ -7,6 +7,7 @@
 #include "ui/disputes/disputes_page.h"
 #include "ui/engine/engines_page.h"
 #include "ui/handover/handover_page.h"
+#include "ui/insights/insights_page.h"
 #include "ui/ledger/accounts_page.h"
 #include "ui/messages/messages_page.h"
 #include "ui/metrics/metrics_page.h"
@@ -22,21 +23,14 @@ namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
-    return {pageMaker<overview::OverviewPage>(),
-            pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(),
-            pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(),
-            pageMaker<ledger::AccountsPage>(),
-            pageMaker<disputes::DisputesPage>(),
-            pageMaker<transfers::TransfersPage>(),
-            pageMaker<messages::MessagesPage>(),
-            pageMaker<engine::EnginesPage>(),
-            pageMaker<metrics::MetricsPage>(),
-            pageMaker<handover::HandoverPage>(),
-            pageMaker<days::DaysPage>(),
-            pageMaker<reports::ReportsPage>(),
-            audit::makeAuditPage,
+    return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
+            pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
+            pageMaker<disputes::DisputesPage>(), pageMaker<transfers::TransfersPage>(),
+            pageMaker<messages::MessagesPage>(), pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>(),   pageMaker<insights::InsightsPage>(),
+            pageMaker<handover::HandoverPage>(), pageMaker<days::DaysPage>(),
+            pageMaker<reports::ReportsPage>(),   audit::makeAuditPage,
             pageMaker<setup::SetupPage>()};
 }
 

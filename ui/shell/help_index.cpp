@@ -17,7 +17,7 @@ QStringList pageIds()
     return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
            u"approvals "
            "reconciliation settlement profiles payments refunds accounts disputes transfers messages "
-           u"engines metrics handover days reports audit setup workspace"_s.split(u' ');
+           u"engines metrics insights handover days reports audit setup workspace"_s.split(u' ');
 }
 
 // "İADE", "iade" and "ıade" are the same word, as are "ödeme" and "odeme".

@@ -59,6 +59,8 @@ void PolledPage::poll()
             store(answer.rows);
             present();
         }
+        if (!answer.failed() || answer.error->code != ErrorCode::DatabaseUnavailable)
+            m_nextReadUs = pauseUs() == 0 ? 0 : m_session->serverNowUs() + pauseUs();
         showState();
     });
 }
@@ -67,14 +69,14 @@ void PolledPage::tick()
 {
     if (!isVisible())
         return;
-    if (m_request == 0 && (!m_session->isPaused() || m_readAtUs == 0))
+    if (m_request == 0 && m_session->serverNowUs() >= m_nextReadUs && (!m_session->isPaused() || m_readAtUs == 0))
         poll();
     showState();
 }
 
 void PolledPage::showState()
 {
-    const bool overdue = m_session->serverNowUs() - m_readAtUs > kStaleUs && !m_session->isPaused();
+    const bool overdue = m_session->serverNowUs() - m_readAtUs > kStaleUs + pauseUs() && !m_session->isPaused();
     const bool stale = m_readAtUs != 0 && (overdue || !m_session->state().reads() || !m_failure->isHidden());
     setCurrent(this, !stale);
     m_hatch->setVisible(stale);
@@ -98,6 +100,7 @@ void PolledPage::showEvent(QShowEvent* event)
 {
     DeskPage::showEvent(event);
     present();
+    m_nextReadUs = 0;
     tick();
 }
 

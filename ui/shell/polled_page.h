@@ -1,5 +1,5 @@
-// Base of pages that re-read their content every second while visible. It provides the title row, the error banner
-// and the stale state.
+// Base of pages that re-read their content every second, or more rarely, while visible. It provides the title row, the
+// error banner and the stale state.
 #pragma once
 
 #include "ui/db/session.h"
@@ -28,6 +28,7 @@ protected:
     virtual Read nextRead() = 0;
     virtual void present() = 0; // shows what was stored, in the current language
     virtual QString subtitle() const = 0;
+    virtual std::int64_t pauseUs() const { return 0; } // between two reads
 
     Session* session() const { return m_session; }
     QHBoxLayout* head() const { return m_head; }
@@ -48,7 +49,7 @@ private:
     MessageBand* m_failure;
     Hatch* m_hatch;
     quint64 m_request = 0;
-    std::int64_t m_readAtUs = 0;
+    std::int64_t m_readAtUs = 0, m_nextReadUs = 0;
 };
 
 } // namespace tekil::ui

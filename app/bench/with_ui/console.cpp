@@ -55,6 +55,10 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
     report.figure("hourCharts", "all charts of an hour, read and painted", milliseconds(times.hourChartsUs), "ms");
     report.figure("yearCharts", "all charts of a year", milliseconds(times.yearChartsUs), "ms");
     report.figure("yearToHour", "a year's time divided by an hour's", ratio(times.yearChartsUs, times.hourChartsUs));
+    int period = 0;
+    for (const ui::bench::TimedStep& step : times.insights)
+        report.figure("insights" + std::to_string(++period), "Insights, " + step.what.toStdString(),
+                      milliseconds(step.us), "ms");
     report.figure("signInStall", "GUI thread away from its event loop while signing in, at most",
                   milliseconds(times.signInStall.us), "ms");
     report.figure("longestStall", "GUI thread away from its event loop after it, at most",
