@@ -516,7 +516,9 @@ void RequestDetail::showEffect()
                                      : tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
     const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
-    const EffectView view = viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
+    const EffectView view = isBulk(m_record->head.kind)
+                                ? EffectView()
+                                : viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
     QStringList warnings = view.warnings + evidenceLines(m_record->facts) + evidenceLines(m_record->now)
                            + evidenceLines(factsNow);
     if (m_record->code == u"needs_superuser"_s || m_record->code == u"postings_open"_s)

@@ -35,6 +35,7 @@ QVector<Column> countColumns()
     QVector<Column> columns{{u"count"_s, HandoverSummary::tr("Work"), ColumnKind::Text, 120}};
     for (const QString& kind : workKinds())
         columns << Column{kind, workTitle(kind), ColumnKind::Number, columns.size() <= 3 ? 160 : 90};
+    columns << Column{u"rest"_s, {}, ColumnKind::Text, 16}; // the last column stretches
     return columns;
 }
 
@@ -58,6 +59,7 @@ HandoverSummary::HandoverSummary(Session* session)
     m_since->setTimeSpec(Qt::UTC);
     m_since->setCalendarPopup(true);
     m_since->setKeyboardTracking(false);
+    m_since->setMinimumWidth(px(168));
     m_notesText->setWordWrap(true);
     m_notesText->setSelectable();
     m_notesText->setContentsMargins(px(16), px(8), px(16), px(8));
@@ -189,6 +191,7 @@ void HandoverSummary::showAll()
             record.cells << (m_counts
                                  ? QVariant(qint64{m_counts->value(kind).at(static_cast<std::size_t>(records.size()))})
                                  : QVariant());
+        record.cells << u" "_s;
         records << record;
     }
     m_model->setRecords(records);

@@ -318,6 +318,14 @@ private Q_SLOTS:
         QCOMPARE(m_window->page(), pages.back());
     }
 
+    void theRailShowsEveryPageInASmallWindow()
+    {
+        m_window = m_console->signIn(u"auditor1"_s);
+        m_window->resize(1280, 720);
+        settle();
+        QVERIFY(m_window->rail()->rect().contains(m_window->rail()->childrenRect()));
+    }
+
     void whatIsOldIsPalerAndCanStillBeRead()
     {
         m_window = m_console->signIn(u"finance1"_s);

@@ -64,6 +64,8 @@ QString omissionText(const QJsonObject& item)
 QString itemRemark(const QJsonObject& item)
 {
     QStringList parts;
+    if (item.contains(u"reference"_s))
+        parts << item[u"reference"_s].toString() + u':';
     if (itemState(item) != u"waiting" && itemState(item) != u"applied")
         parts << omissionText(item);
     else if (item[u"conflict"_s] == u"hold_is_no_charge"_s)
@@ -93,7 +95,7 @@ QVector<Column> bulkColumns()
             {u"amount"_s, ItemText::tr("Amount"), ColumnKind::Money, 80},
             {u"currency"_s, {}, ColumnKind::Currency, 44},
             {u"invoice"_s, ItemText::tr("Invoice"), ColumnKind::Text, 88},
-            {u"remark"_s, ItemText::tr("Details"), ColumnKind::Text, 220},
+            {u"remark"_s, ItemText::tr("Details"), ColumnKind::Text, 160},
             {.id = u"merchant"_s, .title = ItemText::tr("Merchant"), .width = 90, .dropOrder = 1, .secondary = true},
             {.id = u"provider"_s, .title = ItemText::tr("Provider"), .width = 90, .dropOrder = 2, .secondary = true},
             {.id = u"payment"_s, .title = ItemText::tr("Payment"), .kind = ColumnKind::Id, .dropOrder = 3}};

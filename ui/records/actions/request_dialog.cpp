@@ -10,6 +10,8 @@
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/tables/change_table.h"
+#include "ui/widgets/tables/record_table.h"
+#include "ui/widgets/tables/record_view.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -129,6 +131,8 @@ void RequestDialog::build()
     form->addWidget(m_reasonRow);
     addEvidence(form);
     form->addStretch(1);
+    if (m_bulk)
+        setTabOrder(m_attach, m_bulk->table()->mainView());
     retranslate();
     connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
         m_reasonCodeRow->setNote({}, {});

@@ -137,12 +137,16 @@ QSize Rail::sizeHint() const
 
 void Rail::arrange()
 {
+    // In a low window the items shrink, down to the smallest click target.
+    const int gaps = static_cast<int>(std::ranges::count(m_items, true, &Item::startsGroup)) * px(13);
+    const int fitting = (height() - px(11) - gaps) / std::max(1, static_cast<int>(m_items.size()));
+    const int step = std::clamp(fitting, px(24), px(32));
     int y = px(11);
     for (int i = 0; i < m_items.size(); ++i) {
         if (m_items.at(i).startsGroup && i > 0)
             y += px(13);
-        m_buttons.at(i)->setGeometry(0, y, width(), px(32));
-        y += px(32);
+        m_buttons.at(i)->setGeometry(0, y, width(), step);
+        y += step;
     }
     update();
 }
