@@ -15190,6 +15190,22 @@
         <source>No handover note yet.</source>
         <translation>Henüz devir notu yok.</translation>
     </message>
+    <message>
+        <source>Enter a date and a time such as %1 08:00.</source>
+        <translation>%1 08:00 biçiminde bir tarih ve saat girin.</translation>
+    </message>
+    <message>
+        <source>Choose a time in the last %1 days.</source>
+        <translation>Son %1 gün içinde bir zaman seçin.</translation>
+    </message>
+    <message>
+        <source>Start date</source>
+        <translation>Başlangıç tarihi</translation>
+    </message>
+    <message>
+        <source>Start time</source>
+        <translation>Başlangıç saati</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::insights::InsightsPage</name>

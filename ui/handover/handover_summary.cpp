@@ -2,7 +2,8 @@
 
 #include "sql_console.h"
 #include "ui/handover/handover_source.h"
-#include "ui/widgets/inputs/controls.h"
+#include "ui/widgets/inputs/day_field.h"
+#include "ui/widgets/inputs/form_dialog.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/tables/snapshot_model.h"
@@ -11,7 +12,6 @@
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QDateTimeEdit>
 #include <QEvent>
 
 namespace tekil::ui::handover {
@@ -39,27 +39,18 @@ QVector<Column> countColumns()
     return columns;
 }
 
-// The field holds the wall-clock time of the window's zone as UTC, because Qt 6.4's editor takes no zone.
-QDateTime wallClock(std::int64_t us)
-{
-    const QDateTime zoned = QDateTime::fromMSecsSinceEpoch(us / 1'000, formatter().zone());
-    return {zoned.date(), zoned.time(), Qt::UTC};
-}
-
 } // namespace
 
 HandoverSummary::HandoverSummary(Session* session)
     : m_session(session), m_sinceLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_notesText(new Label({}, Face::Second)), m_presets(new QComboBox), m_since(new QDateTimeEdit),
-      m_model(new SnapshotModel(countColumns, this)), m_table(new RecordTable({}))
+      m_notesText(new Label({}, Face::Second)), m_presets(new QComboBox), m_day(new DayField), m_time(new QLineEdit),
+      m_error(new FieldNote), m_model(new SnapshotModel(countColumns, this)), m_table(new RecordTable({}))
 {
     for (int preset = 0; preset <= kCustomPreset; ++preset)
         m_presets->addItem({});
     m_presets->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_since->setTimeSpec(Qt::UTC);
-    m_since->setCalendarPopup(true);
-    m_since->setKeyboardTracking(false);
-    m_since->setMinimumWidth(px(168));
+    m_time->setFixedWidth(px(72));
+    m_day->setFixedWidth(px(132));
     m_notesText->setWordWrap(true);
     m_notesText->setSelectable();
     m_notesText->setContentsMargins(px(16), px(8), px(16), px(8));
@@ -70,8 +61,10 @@ HandoverSummary::HandoverSummary(Session* session)
     row->setSpacing(px(8));
     row->addWidget(m_presets);
     row->addWidget(m_sinceLabel);
-    row->addWidget(m_since);
-    row->addStretch(1);
+    row->addWidget(m_day);
+    row->addWidget(m_time);
+    row->addWidget(m_error, 1);
+    row->addStretch();
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -79,7 +72,8 @@ HandoverSummary::HandoverSummary(Session* session)
     column->addWidget(m_table);
     column->addWidget(m_notesText);
     connect(m_presets, &QComboBox::activated, this, &HandoverSummary::choosePreset);
-    connect(m_since, &QDateTimeEdit::dateTimeChanged, this, &HandoverSummary::takeTypedTime);
+    for (const QLineEdit* field : {static_cast<QLineEdit*>(m_day), m_time})
+        connect(field, &QLineEdit::editingFinished, this, &HandoverSummary::takeTypedTime);
     choosePreset(0);
 }
 
@@ -96,14 +90,32 @@ void HandoverSummary::choosePreset(int index)
 
 void HandoverSummary::takeTypedTime()
 {
+    const QTime time = QTime::fromString(m_time->text().trimmed().replace(u'.', u':'), u"H:mm"_s);
+    if (!m_day->day().isValid() || !time.isValid())
+        return m_error->setNote(FieldNote::Kind::Wrong,
+                                tr("Enter a date and a time such as %1 08:00.").arg(formatter().date(m_sinceUs)));
+    const std::int64_t us = QDateTime(m_day->day(), time, formatter().zone()).toMSecsSinceEpoch() * 1'000;
+    const std::int64_t now = m_session->serverNowUs();
+    if (us > now || us < now - kHourUs * 24 * kMaxDays)
+        return m_error->setNote(FieldNote::Kind::Wrong, tr("Choose a time in the last %1 days.").arg(kMaxDays));
+    if (us == m_sinceUs / kMinuteUs * kMinuteUs)
+        return showSince();
     m_presets->setCurrentIndex(kCustomPreset);
-    setSince(QDateTime(m_since->date(), m_since->time(), formatter().zone()).toMSecsSinceEpoch() * 1'000);
+    setSince(us);
+}
+
+void HandoverSummary::showSince()
+{
+    m_day->setText(formatter().date(m_sinceUs));
+    m_time->setText(formatter().shortTime(m_sinceUs).left(5));
+    m_error->setNote(FieldNote::Kind::Plain, {});
 }
 
 void HandoverSummary::setSince(std::int64_t us)
 {
     m_sinceUs = us;
     m_counts.reset();
+    showSince();
     showAll();
     Q_EMIT sinceChanged();
 }
@@ -173,16 +185,8 @@ void HandoverSummary::showAll()
     m_presets->setItemText(kCustomPreset, tr("Chosen time"));
     m_presets->setAccessibleName(tr("Period"));
     m_sinceLabel->setText(tr("Since"));
-    m_since->setAccessibleName(tr("Since"));
-    if (!m_since->hasFocus()) {
-        const QSignalBlocker blocker(m_since);
-        const bool isTurkish = formatter().language() == Language::Turkish;
-        const QDate today = wallClock(m_session->serverNowUs()).date();
-        m_since->setLocale(isTurkish ? QLocale::Turkish : QLocale::English);
-        m_since->setDisplayFormat(isTurkish ? u"dd.MM.yyyy HH:mm"_s : u"yyyy-MM-dd HH:mm"_s);
-        m_since->setDateRange(today.addDays(-kMaxDays), today);
-        m_since->setDateTime(wallClock(m_sinceUs));
-    }
+    m_day->setAccessibleName(tr("Start date"));
+    m_time->setAccessibleName(tr("Start time"));
 
     QVector<SnapshotRecord> records;
     for (const QString& title : countTitles()) {
@@ -204,8 +208,10 @@ void HandoverSummary::showAll()
 void HandoverSummary::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showAll();
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    showSince();
+    showAll();
 }
 
 } // namespace tekil::ui::handover

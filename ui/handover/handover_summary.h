@@ -9,9 +9,11 @@
 #include <array>
 
 class QComboBox;
-class QDateTimeEdit;
+class QLineEdit;
 
 namespace tekil::ui {
+class DayField;
+class FieldNote;
 class Label;
 class RecordTable;
 class SnapshotModel;
@@ -29,7 +31,8 @@ public:
     std::array<int, 3> totals() const; // opened, closed, waiting; -1 until they are read
     QString plainText() const; // for a chat or an e-mail
     QComboBox* presets() const { return m_presets; }
-    QDateTimeEdit* sinceField() const { return m_since; }
+    DayField* dayField() const { return m_day; }
+    QLineEdit* timeField() const { return m_time; }
 
 Q_SIGNALS:
     void sinceChanged();
@@ -41,13 +44,16 @@ private:
     void takeTypedTime();
     void setSince(std::int64_t us);
     void take(const Answer& answer);
+    void showSince();
     void showAll();
     QStringList noteLines() const;
 
     Session* m_session;
     Label *m_sinceLabel, *m_notesText;
     QComboBox* m_presets;
-    QDateTimeEdit* m_since;
+    DayField* m_day;
+    QLineEdit* m_time;
+    FieldNote* m_error;
     SnapshotModel* m_model;
     RecordTable* m_table;
     std::int64_t m_sinceUs = 0;

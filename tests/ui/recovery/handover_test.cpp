@@ -5,11 +5,11 @@
 #include "tests/support/ui_screens.h"
 #include "ui/handover/handover_page.h"
 #include "ui/records/recovery/work_dialogs.h"
+#include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/tables/record_view.h"
 
 #include <QClipboard>
 #include <QComboBox>
-#include <QDateTimeEdit>
 #include <QPlainTextEdit>
 #include <QTest>
 
@@ -75,8 +75,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(
             page()->summary()->plainText().contains(u"Unknown payments: 1 opened, 1 closed, 2 still waiting"_s), kWait);
 
-        QDateTimeEdit* since = page()->summary()->sinceField();
-        since->setDateTime(since->dateTime().addDays(-1));
+        DayField* since = page()->summary()->dayField();
+        const QDate day = since->day();
+        since->setDay(day.addDays(-40));
+        QTest::keyClick(since, Qt::Key_Return);
+        QCOMPARE(page()->findChild<FieldNote*>()->text(), u"Choose a time in the last 31 days."_s);
+        since->setDay(day.addDays(-1));
+        QTest::keyClick(since, Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(rows(), u"Completed, Payment of invoice 4, – | Failed, Payment of invoice 3, –"_s,
                                   kWait);
         QCOMPARE(page()->summary()->presets()->currentText(), u"Chosen time"_s);
