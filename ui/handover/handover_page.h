@@ -14,7 +14,7 @@ public:
     explicit HandoverPage(Session* session);
 
     QString word() const override { return tr("Handover"); }
-    Icon icon() const override { return Icon::ArrowRight; }
+    Icon icon() const override { return Icon::Copy; }
     QWidget* inspector() override { return nullptr; } // a row opens on its own page
     void refreshNow() override;
     void tick() override;

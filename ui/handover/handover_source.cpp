@@ -106,7 +106,7 @@ RecordLink recordLink(const Item& item)
 QVector<Column> handoverColumns()
 {
     return {{u"state"_s, Text::tr("Status"), ColumnKind::State, 144, true, false, false},
-            {u"item"_s, Text::tr("Item"), ColumnKind::Text, 260, false, false, false},
+            {u"item"_s, Text::tr("Item"), ColumnKind::Text, 300, false, false, false},
             {u"amount"_s, Text::tr("Amount"), ColumnKind::Money, 96},
             {u"currency"_s, {}, ColumnKind::Currency, 44},
             {u"opened"_s, Text::tr("Opened at"), ColumnKind::Time, 150, false, true},

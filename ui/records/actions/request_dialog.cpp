@@ -10,8 +10,6 @@
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/tables/change_table.h"
-#include "ui/widgets/tables/record_table.h"
-#include "ui/widgets/tables/record_view.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -115,7 +113,6 @@ void RequestDialog::build()
     auto* columns = new QHBoxLayout;
     columns->setSpacing(px(32));
     columns->addLayout(form, 2);
-    columns->addWidget(buildPreview(), 3);
     body()->addLayout(columns);
     if (hasAmount())
         addAmount(form);
@@ -131,8 +128,7 @@ void RequestDialog::build()
     form->addWidget(m_reasonRow);
     addEvidence(form);
     form->addStretch(1);
-    if (m_bulk)
-        setTabOrder(m_attach, m_bulk->table()->mainView());
+    columns->addWidget(buildPreview(), 3); // last, for the tab order
     retranslate();
     connect(m_reasonCode, &QComboBox::currentIndexChanged, this, [this] {
         m_reasonCodeRow->setNote({}, {});
