@@ -143,7 +143,7 @@ QString declineName(const QString& code)
 
 QVector<Column> comparisonColumns()
 {
-    return {{u"name"_s, BreakdownText::tr("Name"), ColumnKind::Text, 190, false, false, false},
+    return {{u"name"_s, BreakdownText::tr("Name"), ColumnKind::Text, 270, false, false, false},
             {u"now"_s, BreakdownText::tr("This period"), ColumnKind::Money, 96},
             {u"before"_s, BreakdownText::tr("Period before"), ColumnKind::Money, 104},
             {u"unit"_s, {}, ColumnKind::Currency, 44},

@@ -25,15 +25,24 @@ void ChoiceBox::addNames(const Rows& names, const QString& field)
     QSet<QString> listed;
     for (int i = 0; i < count(); ++i)
         listed << itemData(i).toString();
-    for (const Row& row : names)
-        if (row.text(0) == field && !listed.contains(row.text(1)))
+    for (const Row& row : names) {
+        if (row.text(0) != field)
+            continue;
+        if (row.text(1) == m_unlisted)
+            m_unlisted.clear();
+        if (!listed.contains(row.text(1)))
             addItem(row.text(1), row.text(1));
+    }
 }
 
 void ChoiceBox::setValue(const QString& value)
 {
-    if (!value.isEmpty() && findData(value) < 0)
+    if (!m_unlisted.isEmpty() && m_unlisted != value)
+        removeItem(findData(std::exchange(m_unlisted, {})));
+    if (!value.isEmpty() && findData(value) < 0) {
         addItem(value, value);
+        m_unlisted = value;
+    }
     setCurrentIndex(value.isEmpty() ? 0 : findData(value));
 }
 

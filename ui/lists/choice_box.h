@@ -16,7 +16,10 @@ public:
     void addNames(const Rows& names, const QString& field); // those of its rows that are not listed yet
 
     QString value() const { return currentData().toString(); } // empty for all
-    void setValue(const QString& value); // adds one that is not listed
+    void setValue(const QString& value); // one that is not listed is offered until another is set
+
+private:
+    QString m_unlisted;
 };
 
 } // namespace tekil::ui

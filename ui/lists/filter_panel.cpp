@@ -100,6 +100,7 @@ void FilterPanel::addCell(const QString& label, QWidget* input, QWidget* before)
     column->setSpacing(px(1));
     auto* title = new Label(label, Face::Small, QFont::Normal, Ink::Second);
     title->setElided(true);
+    title->setFixedHeight(px(16)); // a capital İ would make its label taller
     column->addWidget(title);
     auto* line = new QHBoxLayout;
     column->addLayout(line);

@@ -150,6 +150,22 @@ private Q_SLOTS:
                  "t"s);
     }
 
+    // A payment is as old as its claim, which another engine may take over much later.
+    void aPaymentAcceptedLateIsCounted()
+    {
+        age();
+        QTRY_VERIFY(catchUp());
+        const auto late = m_shop->order(R"("description":"test")");
+        m_shop->context.inFlight.add(late);
+        m_shop->run<operations::ClaimStep>(late);
+        sql("update tekil.idempotency_record set created_at = created_at - interval '2 hours' where operation_id = '"
+            + late->id.text() + "'");
+        m_shop->run<operations::AcceptStep>(late);
+        QTRY_VERIFY(catchUp());
+        QVERIFY2(rolledUp().starts_with("1 2 "), rolledUp().c_str());
+        QCOMPARE(rolledUp(), recounted());
+    }
+
     void aSecondEngineLeavesTheWorkToTheFirst()
     {
         age();

@@ -7,6 +7,7 @@
 #include "ui/reconciliation/cases/cases_panel.h"
 #include "ui/widgets/inputs/day_field.h"
 
+#include <QAbstractItemView>
 #include <QCalendarWidget>
 #include <QMenu>
 #include <QSettings>
@@ -128,6 +129,12 @@ private Q_SLOTS:
         QCOMPARE(input<DayField>(list, u"Created to"_s)->text(), u"2026-01-01"_s);
         list->clearFilter();
         QCOMPARE(input<QLineEdit>(list, u"Invoice"_s)->text(), QString());
+
+        const int merchants = input<ChoiceBox>(list, u"Merchant"_s)->count();
+        for (const QString& typed : {u"merchant:s"_s, u"merchant:sh"_s, u"merchant:shop"_s})
+            list->showFiltered(typed);
+        QCOMPARE(input<ChoiceBox>(list, u"Merchant"_s)->currentText(), u"shop"_s);
+        QCOMPARE(input<ChoiceBox>(list, u"Merchant"_s)->count(), merchants);
     }
 
     void aShorthandShowsInItsControl()
