@@ -32,6 +32,7 @@ CREATE TABLE account (
     CONSTRAINT account_rules CHECK (check_account(kind, purpose, owner_name, normal_side, may_overdraw, status, available_minor <> 0 OR reserved_minor <> 0, collection_of, provider_id, posting_mode, shards)) NOT VALID
 ) WITH (fillfactor=20);
 CREATE CONSTRAINT TRIGGER follow_suspense AFTER UPDATE OF available_minor ON account DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.purpose = 'suspense'::text) EXECUTE FUNCTION follow_suspense();
+CREATE INDEX account_wallet_owner ON account USING btree (owner_name) WHERE is_wallet;
 CREATE TRIGGER identity_stays BEFORE UPDATE OF account_id, currency ON account FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE TRIGGER never_deleted BEFORE DELETE OR TRUNCATE ON account FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE UNIQUE INDEX account_collection ON account USING btree (collection_of, currency) WITH (deduplicate_items=off) WHERE collection_of IS NOT NULL;
@@ -912,6 +913,7 @@ CREATE INDEX dispute_merchant ON dispute USING btree (merchant_id, opened_at, di
 CREATE INDEX dispute_merchant_status ON dispute USING btree (merchant_id, status, opened_at);
 CREATE INDEX dispute_open ON dispute USING btree (evidence_due_at) WHERE status = 'open'::text;
 CREATE INDEX dispute_payment ON dispute USING btree (operation_id);
+CREATE INDEX dispute_reference ON dispute USING btree (reference) WHERE reference IS NOT NULL;
 CREATE INDEX dispute_waiting ON dispute USING btree (operation_id) WHERE is_waiting;
 CREATE TRIGGER insight_changed AFTER INSERT OR DELETE OR UPDATE OF status, is_inquiry, merchant_id ON dispute FOR EACH ROW EXECUTE FUNCTION log_insight_change();
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE ON dispute FOR EACH ROW EXECUTE FUNCTION notify_consoles('work', 'alarms');
@@ -3028,6 +3030,26 @@ CREATE TYPE claim_row AS (
     checkout text,
     destination text,
     metadata text
+);
+
+CREATE TYPE customer AS (
+    merchant_id bigint,
+    customer_id text,
+    wallets bigint[]
+);
+
+CREATE TYPE customer_event AS (
+    id text,
+    kind text,
+    sort_at timestamp with time zone,
+    at timestamp with time zone,
+    link text,
+    status text,
+    amount_minor bigint,
+    currency text,
+    reference text,
+    idempotency_key text,
+    detail text
 );
 
 CREATE TYPE dispute_fact AS (

@@ -26,6 +26,7 @@ tekil_room(tekil_ui_ledger ui/ledger tekil_ui_records)
 tekil_room(tekil_ui_disputes ui/disputes tekil_ui_records)
 tekil_room(tekil_ui_transfers ui/transfers tekil_ui_records)
 tekil_room(tekil_ui_messages ui/messages tekil_ui_records)
+tekil_room(tekil_ui_customers ui/customers tekil_ui_records)
 tekil_room(tekil_ui_setup ui/setup tekil_ui_records)
 tekil_room(tekil_ui_engine ui/engine tekil_shell)
 target_link_libraries(tekil_ui_engine PRIVATE Qt6::Network)
@@ -38,7 +39,7 @@ tekil_room(tekil_ui_audit ui/audit tekil_ui_records)
 
 tekil_room(tekil_ui ui/pages tekil_ui_overview tekil_ui_recovery tekil_ui_actions tekil_ui_reconciliation tekil_ui_handover
   tekil_ui_payments tekil_ui_ledger tekil_ui_disputes tekil_ui_messages tekil_ui_engine tekil_ui_metrics tekil_ui_reports tekil_ui_audit
-  tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transfers)
+  tekil_ui_customers tekil_ui_setup tekil_ui_days tekil_ui_insights tekil_ui_transfers)
 tekil_room(tekil_ui_bench ui/bench tekil_ui)
 
 # Guide and translations, inside the programs. A translation file is made new by the target `translations`.

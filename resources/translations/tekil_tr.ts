@@ -3893,6 +3893,126 @@
     </message>
 </context>
 <context>
+    <name>CustomerTimeline</name>
+    <message>
+        <source>Wallet top-up</source>
+        <translation>Cüzdana yükleme</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>Ödeme</translation>
+    </message>
+    <message>
+        <source>Repeated requests: %1</source>
+        <translation>Yinelenen istek: %1</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>İade</translation>
+    </message>
+    <message>
+        <source>Refund of an extra charge</source>
+        <translation>Fazla tahsilatın iadesi</translation>
+    </message>
+    <message>
+        <source>Case: %1</source>
+        <translation>Vaka: %1</translation>
+    </message>
+    <message>
+        <source>Transfer in</source>
+        <translation>Gelen transfer</translation>
+    </message>
+    <message>
+        <source>Transfer out</source>
+        <translation>Giden transfer</translation>
+    </message>
+    <message>
+        <source>Withdrawal</source>
+        <translation>Para çekme</translation>
+    </message>
+    <message>
+        <source>Dispute</source>
+        <translation>İtiraz</translation>
+    </message>
+    <message>
+        <source>Debt</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Wallet opened</source>
+        <translation>Cüzdan açıldı</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>a status</comment>
+        <translation>Açık</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Çözüldü</translation>
+    </message>
+    <message>
+        <source>Closed</source>
+        <translation>Kapalı</translation>
+    </message>
+    <message>
+        <source>Merchant won</source>
+        <translation>İşyeri kazandı</translation>
+    </message>
+    <message>
+        <source>Merchant lost</source>
+        <translation>İşyeri kaybetti</translation>
+    </message>
+    <message>
+        <source>Voided</source>
+        <translation>İptal edildi</translation>
+    </message>
+    <message>
+        <source>Incurred</source>
+        <translation>Oluştu</translation>
+    </message>
+    <message>
+        <source>Reinstated</source>
+        <translation>Yeniden açıldı</translation>
+    </message>
+    <message>
+        <source>Repaid</source>
+        <translation>Ödendi</translation>
+    </message>
+    <message>
+        <source>Written off</source>
+        <translation>Zarar yazılan</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zaman</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Olay</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Durum</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>Tutar</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>Referans</translation>
+    </message>
+    <message>
+        <source>Idempotency key</source>
+        <translation>Idempotency anahtarı</translation>
+    </message>
+    <message>
+        <source>No new charge</source>
+        <translation>Yeni tahsilat yok</translation>
+    </message>
+</context>
+<context>
     <name>CustomerWords</name>
     <message>
         <source>Your payment of %1 is being processed. Please do not pay again.</source>
@@ -4407,6 +4527,138 @@
         <source>Submit evidence at the provider within %1, or accept the dispute there.</source>
         <comment>a duration</comment>
         <translation>%1 içinde kanıtı sağlayıcıya gönderin veya itirazı orada kabul edin.</translation>
+    </message>
+</context>
+<context>
+    <name>DoubleCharge</name>
+    <message>
+        <source>Yes. The provider made an extra charge, which is not refunded yet.</source>
+        <translation>Evet. Sağlayıcı fazla tahsilat yaptı ve bu henüz iade edilmedi.</translation>
+    </message>
+    <message>
+        <source>Operations refunds it from its case. Ask the customer not to pay again.</source>
+        <translation>Operasyon bunu vakasından iade eder. Müşteriden yeniden ödeme yapmamasını isteyin.</translation>
+    </message>
+    <message>
+        <source>This cannot be answered yet. The outcome of a payment is not confirmed.</source>
+        <translation>Henüz yanıtlanamıyor. Bir ödemenin sonucu doğrulanmadı.</translation>
+    </message>
+    <message>
+        <source>The customer may have been charged. Ask them not to pay again.</source>
+        <translation>Tahsilat yapılmış olabilir. Müşteriden yeniden ödeme yapmamasını isteyin.</translation>
+    </message>
+    <message>
+        <source>Possibly. The provider reported an extra charge, and no refund is recorded.</source>
+        <translation>Olabilir. Sağlayıcı fazla tahsilat bildirdi ve kayıtlı bir iade yok.</translation>
+    </message>
+    <message>
+        <source>Its case is closed. Ask operations how it was settled.</source>
+        <translation>Vakası kapatılmış. Nasıl sonuçlandığını operasyona sorun.</translation>
+    </message>
+    <message>
+        <source>Possibly. Separate payments have the same amount, less than a day apart.</source>
+        <translation>Olabilir. Bir günden kısa arayla aynı tutarda ayrı ödemeler var.</translation>
+    </message>
+    <message>
+        <source>The merchant requested each of them. Ask the merchant whether they are for one order.</source>
+        <translation>Her birini işyeri istedi. Aynı siparişe ait olup olmadıklarını işyerine sorun.</translation>
+    </message>
+    <message>
+        <source>Yes, but the extra charge has been returned.</source>
+        <translation>Evet, ancak fazla tahsilat geri ödendi.</translation>
+    </message>
+    <message>
+        <source>The customer&apos;s bank may take a few days to show it.</source>
+        <translation>Müşterinin bankasında görünmesi birkaç gün sürebilir.</translation>
+    </message>
+    <message>
+        <source>Two separate payments had the same amount, and the money of one has been returned.</source>
+        <translation>Aynı tutarda iki ayrı ödeme vardı; birinin parası geri ödendi.</translation>
+    </message>
+    <message>
+        <source>No. Requests were repeated, but no payment was charged more than once.</source>
+        <translation>Hayır. İstekler yinelendi, ancak hiçbir ödeme birden fazla tahsil edilmedi.</translation>
+    </message>
+    <message>
+        <source>A repeated request never makes a new charge.</source>
+        <translation>Yinelenen bir istek hiçbir zaman yeni tahsilat yapmaz.</translation>
+    </message>
+    <message>
+        <source>It has been refunded.</source>
+        <translation>İade edildi.</translation>
+    </message>
+    <message>
+        <source>The customer&apos;s bank has returned it after a dispute.</source>
+        <translation>Müşterinin bankası itiraz üzerine geri ödedi.</translation>
+    </message>
+    <message>
+        <source>Its case was closed without a refund.</source>
+        <translation>Vakası iade yapılmadan kapatıldı.</translation>
+    </message>
+    <message>
+        <source>It has not been refunded.</source>
+        <translation>İade edilmedi.</translation>
+    </message>
+    <message>
+        <source>Its refund is not confirmed yet.</source>
+        <translation>İadesi henüz doğrulanmadı.</translation>
+    </message>
+    <message>
+        <source>a separate payment of the same amount as invoice %1, made %2 later.</source>
+        <translation>%1 faturasıyla aynı tutarda, ondan %2 sonra yapılmış ayrı bir ödeme.</translation>
+    </message>
+    <message>
+        <source>At least one was returned in full.</source>
+        <translation>En az biri tümüyle geri ödendi.</translation>
+    </message>
+    <message>
+        <source>At least one is only a hold, which a bank may show as a charge.</source>
+        <translation>En az biri yalnızca provizyondur; banka bunu tahsilat gibi gösterebilir.</translation>
+    </message>
+    <message>
+        <source>Both were charged.</source>
+        <translation>İkisi de tahsil edildi.</translation>
+    </message>
+    <message>
+        <source>%1 requests made this one payment.</source>
+        <translation>%1 istekten tek bir ödeme oluştu.</translation>
+    </message>
+    <message>
+        <source>operations is reviewing the case “%1”.</source>
+        <translation>operasyon “%1” vakasını inceliyor.</translation>
+    </message>
+    <message>
+        <source>the provider has not confirmed whether it was charged.</source>
+        <translation>sağlayıcı tahsil edilip edilmediğini doğrulamadı.</translation>
+    </message>
+    <message>
+        <source>it is still being processed.</source>
+        <translation>hâlâ işleniyor.</translation>
+    </message>
+    <message>
+        <source>the payment failed, but the provider charged it.</source>
+        <translation>ödeme başarısız oldu, ancak sağlayıcı tahsil etti.</translation>
+    </message>
+    <message>
+        <source>the provider charged it a second time.</source>
+        <translation>sağlayıcı ikinci kez tahsil etti.</translation>
+    </message>
+    <message>
+        <source>Invoice %1, %2, %3: %4</source>
+        <comment>an amount, a time, a finding</comment>
+        <translation>Fatura %1, %2, %3: %4</translation>
+    </message>
+    <message>
+        <source>No. No payment was charged more than once.</source>
+        <translation>Hayır. Hiçbir ödeme birden fazla tahsil edilmedi.</translation>
+    </message>
+    <message>
+        <source>No extra charge is reported, and no two payments look alike.</source>
+        <translation>Bildirilmiş fazla tahsilat veya birbirine benzeyen ödeme yok.</translation>
+    </message>
+    <message>
+        <source>Older findings of this kind: %1</source>
+        <translation>Bu türden daha eski bulgu: %1</translation>
     </message>
 </context>
 <context>
@@ -14680,6 +14932,119 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::customers</name>
+    <message>
+        <source>Open: %1</source>
+        <translation>Aç: %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::customers::CustomerSummary</name>
+    <message>
+        <source>Wallet %1: closed</source>
+        <translation>Cüzdan %1: kapalı</translation>
+    </message>
+    <message>
+        <source>Wallet %1: %2 available</source>
+        <translation>Cüzdan %1: kullanılabilir %2</translation>
+    </message>
+    <message>
+        <source>%1 reserved</source>
+        <translation>bloke %1</translation>
+    </message>
+    <message>
+        <source>owes %1</source>
+        <translation>borç %1</translation>
+    </message>
+    <message>
+        <source>no debt</source>
+        <translation>borç yok</translation>
+    </message>
+    <message>
+        <source>Was the customer charged twice?</source>
+        <translation>Müşteriden iki kez tahsilat yapıldı mı?</translation>
+    </message>
+    <message>
+        <source>Find a customer to see the answer here.</source>
+        <translation>Yanıtı burada görmek için bir müşteri arayın.</translation>
+    </message>
+    <message>
+        <source>Loading the customer…</source>
+        <translation>Müşteri yükleniyor…</translation>
+    </message>
+    <message>
+        <source>This record names no customer.</source>
+        <translation>Bu kayıtta müşteri yok.</translation>
+    </message>
+    <message>
+        <source>The merchant sent no customer ID, or the customer&apos;s data was erased.</source>
+        <translation>İşyeri müşteri kimliği göndermemiş veya müşterinin verileri silinmiş.</translation>
+    </message>
+    <message>
+        <source>Customer %1</source>
+        <translation>Müşteri %1</translation>
+    </message>
+    <message>
+        <source>Merchant: %1</source>
+        <translation>İşyeri: %1</translation>
+    </message>
+    <message>
+        <source>Checked: this customer&apos;s payments at this merchant.</source>
+        <translation>İncelenen: bu müşterinin bu işyerindeki ödemeleri.</translation>
+    </message>
+    <message>
+        <source>Checked: the payments since %1, and older ones that are Unknown or have an open case.</source>
+        <translation>İncelenen: %1 sonrasındaki ödemeler ile Belirsiz olan veya açık vakası bulunan daha eski ödemeler.</translation>
+    </message>
+    <message>
+        <source>This customer has no wallet.</source>
+        <translation>Bu müşterinin cüzdanı yok.</translation>
+    </message>
+    <message>
+        <source>Balances and debts</source>
+        <translation>Bakiyeler ve borçlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::customers::CustomersPage</name>
+    <message>
+        <source>Customer %1</source>
+        <translation>Müşteri %1</translation>
+    </message>
+    <message>
+        <source>%1 · timeline, balances and double charges</source>
+        <translation>%1 · zaman çizelgesi, bakiyeler ve çift tahsilat</translation>
+    </message>
+    <message>
+        <source>customer</source>
+        <translation>müşteri</translation>
+    </message>
+    <message>
+        <source>No customer is open.</source>
+        <translation>Açık bir müşteri yok.</translation>
+    </message>
+    <message>
+        <source>Press Ctrl+K and paste any ID, such as a customer, payment, invoice, key or refund.</source>
+        <translation>Ctrl+K tuşlarına basın; müşteri, ödeme, fatura, anahtar veya iade gibi bir kimliği yapıştırın.</translation>
+    </message>
+    <message>
+        <source>Events: %1</source>
+        <translation>Olay: %1</translation>
+    </message>
+    <message>
+        <source>Events: %1 or more</source>
+        <translation>Olay: en az %1</translation>
+    </message>
+    <message>
+        <source>Open record</source>
+        <translation>Kaydı aç</translation>
+    </message>
+    <message>
+        <source>Customers</source>
+        <translation>Müşteriler</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::days::DayDetail</name>
     <message>
         <source>This day is not in the list.</source>
@@ -16421,10 +16786,6 @@
         <translation>Göster</translation>
     </message>
     <message>
-        <source>Customer&apos;s payments</source>
-        <translation>Müşterinin ödemeleri</translation>
-    </message>
-    <message>
         <source>Payment %1</source>
         <translation>Ödeme %1</translation>
     </message>
@@ -16592,6 +16953,10 @@
         <source>Cancel payment…</source>
         <translation>Ödemeyi iptal et…</translation>
     </message>
+    <message>
+        <source>Open customer</source>
+        <translation>Müşteriyi aç</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::payments::PaymentsPage</name>
@@ -16632,10 +16997,6 @@
         <translation>
             <numerusform>%n ödeme</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>customer</source>
-        <translation>müşteri</translation>
     </message>
     <message>
         <source>Payments of %1</source>

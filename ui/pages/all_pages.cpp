@@ -3,6 +3,7 @@
 
 #include "ui/actions/approvals_page.h"
 #include "ui/audit/audit_page.h"
+#include "ui/customers/customers_page.h"
 #include "ui/days/days_page.h"
 #include "ui/disputes/disputes_page.h"
 #include "ui/engine/engines_page.h"
@@ -23,14 +24,23 @@ namespace tekil::ui {
 
 QVector<MakePage> allPages()
 {
-    return {pageMaker<overview::OverviewPage>(), pageMaker<recovery::UnknownPage>(),
-            pageMaker<actions::ApprovalsPage>(), pageMaker<reconciliation::ReconciliationPage>(),
-            pageMaker<payments::PaymentsPage>(), pageMaker<ledger::AccountsPage>(),
-            pageMaker<disputes::DisputesPage>(), pageMaker<transfers::TransfersPage>(),
-            pageMaker<messages::MessagesPage>(), pageMaker<engine::EnginesPage>(),
-            pageMaker<metrics::MetricsPage>(),   pageMaker<insights::InsightsPage>(),
-            pageMaker<handover::HandoverPage>(), pageMaker<days::DaysPage>(),
-            pageMaker<reports::ReportsPage>(),   audit::makeAuditPage,
+    return {pageMaker<overview::OverviewPage>(),
+            pageMaker<recovery::UnknownPage>(),
+            pageMaker<actions::ApprovalsPage>(),
+            pageMaker<reconciliation::ReconciliationPage>(),
+            pageMaker<payments::PaymentsPage>(),
+            pageMaker<ledger::AccountsPage>(),
+            pageMaker<disputes::DisputesPage>(),
+            pageMaker<transfers::TransfersPage>(),
+            pageMaker<messages::MessagesPage>(),
+            pageMaker<customers::CustomersPage>(),
+            pageMaker<engine::EnginesPage>(),
+            pageMaker<metrics::MetricsPage>(),
+            pageMaker<insights::InsightsPage>(),
+            pageMaker<handover::HandoverPage>(),
+            pageMaker<days::DaysPage>(),
+            pageMaker<reports::ReportsPage>(),
+            audit::makeAuditPage,
             pageMaker<setup::SetupPage>()};
 }
 

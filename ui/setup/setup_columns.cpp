@@ -107,7 +107,7 @@ QVector<QVariant> limitCells(const SetupEntry& entry)
 QVector<Column> channelColumns()
 {
     return {column(u"name"_s, 130), statusColumn(), column(u"channelKind"_s, 130), column(u"connection"_s, 150),
-            column(u"channelUrl"_s, 240)};
+            column(u"channelUrl"_s, 200)};
 }
 
 QVector<QVariant> channelCells(const SetupEntry& entry)

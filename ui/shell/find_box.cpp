@@ -181,9 +181,12 @@ void FindBox::showAnswer()
         if (all.problem.isEmpty())
             all.problem = one->problem;
     }
+    // A hit without `by` matched nothing itself: it belongs to a record that did, as a customer does to a payment.
+    const auto related = std::ranges::stable_partition(all.hits, [](const FindHit& hit) { return !hit.by.isEmpty(); });
+    const qsizetype matches = all.hits.size() - std::ssize(related);
     const bool openFirst = std::exchange(m_openFirst, false);
     m_results->setHits(all.hits, !all.problem.isEmpty() ? all.problem : tr("No results for “%1”.").arg(m_looked));
-    if (openFirst && all.hits.size() == 1)
+    if (openFirst && (matches == 1 || all.hits.size() == 1))
         return pick(0);
     if (m_field->hasFocus())
         showResults();

@@ -16,7 +16,7 @@ QStringList pageIds()
 {
     return u"getting-started role-support role-operations role-finance role-auditor role-admin overview unknown "
            u"approvals "
-           "reconciliation settlement profiles payments refunds accounts disputes transfers messages "
+           "reconciliation settlement profiles payments refunds accounts disputes transfers messages customers "
            u"engines metrics insights handover days reports audit setup workspace"_s.split(u' ');
 }
 

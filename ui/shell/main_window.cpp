@@ -45,7 +45,7 @@ int railGroupOf(const QString& page)
     static const QVector<QStringList> groups{
         {u"overview"_s},
         {u"unknown"_s, u"approvals"_s, u"reconciliation"_s},
-        {u"payments"_s, u"accounts"_s, u"disputes"_s, u"transfers"_s, u"messages"_s},
+        {u"payments"_s, u"accounts"_s, u"disputes"_s, u"transfers"_s, u"messages"_s, u"customers"_s},
         {u"engines"_s, u"metrics"_s, u"insights"_s},
         {u"handover"_s, u"days"_s, u"reports"_s, u"audit"_s}};
     for (int i = 0; i < groups.size(); ++i)

@@ -652,8 +652,8 @@ private Q_SLOTS:
         Field* field = m_window->topBar()->findBox()->field();
         QTest::keyClick(m_window, Qt::Key_K, Qt::ControlModifier);
         QTRY_VERIFY_WITH_TIMEOUT(field->hasFocus(), kWait);
-        QTest::keyClicks(field, u"101"_s); // an invoice of this number, and the account
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 2, kWait);
+        QTest::keyClicks(field, u"101"_s); // an invoice of this number, the account, and their customer
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 3, kWait);
         QTest::keyClick(field, Qt::Key_Down);
         QTest::keyClick(field, Qt::Key_Return);
         QCOMPARE(m_window->page(), page());

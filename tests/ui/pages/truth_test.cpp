@@ -221,8 +221,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(record().invoice, u"78"_s, kWait);
         QCOMPARE(bar->value(), 0);
         inspector()->acts()->button(u"customer"_s)->click();
-        QTRY_COMPARE_WITH_TIMEOUT(list()->model()->rowCount(), 2, kWait);
-        QCOMPARE(list()->filter(), u"customerof:shop/78 merchant:shop"_s);
+        QCOMPARE(m_window->page()->id(), u"customers"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 2, kWait);
     }
 
     void theAuditLogSaysWhoApprovedWhat()

@@ -216,14 +216,8 @@ private Q_SLOTS:
         Button* act = inspector()->findChild<ActionBar*>()->button(u"customer"_s);
         QVERIFY(act->isVisible());
         QTest::mouseClick(act, Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(page()->model()->rowCount(), 2, kWait);
-        QCOMPARE(cell(0, u"invoice"_s), u"2"_s);
-        QCOMPARE(cell(1, u"invoice"_s), u"1"_s);
-        std::optional<FindAnswer> answer;
-        page()->find(u"C-9"_s, [&](const FindAnswer& got) { answer = got; });
-        QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), kWait);
-        QCOMPARE(answer->hits.size(), 1);
-        QCOMPARE(answer->hits.front().id, QString::fromStdString(other));
+        QCOMPARE(m_window->page()->id(), u"customers"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(static_cast<ListPage*>(m_window->page())->model()->rowCount(), 2, kWait);
     }
 
     void theCustomerIsToldWhatIsProvedInBothLanguages()
@@ -305,7 +299,7 @@ private Q_SLOTS:
         Field* field = m_window->topBar()->findBox()->field();
         QTRY_VERIFY_WITH_TIMEOUT(field->hasFocus(), kWait);
         QTest::keyClicks(field, u"shop-77"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 1, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_window->topBar()->findBox()->results()->count(), 2, kWait); // with its customer
         shootScreens(*m_window, u"find"_s);
         QTest::keyClick(field, Qt::Key_Return);
         QTRY_VERIFY_WITH_TIMEOUT(inspector()->record() && inspector()->recordId() == id, kWait);

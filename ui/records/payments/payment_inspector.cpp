@@ -93,20 +93,6 @@ std::int64_t leadingCase(const PaymentRecord& record)
                                             : record.cases.front().id;
 }
 
-// A role that reads customer ids masked names the customer by an invoice. A filter cannot hold a quotation mark.
-QString customerFilter(const PaymentRecord& record)
-{
-    const QString customer = record.customer.startsWith(u'•')
-                                 ? u"customerof:"_s + record.merchant + u'/' + record.invoice
-                                 : u"customer:"_s + record.customer;
-    QStringList terms{customer.contains(u'"') ? u"beside:"_s + record.operationId : customer,
-                      u"merchant:"_s + record.merchant};
-    for (QString& term : terms)
-        if (std::ranges::any_of(term, [](QChar c) { return c.isSpace(); }))
-            term = u'"' + term + u'"';
-    return terms.join(u' ');
-}
-
 StateWay wayOf(const PaymentRecord& record)
 {
     StateWay way;
@@ -523,7 +509,8 @@ void PaymentInspector::showActs()
                isAwaited = m_record->status() == Shape::AwaitingCustomer;
     m_acts->setOffered(u"capture_payment"_s, isHeld);
     m_acts->setOffered(u"cancel_payment"_s, isHeld || isAwaited);
-    m_acts->setOffered(u"customer"_s, !m_record->customer.isEmpty());
+    m_acts->setOffered(u"customer"_s, !m_record->customer.isEmpty() || m_record->source == u"wallet"_s
+                                          || m_record->source == u"top_up"_s);
     m_acts->setOffered(u"reverse_payment"_s, completed);
     m_acts->setOffered(u"resolve_charged"_s, unknown);
     m_acts->setOffered(u"resolve_not_charged"_s, unknown);
@@ -551,7 +538,7 @@ void PaymentInspector::act(const QString& id)
     if (id == u"copy"_s)
         return copySummary();
     if (id == u"customer"_s)
-        return m_record ? Q_EMIT listWanted(u"payments"_s, customerFilter(*m_record)) : void();
+        return m_record ? Q_EMIT recordWanted(u"customers"_s, u"payment/"_s + m_record->operationId) : void();
     requestFor(m_wanted, id);
 }
 
@@ -588,7 +575,7 @@ void PaymentInspector::retranslate()
     m_tabs->setTabText(HistoryTab, tr("History"));
     m_tabs->setAccessibleName(tr("Payment tabs"));
     m_acts->button(u"copy"_s)->setText(tr("Copy summary"));
-    m_acts->button(u"customer"_s)->setText(tr("Customer's payments"));
+    m_acts->button(u"customer"_s)->setText(tr("Open customer"));
     m_customer->retranslate();
     m_acts->button(u"capture_payment"_s)->setText(tr("Capture…"));
     m_acts->button(u"cancel_payment"_s)->setText(tr("Cancel payment…"));

@@ -1,0 +1,26 @@
+// The rows of a customer's timeline.
+#pragma once
+
+#include "ui/db/list_source.h"
+
+namespace tekil::ui::customers {
+
+QVector<Column> timelineColumns();
+
+// The page and record id that a link such as "case/3" opens.
+std::pair<QString, QString> placeOfLink(const QString& link);
+QString linkOfRow(const QString& rowId);
+
+class TimelineSource : public ListSource {
+public:
+    using ListSource::ListSource;
+    void setAnchor(const QString& anchor) { m_anchor = anchor; }
+
+private:
+    std::optional<QVector<Query>> queriesFor(const PageRequest& request) const override;
+    RecordRow rowOf(const Row& row) const override;
+
+    QString m_anchor;
+};
+
+} // namespace tekil::ui::customers
