@@ -64,3 +64,18 @@ select 'change_channel', r.code, r.meaning, r.is_offered from tekil.action_reaso
 insert into tekil.action_limit (limit_id, measure, kind, role, currency, value)
 select concat_ws('.', l.measure, 'change_channel', l.role, l.currency), l.measure, 'change_channel', l.role, l.currency, l.value
   from tekil.action_limit l where l.kind = 'change_webhook';
+
+-- A notification names a request by its kind's meaning, so these are now in standard terms.
+update tekil.action_kind k set meaning = m.meaning
+  from (values
+    ('reverse_payment', 'refund all or part of a Completed payment'),
+    ('resolve_charged', 'mark an Unknown payment as charged'),
+    ('resolve_not_charged', 'mark an Unknown payment as not charged, and release its reservation'),
+    ('change_operator', 'add or change an operator'),
+    ('apply_settlement', 'apply an uploaded settlement file'),
+    ('force_match', 'match a settlement line or a payout manually'),
+    ('return_charge', 'mark a charge as refunded by the provider'),
+    ('close_case', 'close a case'),
+    ('undo_arrival', 'unmatch payouts from a deposit'),
+    ('undo_match', 'undo the manual match of a charge')) m (kind, meaning)
+ where k.kind = m.kind;
