@@ -1,7 +1,7 @@
 -- needs: people/uuid_of
 -- The Unknown payment that each reference names: by id, idempotency key, invoice or provider reference. Without one, `problem` is
--- not_found, not_unknown or ambiguous. A reference that also fits another payment that has not failed is ambiguous, because
--- the evidence may be about that one.
+-- not_found, not_unknown or ambiguous. A reference that also fits another payment is ambiguous, because the evidence
+-- may be about that one: a list of declines names an invoice whose first attempt failed, while its retry is Unknown.
 create or replace function tekil.match_references(names text[])
     returns table (reference text, operation_id uuid, problem text)
     language sql stable
@@ -24,11 +24,11 @@ as $$
                union all
                select x.operation_id, x.provider_reference from tekil.payment x where x.stage = 'Unknown' offset 0) p on p.name = n.name),
     counted as (
-        select n.name, count(f.operation_id) as matches, count(*) filter (where f.status not in ('Failed', 'Canceled')) as live,
+        select n.name, count(f.operation_id) as matches,
                (array_agg(f.operation_id) filter (where f.status = 'Unknown'))[1] as unknown
           from named n left join found f on f.name = n.name group by n.name)
-    select c.name, case when c.live = 1 then c.unknown end,
-           case when c.matches = 0 then 'not_found' when c.unknown is null then 'not_unknown' when c.live > 1 then 'ambiguous' end
+    select c.name, case when c.matches = 1 then c.unknown end,
+           case when c.matches = 0 then 'not_found' when c.unknown is null then 'not_unknown' when c.matches > 1 then 'ambiguous' end
       from counted c
 $$;
 revoke all on function tekil.match_references from public;

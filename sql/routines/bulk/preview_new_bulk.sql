@@ -12,6 +12,7 @@ begin
     items as materialized (
         select i.*, (select j.facts from tekil.item_json j where j.operation_id = i.operation_id) as facts,
                case when exists (select from tekil.payment_request q where q.operation_id = i.operation_id and q.is_open offset 0) then 'open_request'
+                    when i.conflict = 'other_amount' then 'other_amount'
                     when not charged and i.provider_evidence @> '[{"unapplied":true}]' then 'contrary_evidence' end as problem
           from tekil.resolution_items(array(select distinct m.operation_id from matched m where m.operation_id is not null), charged) i),
     totals as (

@@ -1,5 +1,6 @@
 // One request resolves many Unknown payments: each is checked again and applied once, and limits apply to the total.
 #include "tests/db/people/action_desk.h"
+#include "tests/support/staged_seed.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -100,18 +101,57 @@ private Q_SLOTS:
         QCOMPARE(desk.request("ops1", unproved).code, "evidence_missing"s);
     }
 
+    // A list of declines names the first attempt, but the retry may have been charged.
+    void anInvoiceWithSeveralAttemptsIsAmbiguous()
+    {
+        ActionDesk desk("attempts");
+        resolveElsewhere(desk, desk.unknown("u0", 100));
+        desk.unknown("u1", 100);
+        desk.sql("update tekil.payment set invoice_id = 'u1' where invoice_id = 'u0'");
+        for (const char* outcome : {"charged", "not_charged"})
+            QCOMPARE(listed(desk.request("ops1", bulk(outcome, {"u1"})).facts["items"_L1].toArray()),
+                     "u1 left_out ambiguous"s);
+    }
+
+    void unknownCapturesAndCancellationsAreResolvedLikeSingleOnes()
+    {
+        ActionDesk desk("steps");
+        const StagedSeed seed(desk.database);
+        for (const char* invoice : {"u1", "u2", "u3"}) {
+            const std::string hold = seed.hold(invoice);
+            if (invoice == "u3"s)
+                seed.startStep(hold, "cancellation");
+            else
+                seed.startStep(hold, "capture", "400");
+            seed.endStep(hold, "unknown");
+        }
+        desk.sql("update tekil.provider_attempt set send_before = now()");
+        QCOMPARE(listed(desk.preview(desk.as("ops1"), bulk("charged", {"u1", "u3"}))["items"_L1].toArray()),
+                 "u1 waiting, u3 waiting hold_is_no_charge"s);
+        for (const Ask& ask : {bulk("charged", {"u1"}), bulk("not_charged", {"u2", "u3"})}) {
+            desk.approved(ask);
+            desk.execute();
+            applyAll(desk);
+        }
+        QCOMPARE(desk.sql("select string_agg(stage || coalesce(' ' || captured_minor, ''), ', ' order by invoice_id) "
+                          "from tekil.payment where stage is not null"),
+                 "Completed 400, Authorized, Canceled"s);
+        QCOMPARE(desk.sql("select string_agg(problem, '; ') from tekil.verify_actions()"), ""s);
+    }
+
     void changedPaymentsAreSkippedAndTheOthersAppliedOnce()
     {
         ActionDesk desk("skipping");
         const Wanted early = desk.unknown("u1", 100), late = desk.unknown("u2", 200), told = desk.unknown("u3", 300);
         const Wanted plain = desk.unknown("u4", 400), contrary = desk.unknown("u5", 500);
         report(desk, contrary, "amount_mismatch");
+        QCOMPARE(listed(desk.preview(desk.as("ops1"), bulk("charged", {"u4", "u5"}))["items"_L1].toArray()),
+                 "u4 waiting, u5 left_out other_amount other_amount"s);
         const Said request = desk.request("fin1", bulk("charged", {"u1", "u2", "u3", "u4", "u5"}));
-        QCOMPARE(desk.sql("select count(*) from console.unknown_payment where request_id is not null"), "5"s);
+        QCOMPARE(desk.sql("select count(*) from console.unknown_payment where request_id is not null"), "4"s);
         QCOMPARE(desk.decide("fin1", request).code, "self_approval"s);
         resolveElsewhere(desk, early);
-        QCOMPARE(listed(storedItems(desk, request)),
-                 "u1 changed, u2 waiting, u3 waiting, u4 waiting, u5 waiting other_amount"s);
+        QCOMPARE(listed(storedItems(desk, request)), "u1 changed, u2 waiting, u3 waiting, u4 waiting"s);
         QVERIFY(!applyOne(desk));
         QCOMPARE(desk.decide("fin2", request).state, "approved"s);
         QCOMPARE(desk.execute(), "executing"s);
@@ -120,10 +160,10 @@ private Q_SLOTS:
         applyAll(desk);
         QCOMPARE(listed(storedItems(desk, request)),
                  "u1 skipped object_state, u2 skipped object_state, u3 skipped stale, "
-                 "u4 applied, u5 applied other_amount"s);
-        QCOMPARE(statuses(desk), "u1 Failed, u2 Failed, u3 Unknown, u4 Completed, u5 Completed"s);
+                 "u4 applied"s);
+        QCOMPARE(statuses(desk), "u1 Failed, u2 Failed, u3 Unknown, u4 Completed, u5 Unknown"s);
         QCOMPARE(desk.stateOf(request), "executed"s);
-        QCOMPARE(desk.sql("select count(*) from tekil.ledger_transaction where kind = 'resolution'"), "2"s);
+        QCOMPARE(desk.sql("select count(*) from tekil.ledger_transaction where kind = 'resolution'"), "1"s);
         QCOMPARE(desk.sql("select tekil.outcome_facts(" + quoted(plain.id.text()) + ") ->> 'endedBy'"), "operators"s);
         QCOMPARE(desk.sql("select count(*) from console.unknown_payment where request_id is not null"), "0"s);
         QCOMPARE(desk.sql("select count(*) from tekil.verify_actions()"), "0"s);

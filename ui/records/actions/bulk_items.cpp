@@ -50,6 +50,8 @@ QString omissionText(const QJsonObject& item)
         return code == u"not_found" ? ItemText::tr("Matches no Unknown payment.") : ItemText::tr("Not Unknown.");
     if (code == u"ambiguous")
         return ItemText::tr("Matches several payments. Use the payment ID.");
+    if (code == u"other_amount")
+        return ItemText::tr("The amounts differ. Resolve it by itself.");
     if (code == u"open_request")
         return ItemText::tr("Another request is open.");
     if (item[u"detail"_s] == u"restored"_s)
