@@ -1,4 +1,4 @@
--- needs: metrics/claim_metric_task notifications/alarm_notification
+-- needs: metrics/claim_metric_task notifications/alarm_notification notifications/queue_reminders notifications/purge_notifications
 -- Queues the alarms and waiting approvals that a channel has not had yet. One engine does so at a time, so the ids give the order.
 -- A snoozed alarm waits for the end of its snooze. A request's reason, object and amount are left out: they can describe a customer.
 create or replace function tekil.queue_notifications(moment timestamptz) returns void
@@ -43,6 +43,11 @@ begin
      where r.state = 'pending' and r.expires_at > moment
        and not exists (select from tekil.notification n where n.request_id = r.request_id and n.channel_id = c.channel_id)
      order by r.created_at, r.request_id;
+
+    if tekil.claim_metric_task('reminders', moment) is not null then
+        perform tekil.queue_reminders(moment);
+        perform tekil.purge_notifications(moment);
+    end if;
 end
 $$;
 revoke all on function tekil.queue_notifications(timestamptz) from public;

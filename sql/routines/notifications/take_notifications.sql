@@ -1,4 +1,4 @@
--- needs: notifications/queue_notifications notifications/queue_reminders notifications/purge_notifications notifications/next_notification secrets/secret_key_id
+-- needs: notifications/queue_notifications notifications/next_notification secrets/secret_key_id
 -- Queues what is new, then leases each channel that has a message due. A channel sends one message at a time, which keeps the order.
 -- A null last_id asks for a test message. Any engine takes a test, so that a missing key is reported as its result.
 create or replace function tekil.take_notifications(key_ids text[], lease interval, moment timestamptz)
@@ -15,10 +15,6 @@ begin
         return;
     end if;
     perform tekil.queue_notifications(moment);
-    if tekil.claim_metric_task('reminders', moment) is not null then
-        perform tekil.queue_reminders(moment);
-        perform tekil.purge_notifications(moment);
-    end if;
     for id, is_test in
         select c.channel_id, c.test_requested_at is not null and c.test_result is null from tekil.notification_channel c
          where (c.leased_until > moment) is not true

@@ -127,6 +127,24 @@ private Q_SLOTS:
         QCOMPARE(desk.sql("select count(*) from tekil.notification"), "0"s);
     }
 
+    void anAcknowledgedAlarmIsRepeatedOnceWhenItWorsens()
+    {
+        ChannelDesk desk("worse");
+        const auto openCase = [&desk] {
+            desk.sql("insert into tekil.reconciliation_case (kind, severity, instance_id, facts, subject, opened_at) "
+                     "values ('duplicate_charge', 'critical', gen_random_uuid(), '{}', gen_random_uuid(), "
+                     + desk.now() + ")");
+        };
+        openCase();
+        desk.raise("case", "critical", 2);
+        QCOMPARE(desk.deliverAfter(2), "Alarm, priority 2: Critical reconciliation cases are open|"s);
+        QCOMPARE(desk.call("ops1", "acknowledge(gen_random_uuid(), 'case', 'critical')").code, "done"s);
+        QCOMPARE(desk.deliverAfter(901), ""s);
+        openCase();
+        QCOMPARE(desk.deliverAfter(31), "Not acknowledged, priority 2: Critical reconciliation cases are open|"s);
+        QCOMPARE(desk.deliverAfter(901), ""s);
+    }
+
     void aFailingChannelBacksOffAndRaisesAnAlarm()
     {
         ChannelDesk desk("failing");
