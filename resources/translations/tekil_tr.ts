@@ -2940,6 +2940,10 @@
             <numerusform>%n ödeme</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The amounts differ. Resolve it by itself.</source>
+        <translation>Tutarlar farklı. Ayrıca sonuçlandırın.</translation>
+    </message>
 </context>
 <context>
     <name>CandidateColumns</name>
@@ -4564,10 +4568,6 @@
         <translation>Her birini işyeri istedi. Aynı siparişe ait olup olmadıklarını işyerine sorun.</translation>
     </message>
     <message>
-        <source>Yes, but the extra charge has been returned.</source>
-        <translation>Evet, ancak fazla tahsilat geri ödendi.</translation>
-    </message>
-    <message>
         <source>The customer&apos;s bank may take a few days to show it.</source>
         <translation>Müşterinin bankasında görünmesi birkaç gün sürebilir.</translation>
     </message>
@@ -4653,12 +4653,24 @@
         <translation>Hayır. Hiçbir ödeme birden fazla tahsil edilmedi.</translation>
     </message>
     <message>
-        <source>No extra charge is reported, and no two payments look alike.</source>
-        <translation>Bildirilmiş fazla tahsilat veya birbirine benzeyen ödeme yok.</translation>
-    </message>
-    <message>
         <source>Older findings of this kind: %1</source>
         <translation>Bu türden daha eski bulgu: %1</translation>
+    </message>
+    <message>
+        <source>The provider charged a payment that had failed. It is not refunded yet.</source>
+        <translation>Sağlayıcı, başarısız olan bir ödemeyi tahsil etti. Tutar henüz iade edilmedi.</translation>
+    </message>
+    <message>
+        <source>If the customer paid again, they were charged twice. Operations refunds it from its case.</source>
+        <translation>Müşteri yeniden ödediyse iki kez tahsilat yapılmıştır. Operasyon, vaka üzerinden iade eder.</translation>
+    </message>
+    <message>
+        <source>There was an extra charge, and it has been returned.</source>
+        <translation>Fazladan bir tahsilat yapılmış ve iade edilmiş.</translation>
+    </message>
+    <message>
+        <source>Among the payments with this customer ID or wallet, none has an extra charge and no two look alike.</source>
+        <translation>Bu müşteri kimliğiyle veya cüzdanla yapılan ödemelerde fazladan tahsilat ya da birbirine benzeyen ödeme yok.</translation>
     </message>
 </context>
 <context>

@@ -37,6 +37,7 @@ enum FindingField : std::uint8_t {
 // The most serious first.
 enum class Verdict : std::uint8_t {
     ExtraCharge,
+    LateCharge,
     Undecided,
     ExtraReported,
     Similar,
@@ -56,7 +57,9 @@ Verdict verdictOf(const Row& row)
         return Verdict::Undecided;
     if (status == u"closed"_s)
         return Verdict::ExtraReported;
-    return status == u"refunded"_s || status == u"charged_back"_s ? Verdict::ExtraReturned : Verdict::ExtraCharge;
+    if (status == u"refunded"_s || status == u"charged_back"_s)
+        return Verdict::ExtraReturned;
+    return finding == u"late_charge"_s ? Verdict::LateCharge : Verdict::ExtraCharge;
 }
 
 DoubleChargeAnswer answerFor(Verdict verdict)
@@ -66,6 +69,9 @@ DoubleChargeAnswer answerFor(Verdict verdict)
     case Verdict::ExtraCharge:
         return {Failed, Words::tr("Yes. The provider made an extra charge, which is not refunded yet."),
                 Words::tr("Operations refunds it from its case. Ask the customer not to pay again.")};
+    case Verdict::LateCharge:
+        return {Failed, Words::tr("The provider charged a payment that had failed. It is not refunded yet."),
+                Words::tr("If the customer paid again, they were charged twice. Operations refunds it from its case.")};
     case Verdict::Undecided:
         return {Unknown, Words::tr("This cannot be answered yet. The outcome of a payment is not confirmed."),
                 Words::tr("The customer may have been charged. Ask them not to pay again.")};
@@ -76,7 +82,7 @@ DoubleChargeAnswer answerFor(Verdict verdict)
         return {Warning, Words::tr("Possibly. Separate payments have the same amount, less than a day apart."),
                 Words::tr("The merchant requested each of them. Ask the merchant whether they are for one order.")};
     case Verdict::ExtraReturned:
-        return {Quiet, Words::tr("Yes, but the extra charge has been returned."),
+        return {Quiet, Words::tr("There was an extra charge, and it has been returned."),
                 Words::tr("The customer's bank may take a few days to show it.")};
     case Verdict::SimilarRefunded:
         return {Quiet, Words::tr("Two separate payments had the same amount, and the money of one has been returned."),
@@ -143,8 +149,10 @@ DoubleChargeAnswer answerFrom(const Rows& findings)
     for (const Row& row : findings)
         groups[verdictOf(row)] << row;
     if (groups.empty())
-        return {MessageBand::Kind::Quiet, Words::tr("No. No payment was charged more than once."),
-                Words::tr("No extra charge is reported, and no two payments look alike.")};
+        return {
+            MessageBand::Kind::Quiet, Words::tr("No. No payment was charged more than once."),
+            Words::tr(
+                "Among the payments with this customer ID or wallet, none has an extra charge and no two look alike.")};
     DoubleChargeAnswer answer = answerFor(groups.begin()->first);
     for (const auto& [verdict, rows] : groups) {
         for (const Row& row : rows.mid(0, kListedPerVerdict))

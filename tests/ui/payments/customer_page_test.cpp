@@ -108,6 +108,16 @@ private Q_SLOTS:
         QVERIFY2(turkish.contains(u"Yinelenen istek: 3"_s), qPrintable(turkish));
     }
 
+    void aLateChargeAloneIsNotCalledADoubleCharge()
+    {
+        const std::string failed = pay("Failed", "2", 5'000);
+        m_console->seed().letSendsPass();
+        m_console->settlement().file("day.csv", {{"sale", failed, "B-3", 5'000}});
+        m_window = m_console->signInAt(u"customers"_s, u"support1"_s);
+        open("payment/" + failed);
+        QVERIFY2(answer().startsWith(u"The provider charged a payment that had failed."_s), qPrintable(answer()));
+    }
+
     void anyIdLeadsToTheCustomerOfOneMerchant()
     {
         PaymentSeed& seed = m_console->seed();
