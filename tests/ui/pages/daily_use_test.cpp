@@ -125,7 +125,13 @@ private Q_SLOTS:
         m_console->seed().payment("Completed", "other");
         m_console->sql("update tekil.payment set customer_id = 'C-20588' where invoice_id <> 'other'");
         ListPage* page = listAt(u"payments"_s, u"support1"_s);
-        for (const QString& text : {id.right(8), u"c-20588"_s, u"55888155"_s, u"174 TL"_s}) {
+        QString customer;
+        m_window->page(u"customers"_s)->find(u"c-20588"_s, [&customer](const FindAnswer& answer) {
+            customer = answer.hits.value(0).id;
+        });
+        settle();
+        QCOMPARE(customer, QString(u"payment/"_s + id));
+        for (const QString& text : {id.right(8), u"55888155"_s, u"174 TL"_s}) {
             QVector<FindHit> hits;
             page->find(text, [&hits](const FindAnswer& answer) { hits = answer.hits; });
             settle();
