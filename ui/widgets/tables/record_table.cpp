@@ -748,6 +748,9 @@ void RecordTable::changeEvent(QEvent* event)
     }
     if (event->type() == QEvent::LanguageChange) {
         m_newWords = true;
+        m_longest.clear(); // a date of the same length may be wider now
+        if (m_model)
+            fitFigures(0, m_model->rowCount() - 1);
         m_retry->setText(tr("Try again"));
         showStatus();
         m_main->viewport()->update();
