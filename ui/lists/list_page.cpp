@@ -15,6 +15,19 @@ namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
 
+namespace {
+
+// Whether reading all rows again must wait. An unattended window waits for three of its change intervals.
+bool isTooSoon(const Session& session, const KeysetModel& model, std::int64_t lastReadUs)
+{
+    constexpr int kShortWindow = 600;
+    const std::int64_t intervalUs = model.rowCount() > kShortWindow ? 10'000'000 : 1'500'000;
+    const std::chrono::microseconds unattended = 3 * session.changeInterval();
+    return session.serverNowUs() - lastReadUs <= std::max<std::int64_t>(intervalUs, unattended.count());
+}
+
+} // namespace
+
 ListPage::ListPage(Session* session, ListSpec spec)
     : m_session(session), m_spec(std::move(spec)), m_header(this),
       m_model(new KeysetModel(m_spec.columns(), m_spec.source, this)), m_table(new RecordTable({})),
@@ -266,9 +279,7 @@ void ListPage::refreshNow()
 
 bool ListPage::takeFullRefresh()
 {
-    constexpr int kShortWindow = 600;
-    const std::int64_t intervalUs = m_model->rowCount() > kShortWindow ? 10'000'000 : 1'500'000;
-    m_isFullRefreshDue = m_session->serverNowUs() - m_fullRefreshUs <= intervalUs;
+    m_isFullRefreshDue = isTooSoon(*m_session, *m_model, m_fullRefreshUs);
     if (m_isFullRefreshDue)
         return false;
     m_fullRefreshUs = m_session->serverNowUs();
@@ -279,7 +290,8 @@ void ListPage::tick()
 {
     if (m_session->state().reads())
         m_model->setNow(m_session->serverNowUs());
-    if (m_isFullRefreshDue && isVisible() && !m_session->isPaused() && !m_session->isMinimized())
+    if (m_isFullRefreshDue && !isTooSoon(*m_session, *m_model, m_fullRefreshUs) && isVisible() && !m_session->isPaused()
+        && !m_session->isMinimized())
         refreshIfShown();
     m_spec.detail->tick();
 }
