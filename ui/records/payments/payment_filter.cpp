@@ -422,7 +422,7 @@ QStringList filterOffers()
 {
     QStringList offers;
     for (const QString& field : fields())
-        if (field != u"beside"_s && field != u"customerof"_s) // only the inspector writes these
+        if (field != u"beside"_s && field != u"customerof"_s) // kept for saved filters
             offers << field + u':';
     for (const Shape status : kPaymentStatuses)
         offers << u"state:"_s + typedWord(status);
