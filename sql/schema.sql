@@ -550,6 +550,7 @@ CREATE INDEX case_booking_case ON case_booking USING btree (case_id);
 CREATE INDEX case_booking_operation ON case_booking USING btree (operation_id);
 CREATE INDEX case_booking_reference ON case_booking USING btree (reference);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON case_booking FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER segment_changed AFTER INSERT ON case_booking FOR EACH ROW WHEN (new.operation_id IS NOT NULL) EXECUTE FUNCTION log_segment_change();
 CREATE TRIGGER withdrawal_booking AFTER INSERT ON case_booking FOR EACH ROW WHEN (new.movement ~~ 'withdrawal %'::text) EXECUTE FUNCTION track_withdrawal_booking();
 CREATE UNIQUE INDEX case_booking_refund ON case_booking USING btree (refund_id, kind) WHERE kind = ANY (ARRAY['reversal'::text, 'refund_failure'::text]);
 
@@ -1192,6 +1193,7 @@ CREATE TABLE key_event (
 CREATE INDEX key_event_first_operation ON key_event USING btree ((facts ->> 'firstOperationId'::text)) WHERE kind = 'refused'::text;
 CREATE INDEX key_event_key ON key_event USING btree (merchant_id, idempotency_key, event_id);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON key_event FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER segment_changed AFTER INSERT ON key_event FOR EACH ROW WHEN (new.kind = ANY (ARRAY['duplicate'::text, 'replay'::text, 'mismatch'::text])) EXECUTE FUNCTION log_segment_change();
 
 CREATE TABLE key_event_kind (
     kind text NOT NULL,
@@ -1650,6 +1652,37 @@ CREATE TABLE payment_flow (
     CONSTRAINT payment_flow_check CHECK (from_status <> to_status),
     CONSTRAINT payment_flow_payments_check CHECK (payments > 0)
 ) WITH (fillfactor=50);
+
+CREATE TABLE payment_segment (
+    since timestamp with time zone NOT NULL,
+    until timestamp with time zone NOT NULL,
+    -- The start of each slice.
+    edges timestamp with time zone[] NOT NULL,
+    -- With invoice_highs: ranges that contain every invoice. Both are sorted, so their elements are not pairs. The same holds for keys.
+    invoice_lows text[] COLLATE "C" NOT NULL DEFAULT '{}'::text[],
+    invoice_highs text[] COLLATE "C" NOT NULL DEFAULT '{}'::text[],
+    key_lows text[] COLLATE "C" NOT NULL DEFAULT '{}'::text[],
+    key_highs text[] COLLATE "C" NOT NULL DEFAULT '{}'::text[],
+    CONSTRAINT payment_segment_pkey PRIMARY KEY (since),
+    CONSTRAINT payment_segment_check CHECK (since < until AND edges[1] = since AND cardinality(edges) <= 64)
+);
+
+CREATE TABLE payment_segment_change (
+    created_at timestamp with time zone NOT NULL
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+CREATE INDEX payment_segment_change_created ON payment_segment_change USING btree (created_at);
+
+CREATE TABLE payment_segment_term (
+    since timestamp with time zone NOT NULL,
+    high bigint NOT NULL,
+    low bigint NOT NULL,
+    -- A bit for each slice that has any of the terms. term_slices has the same for each term.
+    slices bigint NOT NULL,
+    field text COLLATE "C" NOT NULL,
+    terms bigint[] NOT NULL,
+    term_slices bigint[] NOT NULL,
+    CONSTRAINT payment_segment_term_pkey PRIMARY KEY (field, since, high, low)
+);
 
 CREATE TABLE payment_state_change (
     operation_id uuid NOT NULL,

@@ -24,6 +24,9 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     const auto estimate = owner->run(sql::bench::console::estimate, {}, db::Mode::Reads);
     if (!estimate)
         return estimate.error();
+    const auto filters = owner->run(sql::bench::console::filters, {}, db::Mode::Reads);
+    if (!filters)
+        return filters.error();
     const std::string login = "bench_" + Uuid::random().text().substr(0, 8);
     const std::string password = people::makePassword();
     if (const auto added = people::addOperator(*owner, login, "support", password); !added)
@@ -31,6 +34,8 @@ Result<DeskPlace> openDesk(const std::filesystem::path& directory, std::int64_t 
     DeskPlace place{*std::move(workspace), login, password, {}, estimate->int64(0, 0)};
     for (int row = 0; row < found->count(); ++row)
         place.keys.emplace_back(found->text(row, 0));
+    for (int row = 0; row < filters->count(); ++row)
+        place.filters.emplace_back(filters->text(row, 0));
     return place;
 }
 

@@ -13,6 +13,7 @@ struct DeskPlace {
     std::string login, password; // of role support, made anew each time
     std::vector<std::string> keys; // of payments that are there
     std::int64_t payments = 0;     // how many there are, as the statistics say
+    std::vector<std::string> filters = {}; // with the values of the oldest payment
 };
 
 // NotFound where there is no payment.

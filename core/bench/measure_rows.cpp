@@ -152,8 +152,9 @@ Result<void> seedWorkspace(const Options& options, Report& report)
                                           .provider = (*site)->parties().directProvider});
         !seeded)
         return seeded;
-    if (const auto counted = runLong((*site)->owner(), sql::bench::seed::insights); !counted)
-        return counted.error();
+    for (const auto* statement : {&sql::bench::seed::insights, &sql::bench::seed::segments})
+        if (const auto counted = runLong((*site)->owner(), *statement); !counted)
+            return counted.error();
     if (const auto history = runLong((*site)->owner(), sql::bench::seed::metricHistory); !history)
         return history.error();
     const auto seeding = std::chrono::steady_clock::now() - start;

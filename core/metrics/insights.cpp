@@ -15,7 +15,10 @@ Result<jobs::NextRun> rollUpInsights(db::Connection& connection)
     const auto rows = connection.run(sql::metrics::rollUpInsights, db::Params().add(kBatch));
     if (!rows)
         return rows.error();
-    if (!rows->boolean(0, 0))
+    const auto segments = connection.run(sql::metrics::summarizePayments);
+    if (!segments)
+        return segments.error();
+    if (!rows->boolean(0, 0) && !segments->boolean(0, 0))
         return jobs::NextRun();
     return jobs::NextRun(
         std::max<std::chrono::nanoseconds>(kShortestPause, 3 * (std::chrono::steady_clock::now() - began)));

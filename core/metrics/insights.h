@@ -1,4 +1,4 @@
-// Keeps the rollups of the Insights page (docs/insights.md).
+// Keeps the rollups of the Insights page (docs/insights.md) and the payment segments (docs/payment-filters.md).
 #pragma once
 
 #include "core/jobs/database_task.h"

@@ -28,6 +28,7 @@ namespace {
 constexpr int kWindowWidth = 1440, kWindowHeight = 900;
 constexpr qint64 kPatienceMs = 60'000;
 constexpr int kRestMs = 300; // between steps, so that one does not wait for what the other has asked
+constexpr int kFilterRestMs = 30; // a filter asks nothing after its rows, and there are many
 
 // A timer that wants to run each millisecond: the longest gap between two of its turns is how long the thread stood.
 class Heartbeat : public QObject {
@@ -91,16 +92,16 @@ private:
         return true;
     }
 
-    void rest()
+    void rest(int ms = kRestMs)
     {
         QElapsedTimer since;
         since.start();
-        until([&since] { return since.elapsed() > kRestMs; });
+        until([&since, ms] { return since.elapsed() > ms; });
     }
 
     // How long it takes until `holds` and the window is painted; nothing where it never does.
     std::optional<qint64> time(const QString& what, const std::function<void()>& act,
-                               const std::function<bool()>& holds)
+                               const std::function<bool()>& holds, int restMs = kRestMs)
     {
         m_doing = what;
         m_beat.doing(what);
@@ -111,7 +112,7 @@ private:
             return std::nullopt;
         m_window->repaint();
         const qint64 us = since.nsecsElapsed() / 1000;
-        rest();
+        rest(restMs);
         return us;
     }
 
@@ -161,7 +162,7 @@ private:
         for (const QString& filter : m_run.filters) {
             const auto us = time(
                 u"the filter "_s + filter, [&] { payments()->showFiltered(filter); },
-                [&] { return payments()->model()->status().kind != RecordStatus::Kind::Loading; });
+                [&] { return payments()->model()->status().kind != RecordStatus::Kind::Loading; }, kFilterRestMs);
             if (!us)
                 return false;
             m_result.times.filters.append({filter.isEmpty() ? u"all"_s : filter, *us,

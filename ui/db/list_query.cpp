@@ -54,6 +54,9 @@ ListQuery& ListQuery::put(const QString& slot, const QString& name, QVector<std:
     TEKIL_CHECK(m_fragments.contains(key) && !m_used.contains(key));
     m_used << key;
     m_chosen[slot] << m_fragments.value(key).trimmed();
+    // A fragment "hint NAME" goes with the fragment NAME of any slot.
+    if (const QString hint = m_fragments.value(u"hint "_s + name); !hint.isEmpty())
+        m_chosen[u"hint"_s] << hint.trimmed();
     m_hasFilterValues = m_hasFilterValues || !values.isEmpty();
     m_values += values;
     return *this;
@@ -83,7 +86,7 @@ ListQuery& ListQuery::value(const QString& name, const QVariant& value)
 Query ListQuery::build() const
 {
     QString text = m_body;
-    for (const QString& slot : {u"where"_s, u"after"_s, u"order"_s})
+    for (const QString& slot : {u"where"_s, u"after"_s, u"order"_s, u"hint"_s})
         text.replace(u"{{"_s + slot + u"}}"_s, m_chosen.value(slot).join(u'\n'));
     TEKIL_CHECK(!text.contains(u"{{"_s));
     const bool isList = std::ranges::count(m_values, u":limit"_s, &std::pair<QString, QVariant>::first) > 0;

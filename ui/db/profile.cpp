@@ -52,7 +52,7 @@ void putUnlessGiven(Words& words, const QString& word, const QString& value)
 void putSessionSettings(Words& words, const QString& purpose, Access access)
 {
     const QString settings = u"-c default_transaction_read_only=%1 -c statement_timeout=%2 -c lock_timeout=2000"
-                             " -c idle_in_transaction_session_timeout=20000 -c client_min_messages=error"_s
+                             " -c idle_in_transaction_session_timeout=20000 -c client_min_messages=error -c jit=off"_s
                                  .arg(access == Access::Acts ? u"off"_s : u"on"_s)
                                  .arg(kStatementTimeoutMs);
     words[u"options"_s] = (words.value(u"options"_s) + u' ' + settings).trimmed();

@@ -22,6 +22,8 @@ const QString kListHit = u"list "_s; // a hit that is a list: its filter follows
 const QString kKeyHit = u"key "_s;   // a hit that is a key's history: the key follows
 const QString kExpiring = u"state:expiring"_s;
 
+} // namespace
+
 QVector<PresetView> paymentPresets()
 {
     return {{PaymentsPage::tr("Authorizations that expire soon"), kExpiring, {u"expires"_s}},
@@ -35,8 +37,6 @@ QVector<PresetView> paymentPresets()
             {PaymentsPage::tr("Refunded payments of the last 30 days"), u"refunded:yes created:-29d.."_s},
             {PaymentsPage::tr("Disputed"), u"disputed:yes"_s}};
 }
-
-} // namespace
 
 PaymentsPage::PaymentsPage(Session* session)
     : ListPage(session, {.id = u"payments"_s,

@@ -5,6 +5,8 @@
 
 namespace tekil::ui::payments {
 
+QVector<PresetView> paymentPresets(); // the ready-made views
+
 class PaymentsPage : public ListPage {
     Q_OBJECT
 public:

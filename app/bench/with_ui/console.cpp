@@ -4,12 +4,15 @@
 #include "core/bench/load.h"
 #include "ui/bench/desk_run.h"
 #include "ui/db/worker.h"
+#include "ui/payments/payments_page.h"
+#include "ui/records/payments/payment_filter.h"
 #include "ui/shell/appearance.h"
 
 #include <QApplication>
 #include <QSettings>
 #include <QTemporaryDir>
 
+#include <algorithm>
 #include <cstdlib>
 
 namespace tekil::bench {
@@ -32,6 +35,35 @@ const QStringList kFilters{{},
                            u"currency:EUR"_s,
                            {}};
 
+// Values that a seeded workspace has rarely or never.
+const QStringList kRareFilters{u"merchant:nobody"_s,   u"provider:nobody"_s,  u"account:1"_s,
+                               u"account:1..2"_s,      u"amount:0.01"_s,      u"amount>100000"_s,
+                               u"amount<1.01"_s,       u"type:nothing"_s,     u"customer:nobody"_s,
+                               u"reference:nothing"_s, u"metadata:nothing"_s, u"reason:do_not_honor"_s,
+                               u"reason:nothing"_s,    u"retried:today"_s,    u"unknown:today"_s,
+                               u"key:nothing*"_s,      u"nothing"_s};
+
+// Every offered filter and ready-made view. The first ones keep their places, which name their figures.
+Result<QStringList> filtersOf(const DeskPlace& place)
+{
+    QStringList more = kRareFilters;
+    for (const std::string& filter : place.filters)
+        more << QString::fromStdString(filter);
+    for (const ui::PresetView& view : ui::payments::paymentPresets())
+        more << view.filter;
+    for (const QString& offer : ui::payments::filterOffers()) {
+        if (!offer.endsWith(u':'))
+            more << offer;
+        else if (std::ranges::none_of(more + ui::payments::filterOffers(), [&offer](const QString& filter) {
+                     return filter != offer && filter.startsWith(offer);
+                 }))
+            return Error{ErrorCode::NotFound, "no filter has a value for " + offer.toStdString()};
+    }
+    more.removeDuplicates();
+    more.removeIf([](const QString& filter) { return kFilters.contains(filter); });
+    return kFilters + more;
+}
+
 std::string milliseconds(std::int64_t us)
 {
     return fixed(us, 3);
@@ -50,6 +82,10 @@ void tell(const ui::bench::DeskTimes& times, Report& report)
         report.figure("filter" + std::to_string(++filter),
                       "payments narrowed to " + step.what.toStdString() + (step.failed ? ", which was given up" : ""),
                       milliseconds(step.us), "ms");
+    if (const auto slowest = std::ranges::max_element(times.filters, {}, &ui::bench::TimedStep::us);
+        slowest != times.filters.end())
+        report.figure("filterMax", "the slowest of them, " + slowest->what.toStdString(), milliseconds(slowest->us),
+                      "ms");
     for (const ui::bench::TimedStep& step : times.pages)
         report.figure("page" + std::to_string(++page), "page " + step.what.toStdString(), milliseconds(step.us), "ms");
     report.figure("hourCharts", "all charts of an hour, read and painted", milliseconds(times.hourChartsUs), "ms");
@@ -92,7 +128,10 @@ Result<void> measureConsole(const Options& options, Report& report)
     run.password = QString::fromStdString(place->password);
     for (const std::string& key : place->keys)
         run.keys << QString::fromStdString(key);
-    run.filters = kFilters;
+    const auto filters = filtersOf(*place);
+    if (!filters)
+        return filters.error();
+    run.filters = *filters;
     const ui::bench::DeskResult result = ui::bench::useDesk(run);
     ui::waitForThreads(6s);
     if (result.problem)
