@@ -75,7 +75,7 @@ void addLoad(CLI::App& app, Options& options)
 // What a measurement has of its own.
 void addOwn(CLI::App& command, std::string_view name, Options& options)
 {
-    if (name == "sustained" || name == "saturation" || name == "settlement")
+    if (name == "sustained" || name == "saturation" || name == "settlement" || name == "soak")
         command
             .add_option("--rate", options.rate,
                         name == "saturation" ? "The saturation rate, if known"

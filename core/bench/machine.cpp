@@ -65,6 +65,19 @@ std::int64_t statusKiB(pid_t pid, std::string_view name)
     return 0;
 }
 
+std::vector<pid_t> childrenOf(pid_t pid)
+{
+    std::vector<pid_t> children;
+    std::error_code failed;
+    for (auto entry = fs::directory_iterator("/proc", failed); !failed && entry != fs::directory_iterator();
+         entry.increment(failed)) {
+        const auto child = static_cast<pid_t>(number(entry->path().filename().string()));
+        if (child > 0 && parentOf(child) == pid)
+            children.push_back(child);
+    }
+    return children;
+}
+
 } // namespace
 
 std::chrono::milliseconds cpuOf(pid_t pid, bool family)
@@ -73,16 +86,9 @@ std::chrono::milliseconds cpuOf(pid_t pid, bool family)
         return std::chrono::milliseconds(0);
     const std::size_t own = 2;
     std::int64_t ticks = ticksOf(statOf(pid), family ? kChildrenSystem - kUser + 1 : own);
-    std::error_code failed;
-    for (auto entry = fs::directory_iterator("/proc", failed); family && !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        const auto child = static_cast<pid_t>(number(entry->path().filename().string()));
-        if (child <= 0)
-            continue;
-        const auto stat = statOf(child);
-        if (stat.size() > kParent && number(stat[kParent]) == pid)
-            ticks += ticksOf(stat, own);
-    }
+    if (family)
+        for (const pid_t child : childrenOf(pid))
+            ticks += ticksOf(statOf(child), own);
     return std::chrono::milliseconds(ticks * 1000 / sysconf(_SC_CLK_TCK));
 }
 
@@ -122,6 +128,16 @@ std::int64_t residentKiB(pid_t pid)
 std::int64_t peakResidentKiB(pid_t pid)
 {
     return statusKiB(pid, "VmHWM:");
+}
+
+std::int64_t familyPrivateKiB(pid_t pid)
+{
+    if (pid <= 0)
+        return 0;
+    std::int64_t total = statusKiB(pid, "RssAnon:");
+    for (const pid_t child : childrenOf(pid))
+        total += statusKiB(child, "RssAnon:");
+    return total;
 }
 
 std::string loadAverage()

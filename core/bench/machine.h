@@ -20,6 +20,7 @@ pid_t parentOf(pid_t pid);
 std::string commandOf(pid_t pid);
 std::int64_t residentKiB(pid_t pid);     // now; 0: not known
 std::int64_t peakResidentKiB(pid_t pid); // its most so far; 0: not known
+std::int64_t familyPrivateKiB(pid_t pid); // of it and its children, without shared memory and mapped files
 
 std::string loadAverage(); // "0.52 0.58 0.59", as uptime tells it
 int cores();

@@ -31,7 +31,7 @@ Result<void> openCheckouts(Site& site, PaymentWriter& writer, std::int64_t count
                                .connections = kCheckoutConnections,
                                .atMost = static_cast<std::uint64_t>(count),
                                .write = [&writer](std::uint64_t, std::string& out) {
-                                   writer.write(out, R"({"returnUrl":"https://shop.example/back"})");
+                                   writer.write(out, R"("checkout":{"returnUrl":"https://shop.example/back"})");
                                }});
     if (!load)
         return load.error();

@@ -18,25 +18,30 @@ PaymentWriter::PaymentWriter(const Site& site, Keys keys, const std::string& pre
       m_invoice(wallClockMs() * kInvoicesAMs), m_random(static_cast<std::uint32_t>(m_invoice))
 {
     for (const std::string& apiKey : site.parties().apiKeys)
-        m_heads.push_back("POST /payments HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
+        m_heads.push_back(" HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
                           + (prefer.empty() ? std::string() : "Prefer: " + prefer + "\r\n") + "Authorization: Bearer "
                           + apiKey + "\r\nIdempotency-Key: ");
 }
 
-void PaymentWriter::write(std::string& out, std::string_view checkout)
+void PaymentWriter::write(std::string& out, std::string_view source)
 {
     const std::size_t place = m_random() % m_accounts;
     const std::int64_t minor = kLeastMinor + static_cast<std::int64_t>(m_random()) % (kMostMinor - kLeastMinor);
     std::string body = "{\"invoiceId\":";
     body += std::to_string(m_invoice++);
-    if (checkout.empty())
+    if (source.empty())
         body.append(",\"accountId\":").append(std::to_string(m_firstAccount + static_cast<std::int64_t>(place)));
     else
-        body.append(",\"checkout\":").append(checkout);
+        body.append(",").append(source);
     body += ",\"amount\":";
     body += decimalFromMinor(minor, 2);
     body += ",\"currency\":\"TRY\"}";
-    out += m_heads[place % m_heads.size()];
+    post(out, place % m_heads.size(), "/payments", body);
+}
+
+void PaymentWriter::post(std::string& out, std::size_t merchant, std::string_view path, std::string_view body) const
+{
+    out.append("POST ").append(path).append(m_heads[merchant]);
     out += (m_keys == Keys::V7 ? Uuid::next() : Uuid::random()).text();
     out += "\r\nContent-Length: ";
     out += std::to_string(body.size());

@@ -14,11 +14,13 @@ public:
     // `prefer` is the Prefer header's value, empty for none.
     explicit PaymentWriter(const Site& site, Keys keys = Keys::V7, const std::string& prefer = "");
 
-    // `checkout` is that member's JSON, which replaces the account.
-    void write(std::string& out, std::string_view checkout = {});
+    // `source` is the JSON members that replace the account, such as a checkout.
+    void write(std::string& out, std::string_view source = {});
+    // Any POST of the site's nth merchant, with a new idempotency key.
+    void post(std::string& out, std::size_t merchant, std::string_view path, std::string_view body) const;
 
 private:
-    std::vector<std::string> m_heads; // by merchant, up to the idempotency key
+    std::vector<std::string> m_heads; // by merchant, from after the path up to the idempotency key
     const std::int64_t m_firstAccount;
     const std::size_t m_accounts;
     const Keys m_keys;

@@ -319,20 +319,20 @@ Result<void> Site::startEngine(const std::vector<std::string>& moreArguments)
     return {};
 }
 
-Result<void> Site::scriptBank(const std::string& script)
+Result<void> Site::tellBank(const std::string& path, const std::string& json)
 {
     bool taken = false;
     LoadPlan plan{.to = m_bankAt, .connections = 1, .atMost = 1, .write = {}};
-    plan.write = [&script](std::uint64_t, std::string& out) {
-        out += "POST /script HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\nContent-Length: "
-               + std::to_string(script.size()) + "\r\n\r\n" + script;
+    plan.write = [&path, &json](std::uint64_t, std::string& out) {
+        out += "POST " + path + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\nContent-Length: "
+               + std::to_string(json.size()) + "\r\n\r\n" + json;
     };
     plan.onAnswer = [&taken](std::uint64_t, int status, std::string_view) { taken = status < 300; };
     const auto done = runLoad(plan);
     if (!done)
         return done.error();
     if (!taken)
-        return Error{ErrorCode::IoFailed, "the bank does not take the script " + script};
+        return Error{ErrorCode::IoFailed, "the bank refuses POST " + path + " " + json};
     return {};
 }
 

@@ -58,7 +58,8 @@ public:
     Result<void> startEngine(const std::vector<std::string>& moreArguments = {}); // of tekild run
     Result<void> startSecondEngine(); // pay() then sends it half of the connections
     void stopEngine() { m_engine.reset(); }
-    Result<void> scriptBank(const std::string& script);
+    Result<void> tellBank(const std::string& path, const std::string& json); // a POST to one of its control routes
+    Result<void> scriptBank(const std::string& script) { return tellBank("/script", script); }
 
     const SiteOptions& options() const { return m_options; }
     const Parties& parties() const { return m_parties; }
@@ -67,6 +68,7 @@ public:
     Endpoint admin() const { return m_adminAt; }
     Endpoint bank() const { return m_bankAt; }
     pid_t enginePid() const { return m_enginePid; }
+    pid_t postgresPid() const { return m_postgresPid; }
     std::string ownerDsn() const;
     std::string engineDsn() const; // of a login with the engine's rights
     std::string adminDsn() const; // of the cluster's superuser, in a workspace of our own; else the owner's

@@ -159,6 +159,10 @@ void BenchTest::aScenarioReportsItsFigure_data()
     QTest::addColumn<QString>("name");
     QTest::newRow("storm") << "storm" << "keys";
     QTest::newRow("checkouts") << "checkouts --payments 20 --rounds 1" << "openCheckouts";
+    QTest::newRow("captures") << "captures --payments 20" << "capturesPerSecond";
+    QTest::newRow("refunds") << "refunds --payments 20" << "refundsPerSecond";
+    QTest::newRow("transfers") << "transfers --payments 20" << "transfersPerSecond";
+    QTest::newRow("soak") << "soak --rate 100 --rounds 2" << "postgresMemoryIn2";
     QTest::newRow("lists") << "lists --payments 2000" << "slowest";
     QTest::newRow("payday") << "payday --payments 300" << "burstPerSecond";
     QTest::newRow("profiles") << "profiles --payments 50 --step-workers 2" << "timePurgingCompleted";
