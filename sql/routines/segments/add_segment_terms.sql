@@ -66,7 +66,8 @@ begin
         select i.since, 'account', i.account_id, bit_or(i.slice) from item i group by 1, 3
         union all -- in ten-thousandths of the major unit, so that one range serves every currency
         select i.since, 'amount', least(i.amount_minor, most / c.scale) * c.scale, bit_or(i.slice)
-          from item i join (select x.code, (10 ^ (4 - x.exponent))::bigint as scale from tekil.currency x offset 0) c on c.code = i.currency
+          from item i join (select x.code, (10 ^ (4 - x.exponent))::bigint as scale from tekil.currency x order by x.code offset 0) c
+            on c.code = i.currency
          group by 1, 3
         union all -- times are in minutes since 1970
         select i.since, 'retried', floor(date_part('epoch', k.at) / 60)::bigint, bit_or(i.slice)
