@@ -114,8 +114,8 @@ void addReconciliation(const RoleContext& context, jobs::TaskGroup& tasks)
     if (!hasRole(options, "metrics")) // this role includes that one
         addInsights(context, tasks);
     tasks.add(std::make_unique<SettlementFolders>(context.background, options.dsn, niceness));
-    tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, niceness,
-                                                  [context] { return !context.pipeline.halted(); }));
+    tasks.add(std::make_unique<SettlementFetcher>(context.background, context.providers, options.dsn, context.instance,
+                                                  niceness, [context] { return !context.pipeline.halted(); }));
     tasks.add(std::make_unique<SettlementJobs>(
         reconciliation::UploadJobs::Options{.dsn = options.dsn, .instance = context.instance, .lease = options.lease},
         niceness, [context] { return !context.pipeline.halted(); }));

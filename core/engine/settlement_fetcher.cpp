@@ -7,7 +7,7 @@
 namespace tekil::engine {
 
 SettlementFetcher::SettlementFetcher(jobs::ConnectionPool& pool, providers::ProviderRegistry& providers,
-                                     const std::string& dsn, int niceness, std::function<bool()> mayWork)
+                                     const std::string& dsn, Uuid instance, int niceness, std::function<bool()> mayWork)
     : PeriodicTask({.name = "fetch",
                     .period = std::chrono::seconds(1),
                     .niceness = niceness,
@@ -15,15 +15,15 @@ SettlementFetcher::SettlementFetcher(jobs::ConnectionPool& pool, providers::Prov
                     .onHold = [this] { m_importer.shutDown(); },
                     .interrupt = [this] { m_importer.shutDown(); }},
                    [this, mayWork = std::move(mayWork)] { return mayWork() ? fetchDue() : Result<void>(); }),
-      m_pool(pool), m_providers(providers), m_importer(dsn, reconciliation::importSettings())
+      m_pool(pool), m_providers(providers), m_instance(instance), m_importer(dsn, reconciliation::importSettings())
 {
 }
 
 Result<void> SettlementFetcher::fetchDue()
 {
     Result<std::optional<fetch::Step>> taken = std::optional<fetch::Step>();
-    const auto take = [&taken](db::Connection& connection) {
-        taken = fetch::takeStep(connection);
+    const auto take = [this, &taken](db::Connection& connection) {
+        taken = fetch::takeStep(connection, m_instance);
         return taken ? Result<void>() : taken.error();
     };
     const auto isStopping = [this] { return isHeld(); };

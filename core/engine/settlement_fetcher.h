@@ -12,7 +12,7 @@ namespace tekil::engine {
 class SettlementFetcher : public jobs::PeriodicTask {
 public:
     SettlementFetcher(jobs::ConnectionPool& pool, providers::ProviderRegistry& providers, const std::string& dsn,
-                      int niceness, std::function<bool()> mayWork);
+                      Uuid instance, int niceness, std::function<bool()> mayWork);
     ~SettlementFetcher() override { stop(); }
 
 private:
@@ -21,6 +21,7 @@ private:
 
     jobs::ConnectionPool& m_pool; // only for leases, because a step may take minutes
     providers::ProviderRegistry& m_providers;
+    const Uuid m_instance;
     jobs::JobConnection m_importer; // open only while steps are due
 };
 

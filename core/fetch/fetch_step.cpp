@@ -210,10 +210,10 @@ Result<void> notifyConsoles(db::Connection& connection, const Result<db::Rows>& 
 
 } // namespace
 
-Result<std::optional<Step>> takeStep(db::Connection& connection)
+Result<std::optional<Step>> takeStep(db::Connection& connection, std::optional<Uuid> instance)
 {
     const Uuid lease = Uuid::next();
-    const auto rows = connection.run(sql::fetch::take, db::Params().add(lease));
+    const auto rows = connection.run(sql::fetch::take, db::Params().add(lease).add(instance));
     if (!rows)
         return rows.error();
     if (rows->count() == 0)

@@ -18,7 +18,7 @@ struct Step {
 };
 
 // Leases the step that has been due longest, if any.
-Result<std::optional<Step>> takeStep(db::Connection& connection);
+Result<std::optional<Step>> takeStep(db::Connection& connection, std::optional<Uuid> instance = {});
 
 // Fetches, imports and moves the cursor. The connection is one for imports. After an error the caller ends the step
 // with failStep(). Draining: `goesOn` returned false, or the lease was lost.

@@ -294,6 +294,18 @@ private Q_SLOTS:
         QVERIFY(run(take()).ok());
     }
 
+    void aLeaseEndsWithItsEngine()
+    {
+        addProvider("stripe");
+        const Uuid engine = Uuid::next();
+        sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles) values ('"
+            + engine.text() + "', 'tekild', '1', 'h', 1, '{}')");
+        QVERIFY(must(fetch::takeStep(m_books->engine, engine)));
+        QCOMPARE(take().providerId, 0);
+        sql("update tekil.engine_instance set ended_at = now()");
+        QVERIFY(run(take()).ok());
+    }
+
     void aFailureWaitsForRetryAfterAndItsAlarmClears()
     {
         addProvider("stripe");
