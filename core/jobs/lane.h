@@ -25,6 +25,12 @@
 
 namespace tekil::jobs {
 
+// A lane waits for so many items, but no longer than this after the first has arrived.
+struct Gathering {
+    std::size_t items = 1;
+    std::chrono::nanoseconds longest{};
+};
+
 struct LaneOptions {
     std::string name; // of the thread and the connection, at most 15 characters count
     std::string dsn;
@@ -32,8 +38,8 @@ struct LaneOptions {
     // A batch takes milliseconds; a server that is silent for longer counts as away.
     std::chrono::milliseconds statementTimeout{5'000};
     std::size_t maxBatch = 512;    // rows in one statement: past this the gain is small and a lock lasts longer
-    // Below so many rows a batch costs mostly itself: while fewer wait, a lane that is told to rest does so after each.
-    std::size_t worthwhile = 0;
+    // Asked before each batch, on the lane's thread, with the number of items that the lane has taken so far.
+    std::function<Gathering(std::uint64_t)> gathering = {};
     std::size_t capacity = 20'000; // items waiting; a full lane is an answer
     // How long after the database was lost a batch is still tried again; zero means until the lane's end.
     // Every step is fenced, so that doing it again after a lost answer finds it done.
@@ -51,8 +57,6 @@ public:
     bool connected() const { return m_connected; }
     // Why it is not connected; nothing if it is. From any thread.
     std::optional<std::string> connectionProblem() const;
-    // How long it rests after a small batch, in percent of the time that it took. From any thread.
-    void setRest(int percent) { m_restPercent = percent; }
     // How often a batch was tried again because somebody else was in the way (40001, 40P01, 55P03, 57014).
     std::uint64_t conflicts() const { return m_conflicts; }
 
@@ -67,10 +71,10 @@ protected:
     // Has statements planned anew each time that twice as many rows have been carried: a plan made while a table was
     // all but empty reads it whole for each row of a batch, and nothing else would end that before the next ANALYZE.
     void countCarried(std::size_t rows);
+    std::uint64_t carried() const { return m_carried; }
 
     LaneOptions m_options;
     std::atomic<bool> m_stopping = false;
-    std::atomic<int> m_restPercent = 0;
 
 private:
     Result<void> connect();
@@ -114,7 +118,7 @@ public:
             m_queue.push_back({std::move(item), bootTime()});
             if (m_queue.size() == 1)
                 m_oldest = m_queue.front().since.count();
-            wakes = m_queue.size() == (m_resting ? m_options.worthwhile : 1);
+            wakes = m_queue.size() == m_wanted;
         }
         if (wakes)
             m_arrived.notify_one();
@@ -151,8 +155,6 @@ public:
     }
 
 private:
-    static constexpr std::chrono::nanoseconds kLongestRest = std::chrono::milliseconds(15);
-
     struct Waiting {
         Item item;
         std::chrono::nanoseconds since;
@@ -161,13 +163,12 @@ private:
     void serve()
     {
         enterThread();
-        std::chrono::nanoseconds restUntil{0};
         while (true) {
             std::vector<Item> batch;
             {
                 std::unique_lock lock(m_mutex);
-                gather(lock, restUntil);
                 m_arrived.wait(lock, [this] { return m_stopping || m_checkWanted || !m_queue.empty(); });
+                gather(lock);
                 if (m_stopping)
                     break;
                 m_checkWanted = false;
@@ -178,11 +179,8 @@ private:
                 continue;
             }
             const std::size_t size = batch.size();
-            const auto began = bootTime();
             process(batch);
             countCarried(size);
-            const auto ended = bootTime();
-            restUntil = ended + std::min((ended - began) * m_restPercent.load() / 100, kLongestRest);
         }
         std::vector<Item> rest;
         {
@@ -195,15 +193,15 @@ private:
             m_refuse(rest, Error{ErrorCode::Draining, "this engine is shutting down"});
     }
 
-    // The lane rests, and the next batch grows.
-    void gather(std::unique_lock<std::mutex>& lock, std::chrono::nanoseconds until)
+    void gather(std::unique_lock<std::mutex>& lock)
     {
-        if (m_queue.size() >= m_options.worthwhile || bootTime() >= until)
+        if (m_queue.empty() || !m_options.gathering)
             return;
-        m_resting = true;
-        m_arrived.wait_for(lock, until - bootTime(),
-                           [this] { return m_stopping || m_queue.size() >= m_options.worthwhile; });
-        m_resting = false;
+        const Gathering wanted = m_options.gathering(carried());
+        m_wanted = std::min(wanted.items, m_options.maxBatch);
+        m_arrived.wait_for(lock, m_queue.front().since + wanted.longest - bootTime(),
+                           [this] { return m_stopping || m_queue.size() >= m_wanted; });
+        m_wanted = 1;
     }
 
     // Under the mutex.
@@ -243,7 +241,7 @@ private:
     std::mutex m_mutex;
     std::condition_variable m_arrived;
     std::deque<Waiting> m_queue;
-    bool m_resting = false;
+    std::size_t m_wanted = 1; // the length of the queue that wakes the thread
     bool m_checkWanted = false;
     std::atomic<std::chrono::nanoseconds::rep> m_oldest = 0; // bootTime() when the first of the queue came; 0: empty
     std::thread m_thread; // last: it uses all of the above

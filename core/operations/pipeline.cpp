@@ -1,7 +1,7 @@
 #include "core/operations/pipeline.h"
 
 #include "core/operations/leases.h"
-#include "core/operations/processor_pressure.h"
+#include "core/operations/pace.h"
 
 #include <spdlog/spdlog.h>
 
@@ -17,9 +17,9 @@ constexpr auto kClaimPatience = 2s; // before the claim nothing has happened, so
 constexpr auto kUntilStopped = 0ms;
 constexpr auto kMaintenanceTick = 1s;
 constexpr auto kWaitTick = 20ms; // one sweep for all waits: a timer each would outlive its request
+constexpr auto kHandOver = 300us; // for the rest of a batch that the step before is passing on
 constexpr std::size_t kReplays = 128; // what cannot be looked up at once is refused at once
 constexpr std::size_t kWaitingLists = 512; // pages; a few seconds of work
-constexpr std::size_t kWorthwhile = 48; // operations in a batch: with so many, most of its cost is in its rows
 constexpr std::size_t kMostFollowUps = 2'000; // in flight; the rest of the room is for new payments
 constexpr int kProviderTicks = 5; // between reloads of the providers' settings
 
@@ -69,7 +69,13 @@ jobs::LaneOptions Pipeline::lane(std::string name, std::chrono::milliseconds pat
 Pipeline::Workers Pipeline::workersFor(Step& step, std::string name, std::chrono::milliseconds patience)
 {
     jobs::LaneOptions options = lane(std::move(name), patience);
-    options.worthwhile = kWorthwhile;
+    const bool followsBatch = &step == &m_accept || &step == &m_attempt;
+    options.gathering = [this, followsBatch, pace = Pace()](std::uint64_t taken) mutable {
+        jobs::Gathering wanted = pace.next(m_context.inFlight.size(), taken, bootTime());
+        if (followsBatch)
+            wanted.longest = kHandOver;
+        return wanted;
+    };
     options.runsRestOnStop = &step == &m_finish; // a provider's response is not thrown away
     return {options, m_context.options.stepWorkers, std::bind_front(&Step::run, &step),
             std::bind_front(&Step::fail, &step)};
@@ -193,9 +199,6 @@ void Pipeline::endWaits()
 
 void Pipeline::maintain(int tick)
 {
-    const int rest = restPercent(processorPressure());
-    for (auto* lane : stepLanes())
-        lane->setRest(rest);
     renewLeases(m_context, *this);
     const auto failed = [](const Error& error) {
         if (error.code != ErrorCode::DatabaseUnavailable) // the worker and the heartbeat log that once
