@@ -28,12 +28,13 @@ CREATE TABLE account (
     CONSTRAINT account_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
     CONSTRAINT account_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT account_check CHECK (may_overdraw OR available_minor >= 0),
-    CONSTRAINT account_reserved_minor_check CHECK (reserved_minor >= 0),
-    CONSTRAINT account_rules CHECK (check_account(kind, purpose, owner_name, normal_side, may_overdraw, status, available_minor <> 0 OR reserved_minor <> 0, collection_of, provider_id, posting_mode, shards)) NOT VALID
+    CONSTRAINT account_reserved_minor_check CHECK (reserved_minor >= 0)
 ) WITH (fillfactor=20);
 CREATE CONSTRAINT TRIGGER follow_suspense AFTER UPDATE OF available_minor ON account DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.purpose = 'suspense'::text) EXECUTE FUNCTION follow_suspense();
 CREATE INDEX account_wallet_owner ON account USING btree (owner_name) WHERE is_wallet;
+CREATE TRIGGER "Account_rules" AFTER INSERT OR UPDATE OF kind, purpose, owner_name, normal_side, may_overdraw, status, collection_of, provider_id, posting_mode, shards ON account FOR EACH ROW EXECUTE FUNCTION check_account();
 CREATE TRIGGER identity_stays BEFORE UPDATE OF account_id, currency ON account FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER money_in_shards AFTER UPDATE OF available_minor, reserved_minor ON account FOR EACH ROW WHEN (new.shards IS NOT NULL) EXECUTE FUNCTION check_account();
 CREATE TRIGGER never_deleted BEFORE DELETE OR TRUNCATE ON account FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE UNIQUE INDEX account_collection ON account USING btree (collection_of, currency) WITH (deduplicate_items=off) WHERE collection_of IS NOT NULL;
 CREATE UNIQUE INDEX account_system ON account USING btree (purpose, currency, COALESCE(provider_id, 0::bigint)) WHERE kind = 'system'::text;
@@ -454,28 +455,6 @@ CREATE TABLE audit_unsealed (
     CONSTRAINT audit_unsealed_entry_id_fkey FOREIGN KEY (entry_id) REFERENCES audit_log(entry_id)
 ) WITH (fillfactor=50);
 
-CREATE TABLE balance_reservation (
-    -- The payment's, or the refund's own; tekil.verify holds that it exists.
-    operation_id uuid NOT NULL,
-    account_id bigint NOT NULL,
-    amount_minor bigint NOT NULL,
-    currency text NOT NULL,
-    status text NOT NULL,
-    created_at timestamp with time zone NOT NULL,
-    -- Raises an alarm; a clock releases nothing whose outcome is not known.
-    expires_at timestamp with time zone NOT NULL,
-    ended_at timestamp with time zone,
-    holder text NOT NULL DEFAULT 'payment'::text,
-    is_indexed boolean NOT NULL DEFAULT true,
-    CONSTRAINT balance_reservation_pkey PRIMARY KEY (operation_id),
-    CONSTRAINT balance_reservation_amount_minor_check CHECK (amount_minor > 0),
-    CONSTRAINT balance_reservation_check CHECK ((status = 'Active'::text) = (ended_at IS NULL)),
-    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text])) NOT VALID,
-    CONSTRAINT balance_reservation_status_check CHECK (status = ANY (ARRAY['Active'::text, 'Finalized'::text, 'Released'::text]))
-) WITH (fillfactor=48, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
-CREATE INDEX balance_reservation_active ON balance_reservation USING btree (account_id) WHERE is_indexed;
-CREATE TRIGGER account_stays BEFORE UPDATE OF account_id, currency ON balance_reservation FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
-
 CREATE TABLE books_check (
     check_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     instance_id uuid NOT NULL,
@@ -688,6 +667,13 @@ CREATE TABLE closed_day_item (
     CONSTRAINT closed_day_item_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id)
 );
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON closed_day_item FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
+CREATE TABLE compact_reference (
+    operation_id uuid NOT NULL,
+    provider_reference text NOT NULL
+) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
+CREATE INDEX compact_reference_bloom ON compact_reference USING brin (provider_reference text_bloom_ops (n_distinct_per_range='5000', false_positive_rate='0.005')) WITH (pages_per_range='40', autosummarize='on');
+CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON compact_reference FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
 -- ISO 4217 list one; core/base/currency.cpp holds the same rows, and a test holds the two equal.
 CREATE TABLE currency (
@@ -1257,14 +1243,7 @@ CREATE TABLE ledger_transaction (
     CONSTRAINT ledger_transaction_pkey PRIMARY KEY (transaction_id),
     CONSTRAINT ledger_transaction_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
     CONSTRAINT ledger_transaction_reversal_of_fkey FOREIGN KEY (reversal_of) REFERENCES ledger_transaction(transaction_id),
-    CONSTRAINT ledger_transaction_kind CHECK (kind = ANY (ARRAY['charge'::text, 'funding'::text, 'reversal'::text, 'resolution'::text, 'transfer'::text, 'write_off'::text, 'adjustment'::text, 'chargeback'::text, 'refund_failure'::text, 'fee'::text, 'payout'::text, 'debt'::text, 'suspense'::text, 'void'::text, 'withdrawal'::text, 'withdrawal_return'::text])) NOT VALID,
-    CONSTRAINT ledger_transaction_operation CHECK ((kind = ANY (ARRAY['adjustment'::text, 'chargeback'::text, 'fee'::text, 'debt'::text, 'suspense'::text])) OR (kind = ANY (ARRAY['charge'::text, 'reversal'::text, 'resolution'::text, 'refund_failure'::text])) = (operation_id IS NOT NULL)) NOT VALID,
-    CONSTRAINT ledger_transaction_reversal CHECK (
-    CASE kind
-        WHEN 'reversal'::text THEN reversal_of IS NOT NULL AND reversal_of = operation_id AND reversal_of <> transaction_id
-        ELSE reversal_of IS NULL
-    END),
-    CONSTRAINT ledger_transaction_single CHECK ((kind <> ALL (ARRAY['charge'::text, 'resolution'::text])) OR operation_id = transaction_id)
+    CONSTRAINT ledger_transaction_rules CHECK (check_transaction(kind, transaction_id, operation_id, reversal_of)) NOT VALID
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX ledger_transaction_reversal_of ON ledger_transaction USING btree (reversal_of) WHERE reversal_of IS NOT NULL;
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON ledger_transaction FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
@@ -1617,9 +1596,15 @@ CREATE TABLE payment (
     stage text,
     -- The merchant's names and values, as canonical JSON.
     metadata text,
+    is_compact boolean NOT NULL DEFAULT false,
+    http_status smallint,
+    provider_version integer,
+    send_before timestamp with time zone,
+    start_event bigint,
+    end_event bigint,
     CONSTRAINT payment_pkey PRIMARY KEY (operation_id),
     CONSTRAINT payment_given_back CHECK ((refund_held_minor + refunded_minor + charged_back_minor) <= COALESCE(captured_minor, amount_minor)),
-    CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at)) NOT VALID
+    CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at, stage, is_compact)) NOT VALID
 ) WITH (fillfactor=50, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 CREATE INDEX payment_created ON payment USING btree (created_at, operation_id);
 CREATE INDEX payment_customer ON payment USING btree (customer_id, created_at, operation_id) WHERE customer_id IS NOT NULL;
@@ -1961,32 +1946,6 @@ CREATE TABLE provider_activity_span (
     CONSTRAINT provider_activity_span_pkey PRIMARY KEY (only_row),
     CONSTRAINT provider_activity_span_only_row_check CHECK (only_row)
 );
-
-CREATE TABLE provider_attempt (
-    operation_id uuid NOT NULL,
-    attempt integer NOT NULL,
-    provider_id bigint NOT NULL,
-    lease_epoch bigint NOT NULL,
-    instance_id uuid NOT NULL,
-    -- Null if tekil.payment_text has it. Empty if it is unknown or was purged.
-    request_body text,
-    send_before timestamp with time zone NOT NULL,
-    state text NOT NULL,
-    http_status smallint,
-    answer_body text,
-    why text,
-    started_at timestamp with time zone NOT NULL,
-    ended_at timestamp with time zone,
-    -- Null for an attempt of an earlier release, or one assumed after a restore.
-    provider_version integer,
-    start_event bigint,
-    end_event bigint,
-    CONSTRAINT provider_attempt_pkey PRIMARY KEY (operation_id, attempt),
-    CONSTRAINT provider_attempt_answer_body_check CHECK (length(answer_body) <= 65536),
-    CONSTRAINT provider_attempt_attempt_check CHECK (attempt > 0),
-    CONSTRAINT provider_attempt_check CHECK ((state = 'open'::text) = (ended_at IS NULL)),
-    CONSTRAINT provider_attempt_state_check CHECK (state = ANY (ARRAY['open'::text, 'answered'::text, 'no_answer'::text, 'not_sent'::text]))
-) WITH (fillfactor=30, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
 
 CREATE TABLE provider_credential (
     provider_id bigint NOT NULL,
@@ -2379,6 +2338,7 @@ CREATE TABLE settlement_fetch (
     error_detail text,
     rejected_at timestamp with time zone,
     rejected_rows bigint NOT NULL DEFAULT 0,
+    leased_by uuid,
     CONSTRAINT settlement_fetch_pkey PRIMARY KEY (provider_id),
     CONSTRAINT settlement_fetch_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id) ON DELETE CASCADE,
     CONSTRAINT settlement_fetch_check CHECK ((refetch_from IS NULL) = (refetch_to IS NULL) AND (refetch_from <= refetch_to) IS NOT FALSE),
@@ -2807,6 +2767,54 @@ CREATE TABLE storage (
     CONSTRAINT storage_uploads_check CHECK (uploads >= '1 day'::interval)
 ) WITH (fillfactor=10);
 
+CREATE TABLE stored_attempt (
+    operation_id uuid NOT NULL,
+    attempt integer NOT NULL,
+    provider_id bigint NOT NULL,
+    lease_epoch bigint NOT NULL,
+    instance_id uuid NOT NULL,
+    -- Null if tekil.payment_text has it. Empty if it is unknown or was purged.
+    request_body text,
+    send_before timestamp with time zone NOT NULL,
+    state text NOT NULL,
+    http_status smallint,
+    answer_body text,
+    why text,
+    started_at timestamp with time zone NOT NULL,
+    ended_at timestamp with time zone,
+    -- Null for an attempt of an earlier release, or one assumed after a restore.
+    provider_version integer,
+    start_event bigint,
+    end_event bigint,
+    CONSTRAINT stored_attempt_pkey PRIMARY KEY (operation_id, attempt),
+    CONSTRAINT provider_attempt_answer_body_check CHECK (length(answer_body) <= 65536),
+    CONSTRAINT provider_attempt_attempt_check CHECK (attempt > 0),
+    CONSTRAINT provider_attempt_check CHECK ((state = 'open'::text) = (ended_at IS NULL)),
+    CONSTRAINT provider_attempt_state_check CHECK (state = ANY (ARRAY['open'::text, 'answered'::text, 'no_answer'::text, 'not_sent'::text]))
+) WITH (fillfactor=30, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
+
+CREATE TABLE stored_reservation (
+    -- The payment's, or the refund's own; tekil.verify holds that it exists.
+    operation_id uuid NOT NULL,
+    account_id bigint NOT NULL,
+    amount_minor bigint NOT NULL,
+    currency text NOT NULL,
+    status text NOT NULL,
+    created_at timestamp with time zone NOT NULL,
+    -- Raises an alarm; a clock releases nothing whose outcome is not known.
+    expires_at timestamp with time zone NOT NULL,
+    ended_at timestamp with time zone,
+    holder text NOT NULL DEFAULT 'payment'::text,
+    is_indexed boolean NOT NULL DEFAULT true,
+    CONSTRAINT stored_reservation_pkey PRIMARY KEY (operation_id),
+    CONSTRAINT balance_reservation_amount_minor_check CHECK (amount_minor > 0),
+    CONSTRAINT balance_reservation_check CHECK ((status = 'Active'::text) = (ended_at IS NULL)),
+    CONSTRAINT balance_reservation_holder_check CHECK (holder = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text])) NOT VALID,
+    CONSTRAINT balance_reservation_status_check CHECK (status = ANY (ARRAY['Active'::text, 'Finalized'::text, 'Released'::text]))
+) WITH (fillfactor=48, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
+CREATE INDEX balance_reservation_active ON stored_reservation USING btree (account_id) WHERE is_indexed;
+CREATE TRIGGER account_stays BEFORE UPDATE OF account_id, currency ON stored_reservation FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+
 CREATE TABLE suspense_entry (
     transaction_id uuid NOT NULL,
     line smallint NOT NULL,
@@ -2976,27 +2984,13 @@ CREATE TRIGGER clearing_change AFTER INSERT ON withdrawal_posting FOR EACH ROW E
 CREATE TYPE accept_row AS (
     arrival bigint,
     operation_id uuid,
-    merchant_id bigint,
-    idempotency_key text,
-    provider_id bigint,
+    source text,
     account_id bigint,
-    collection_account_id bigint,
-    customer_id text,
-    payment_type text,
-    invoice_id text,
-    invoice_is_number boolean,
     amount_minor bigint,
     currency text,
-    exponent integer,
-    description text,
-    created_at timestamp with time zone,
-    decline_code text,
-    source text,
-    locked_until timestamp with time zone,
-    lease_epoch bigint,
-    claim_event bigint,
-    claimed_by uuid,
-    metadata text
+    send_before timestamp with time zone,
+    stores_attempt boolean,
+    decline_code text
 );
 
 CREATE TYPE account_measure AS (

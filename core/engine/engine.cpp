@@ -169,8 +169,7 @@ operations::Options Engine::Impl::pipelineOptions()
                              .lease = options.lease,
                              .admission = {}};
     made.queuesPayments = options.queuesPayments;
-    made.announcesRequests = [this,
-                              discards = options.broker == messages::kPostgresBroker && hasRole(options, "relay")] {
+    made.hasSubscribers = [this, discards = options.broker == messages::kPostgresBroker && hasRole(options, "relay")] {
         return !discards || bootTime() < relayPausedUntil.load();
     };
     made.wakeRecovery = [this] { takeovers.wake(); };

@@ -19,6 +19,13 @@ constexpr auto kLongestCheck = 60s;
 constexpr char kDrawn[] = "2 minutes";
 constexpr char kCadence[] = "10 seconds";
 
+db::ConnectionSettings checkSettings()
+{
+    db::ConnectionSettings settings = jobs::batchSettings("books", kLongestCheck);
+    settings.extra.emplace_back("max_parallel_workers_per_gather", "0"); // the other cores are for payments
+    return settings;
+}
+
 } // namespace
 
 Upkeep::Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer)
@@ -50,7 +57,7 @@ LedgerCheck::LedgerCheck(const std::string& dsn, int niceness, Uuid instance)
                     .period = kLook,
                     .dsn = dsn,
                     .niceness = niceness,
-                    .settings = jobs::batchSettings("books", kLongestCheck),
+                    .settings = checkSettings(),
                     .cancelsAtShutdown = true},
                    std::bind_front(&LedgerCheck::check, this)),
       m_instance(instance)

@@ -143,8 +143,10 @@ Result<db::Rows> AcceptStep::accept(db::Connection& connection, const Batch& bat
         bodies.push_back(sends ? std::optional(operation->call.body) : std::nullopt);
         versions.push_back(sends ? std::optional(operation->call.version) : std::nullopt);
     }
-    params.add(options.announcesRequests()).add(bodies).add(versions).add(milliseconds(options.lease));
-    return connection.run(sql::operations::accept, params.add(providers::kSendMargin).add(kind));
+    params.add(options.hasSubscribers()).add(bodies).add(versions).add(milliseconds(options.lease));
+    params.add(providers::kSendMargin);
+    return kind == nameOf(OperationKind::Charge) ? connection.run(sql::payments::acceptCharges, params)
+                                                 : connection.run(sql::operations::accept, params.add(kind));
 }
 
 void AcceptStep::accepted(const OperationPtr& operation, const db::Rows& rows, int row, std::chrono::nanoseconds began)

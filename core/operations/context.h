@@ -20,8 +20,8 @@ struct Options {
     AdmissionLimits admission = {};
     std::size_t maxOfOneProvider = 10'000; // in flight; the rest stays free for the other providers
     bool queuesPayments = false; // other engines send what this one accepts
-    // Whether to write PaymentRequested for a payment that it sends itself. Not if its own relay would only discard it.
-    std::function<bool()> announcesRequests = [] { return true; };
+    // Whether messages may have readers besides webhooks. Not if its own relay would only discard them.
+    std::function<bool()> hasSubscribers = [] { return true; };
     std::function<void()> wakeRecovery = [] {}; // it sends a queued operation that has no request message
     std::size_t stepWorkers = 1; // for each of the four steps
     // Runs on every new connection before any work, and with every heartbeat: the server may have been restored or

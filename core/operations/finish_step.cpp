@@ -48,6 +48,15 @@ std::string detailsJson(const providers::StageDetails& stage, const std::optiona
     return json.take();
 }
 
+// What the engine knows of an ordinary charge. tekil.complete_charges checks the rest.
+bool isOrdinary(const OperationPtr& operation)
+{
+    const providers::ChargeOutcome& details = operation->outcome.details;
+    return operation->isCharge() && operation->outcome.kind == Outcome::Kind::Captured
+           && !operation->outcome.isFromInquiry && operation->epoch == 1 && operation->attempt.number == 1
+           && details.reference && details.httpStatus && !details.code && details.sentAt < operation->attempt.deadline;
+}
+
 } // namespace
 
 Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Report>& reports, Uuid instance,
@@ -85,11 +94,9 @@ Result<db::Rows> recordOutcomes(db::Connection& connection, const std::vector<Re
 
 Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
 {
-    std::vector<Report> reports;
     providers::AliasBatch aliases;
     for (const OperationPtr& operation : batch) {
         const Outcome& outcome = operation->outcome;
-        reports.push_back({operation->id, operation->epoch, outcome, operation->attempt, operation->request().method});
         if (outcome.details.reference && isPartOfCharge(operation->request().kind))
             aliases.add(operation->request().paymentId.value_or(operation->id), *outcome.details.reference,
                         outcome.details.aliases, outcome.isFromInquiry);
@@ -98,6 +105,12 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
         return fault::away();
     if (auto stored = aliases.store(connection); !stored)
         return stored;
+    if (auto completed = completeOrdinary(connection, batch); !completed || batch.empty())
+        return completed;
+    std::vector<Report> reports;
+    for (const OperationPtr& operation : batch)
+        reports.push_back(
+            {operation->id, operation->epoch, operation->outcome, operation->attempt, operation->request().method});
     const auto rows = recordOutcomes(connection, reports, m_context.options.instance, m_context.options.secretsKey);
     if (!rows)
         return rows.error();
@@ -106,6 +119,42 @@ Result<void> FinishStep::run(db::Connection& connection, Batch& batch)
     ByOperation waiting(batch);
     for (int row = 0; row < rows->count(); ++row)
         recorded(waiting.take(rows->uuid(row, Id)), *rows, row);
+    return {};
+}
+
+// A transaction of its own, because locking the accounts of the others after these could deadlock.
+Result<void> FinishStep::completeOrdinary(db::Connection& connection, Batch& batch)
+{
+    using Text = std::optional<std::string>;
+    Batch ordinary;
+    std::ranges::copy_if(batch, std::back_inserter(ordinary), isOrdinary);
+    if (ordinary.empty())
+        return {};
+    const auto referenceOf = [](const Operation& operation) { return operation.outcome.details.reference; };
+    const auto statusOf = [](const Operation& operation) { return operation.outcome.details.httpStatus; };
+    const auto bodyOf = [](const Operation& operation) {
+        return withoutToken(operation.outcome.details.answer, operation.request().method);
+    };
+    db::Params params;
+    params.add(column<Uuid>(ordinary, &Operation::id)).add(column<Text>(ordinary, referenceOf));
+    params.add(column<std::optional<std::int64_t>>(ordinary, statusOf)).add(column<Text>(ordinary, bodyOf));
+    params.add(m_context.options.instance).add(m_context.options.hasSubscribers());
+    const auto rows = connection.run(sql::payments::complete, params);
+    if (!rows)
+        return rows.error();
+    if (rows->count() > 0 && fault::at(fault::FinishAfter))
+        return fault::inDoubt();
+    ByOperation waiting(batch);
+    for (int row = 0; row < rows->count(); ++row) {
+        const OperationPtr operation = waiting.take(rows->uuid(row, 0));
+        operation->attempt = {};
+        m_context.traffic.finished(*operation, true);
+        respond(operation, {.kind = Response::Kind::Final,
+                            .status = 201,
+                            .body = std::string(rows->text(row, 1)),
+                            .operationId = operation->id});
+    }
+    batch = waiting.rest();
     return {};
 }
 

@@ -24,6 +24,8 @@ public:
     void fail(const Batch& batch, const Error& error) override;
 
 private:
+    // Takes those that it has completed out of the batch.
+    Result<void> completeOrdinary(db::Connection& connection, Batch& batch);
     void recorded(const OperationPtr& operation, const db::Rows& rows, int row);
 };
 

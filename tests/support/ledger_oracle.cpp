@@ -388,7 +388,7 @@ void Bookkeeper::judgeHistories()
                                                                      {"Unknown", "Completed"},
                                                                      {"Unknown", "Failed"}};
     std::map<std::string, std::string> at;
-    for (const Row& row : m_reader.read("select operation_id, from_status, to_status from tekil.payment_state_change "
+    for (const Row& row : m_reader.read("select operation_id, from_status, to_status from tekil.payment_history "
                                         "order by operation_id, version")) {
         const std::string was = at.contains(row[0]) ? at[row[0]] : "Processing";
         const bool isFinal = was == "Completed" || was == "Failed" || was == "Canceled";
@@ -474,12 +474,20 @@ void Bookkeeper::judgeMessages()
              "'postgres' and 'relay' = any (roles)) except select operation_id from tekil.key_event where kind = "
              "'queued'"))
         maySkipRequest.insert(row[0]);
+    // The same engine leaves out the PaymentCompleted of an ordinary charge, unless its merchant had a webhook.
+    std::set<std::string> maySkipCompletion;
+    for (const Row& row : m_reader.read(
+             "select operation_id from tekil.payment p where operation_id in (select operation_id from "
+             "tekil.compact_reference) and not exists (select from tekil.webhook_endpoint w where w.merchant_id = "
+             "p.merchant_id and w.created_at < p.created_at)"))
+        if (maySkipRequest.contains(row[0]))
+            maySkipCompletion.insert(row[0]);
     for (const Row& row : m_reader.read(
              ("select operation_id, sequence, kind from " + table + " order by operation_id, sequence").c_str())) {
         auto& [sequence, kind] = last[row[0]];
-        const bool skipsRequest = sequence == 0 && number(row[1]) == 2 && maySkipRequest.contains(row[0]);
-        expect(number(row[1]) == sequence + 1 || skipsRequest,
-               "payment " + row[0] + " misses a message before " + row[1]);
+        const bool skips = (sequence == 0 && number(row[1]) == 2 && maySkipRequest.contains(row[0]))
+                           || (number(row[1]) == 3 && maySkipCompletion.contains(row[0]));
+        expect(number(row[1]) == sequence + 1 || skips, "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
         if (row[2].starts_with("Payment") || row[2].starts_with("Withdrawal"))
             kind = row[2];
@@ -487,6 +495,8 @@ void Bookkeeper::judgeMessages()
     for (const auto& [id, payment] : m_payments) {
         if (payment.stage == "Processing" || payment.stage == "AwaitingCustomer")
             continue; // neither has a message
+        if (maySkipCompletion.contains(id))
+            continue;
         const std::string wanted = payment.shown() == "Processing" ? "PaymentRequested" : "Payment" + payment.shown();
         expect(last.contains(id) ? last[id].second == wanted
                                  : payment.status == "Processing" && maySkipRequest.contains(id),

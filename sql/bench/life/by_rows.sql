@@ -31,12 +31,12 @@ insert into tekil.payment (operation_id, merchant_id, idempotency_key, account_i
     accepted_at, accepted_by)
 values (:op, :merchant, :op, :payer, :collection, :provider, 'sale', :invoice, true, :amount, 'TRY', 'Processing',
         :created, clock_timestamp(), :claim_event, nextval('tekil.key_event_event_id_seq'), clock_timestamp(), :instance);
-insert into tekil.balance_reservation (operation_id, account_id, amount_minor, currency, status, created_at, expires_at, is_indexed)
+insert into tekil.stored_reservation (operation_id, account_id, amount_minor, currency, status, created_at, expires_at, is_indexed)
 values (:op, :payer, :amount, 'TRY', 'Active', clock_timestamp(), clock_timestamp() + interval '24 hours', false);
 commit;
 begin;
 select r.status from tekil.idempotency_record r where r.operation_id = :op and r.lease_epoch = 1 for no key update;
-insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before, state, started_at,
+insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before, state, started_at,
     start_event)
 values (:op, 1, :provider, 1, :instance, clock_timestamp() + interval '29.5 seconds', 'open', clock_timestamp(),
         nextval('tekil.key_event_event_id_seq'));
@@ -44,7 +44,7 @@ commit;
 begin;
 select r.status from tekil.idempotency_record r where r.operation_id = :op and r.lease_epoch = 1 for no key update;
 select p.version from tekil.payment p where p.operation_id = :op for no key update;
-update tekil.provider_attempt set state = 'answered', http_status = 201, ended_at = clock_timestamp(),
+update tekil.stored_attempt set state = 'answered', http_status = 201, ended_at = clock_timestamp(),
     end_event = nextval('tekil.key_event_event_id_seq'),
     answer_body = '{"providerReference":"BNK-0000000001","operationId":"' || :op::uuid
         || '","status":"captured","amount":"' || tekil.amount_text(:amount, 2) || '","currency":"TRY","declineCode": null}'
@@ -54,7 +54,7 @@ values (:op, 2, 'Processing', 'Completed', 'captured', :instance, clock_timestam
 update tekil.payment set status = 'Completed', provider_reference = 'BNK-0000000001', message_sequence = 2, version = 2,
     updated_at = clock_timestamp(), completed_at = clock_timestamp()
  where operation_id = :op and status = 'Processing';
-update tekil.balance_reservation set status = 'Finalized', ended_at = clock_timestamp()
+update tekil.stored_reservation set status = 'Finalized', ended_at = clock_timestamp()
  where operation_id = :op and status = 'Active';
 update tekil.account set reserved_minor = reserved_minor - :amount::bigint where account_id = :payer;
 update tekil.account set available_minor = available_minor + :amount::bigint where account_id = :collection;

@@ -1,5 +1,5 @@
 -- Seeds the attempts at the provider; one under way is open, as a killed engine leaves it.
-insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before,
+insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before,
     state, http_status, answer_body, started_at, ended_at, start_event, end_event)
 select d.operation_id, 1, $1, 1, $2, d.created_at + interval '29.5 seconds',
        case d.status when 'Processing' then 'open' when 'Unknown' then 'no_answer' else 'answered' end,

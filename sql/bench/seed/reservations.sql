@@ -1,5 +1,5 @@
 -- Seeds the reservations: active while the outcome is not known.
-insert into tekil.balance_reservation (operation_id, account_id, amount_minor, currency, status, created_at, expires_at,
+insert into tekil.stored_reservation (operation_id, account_id, amount_minor, currency, status, created_at, expires_at,
     ended_at, is_indexed)
 select d.operation_id, d.account_id, d.amount_minor, 'TRY',
        case d.status when 'Completed' then 'Finalized' when 'Failed' then 'Released' else 'Active' end, d.created_at,

@@ -14,6 +14,6 @@ begin
             $t$p.at + (t.%1$I - p.claimed_at) + case when t.%1$I > p.sent_at then p.latency else '0' end$t$,
             format('from plan p where p.operation_id = t.%I', target.attname));
     end loop;
-    analyze tekil.payment, tekil.idempotency_record, tekil.payment_state_change, tekil.provider_attempt, tekil.ledger_entry;
+    analyze tekil.payment, tekil.idempotency_record, tekil.payment_state_change, tekil.stored_attempt, tekil.ledger_entry;
 end
 $$

@@ -27,7 +27,6 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
          from tekil.merchant_account g cross join lateral tekil.account_row(g.account_id) x
         where g.merchant_id = i.merchant_id and g.account_id = w.account_id
           and x.kind <> 'system' and x.status = 'open' and x.currency = i.currency offset 0) a on true
-  cross join lateral (select x.exponent from tekil.currency x where x.code = i.currency offset 0) c
   cross join lateral (
        select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
         where x.provider_id = case when i.provider_name is null then m.default_provider_id
@@ -40,7 +39,8 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
            and case when v.provider_id = m.default_provider_id or v.kind = 'internal' then true
                     else tekil.may_use_provider(i.merchant_id, v.provider_id) end
            and case when i.kind = 'withdrawal' then m.withdrawals_allowed
-                    else (m.amount_limit is null or i.amount_minor <= m.amount_limit * 10::numeric ^ c.exponent)
+                    else (m.amount_limit is null or i.amount_minor <= m.amount_limit
+                              * 10::numeric ^ (select x.exponent from tekil.currency x where x.code = i.currency))
                          and a.account_id is not distinct from w.account_id
                          and (t.by_card or not a.is_wallet or v.kind = 'internal') end)
 ), $15::uuid, $16::interval)

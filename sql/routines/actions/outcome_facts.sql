@@ -1,3 +1,4 @@
+-- needs: compact/payment_history
 -- A payment's, refund's or withdrawal's status, and once it is final, when and by what: settlement | operators | provider.
 create or replace function tekil.outcome_facts(id uuid) returns jsonb
     language sql stable
@@ -15,7 +16,7 @@ as $$
                                     or o.object = 'withdrawal' and o.cause is not null then 'operators'
                                else 'provider' end))
       from (select 'payment' as object, p.operation_id, coalesce(p.stage, p.status) as status, p.completed_at,
-                   (select s.cause from tekil.payment_state_change s where s.operation_id = id order by s.version desc limit 1) as cause
+                   (select s.cause from tekil.payment_history s where s.operation_id = id order by s.version desc limit 1) as cause
               from tekil.payment p where p.operation_id = id
             union all
             select 'refund', r.operation_id, r.status, r.completed_at,

@@ -53,7 +53,7 @@ begin
                            where x.operation_id = paid.operation_id and b.line_id is not null and x.provider_reference is null
                              and x.amount_minor = money.amount_minor order by x.created_at limit 1);
     if found or status = 'captured' and exists (
-           select from tekil.payment_state_change s join tekil.payment p on p.operation_id = s.operation_id
+           select from tekil.payment_reference s join tekil.payment p on p.operation_id = s.operation_id
             where s.provider_reference = reference and p.provider_id = event.provider_id and p.status = 'Completed'
               and p.amount_minor = money.amount_minor) then
         return 'known';

@@ -60,7 +60,7 @@ begin
     update tekil.withdrawal w set description = null, metadata = null, destination = null where w.withdrawal_id = any (withdrawals);
     update tekil.account a set owner_name = null where a.account_id = any (data.wallets);
 
-    update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
+    update tekil.stored_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
      where a.operation_id = any (payments || refunds || steps || withdrawals);
     delete from tekil.provider_event e
      where e.ended_at is not null and e.provider_id in (select o.provider_id from tekil.operation o where o.operation_id = any (announced))

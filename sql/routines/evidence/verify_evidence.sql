@@ -13,14 +13,14 @@ as $$
                     where c.refund_id = r.operation_id and c.to_status = 'Failed' and c.cause = 'not_found' and c.at > r.at)
     union all
     select 'payment ' || a.operation_id, 'was sent again after a restore, to a provider without idempotency'
-      from tekil.provider_attempt a
+      from tekil.stored_attempt a
       join tekil.provider v on v.provider_id = a.provider_id and not v.can_idempotent
      where a.why = 'restored' and not tekil.of_earlier_account(a.provider_version, a.started_at, v.account_version, v.switched_until)
-       and exists (select from tekil.provider_attempt n
+       and exists (select from tekil.stored_attempt n
                     where n.operation_id = a.operation_id and n.attempt > a.attempt and n.started_at > a.send_before)
     union all
     select 'operation ' || a.operation_id, 'has attempt ' || a.attempt || ', but was never accepted'
-      from tekil.provider_attempt a where not exists (select from tekil.operation o where o.operation_id = a.operation_id)
+      from tekil.stored_attempt a where not exists (select from tekil.operation o where o.operation_id = a.operation_id)
     union all
     select 'server', 'was restored or promoted with open operations; run tekild server restored'
       from tekil.server_state s

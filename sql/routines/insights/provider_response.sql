@@ -1,3 +1,4 @@
+-- needs: compact/provider_attempt
 -- How long each provider response took. Only those up to a payment's completed_at count, so that its latency never changes.
 create or replace view tekil.provider_response as
 select a.operation_id, a.attempt, a.ended_at, r.ms, r.ms > 1000 as is_slow

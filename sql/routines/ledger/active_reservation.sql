@@ -1,7 +1,8 @@
+-- needs: compact/balance_reservation
 -- The active reservations, without a scan of the table. Those of Processing payments are not indexed, and are found through
 -- their records, so read this once for many accounts.
 create or replace view tekil.active_reservation as
-select b.operation_id, b.account_id, b.amount_minor from tekil.balance_reservation b where b.is_indexed and b.status = 'Active'
+select b.operation_id, b.account_id, b.amount_minor from tekil.stored_reservation b where b.is_indexed and b.status = 'Active'
 union all
 select b.operation_id, b.account_id, b.amount_minor
   from tekil.idempotency_record r

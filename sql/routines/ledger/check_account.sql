@@ -1,31 +1,36 @@
--- The rules of an account's row, behind its CHECK constraint.
-create or replace function tekil.check_account(kind text, purpose text, owner_name text, normal_side text, may_overdraw boolean, status text,
-    has_money boolean, collection_of bigint, provider_id bigint, posting_mode text, shards smallint) returns boolean
-    language plpgsql immutable parallel safe
+-- Trigger with the rules of an account's row. A CHECK constraint would also run for every change of a balance.
+create or replace function tekil.check_account() returns trigger
+    language plpgsql
+    set search_path = pg_catalog
 as $$
 declare
-    broken constant pg_catalog.text := case
-        when kind not in ('customer', 'merchant', 'system') then 'kind'
-        when purpose not in ('general', 'collection', 'funding', 'clearing', 'suspense', 'loss', 'fees', 'bank', 'receivable', 'adjustments',
+    broken constant text := case
+        when new.kind not in ('customer', 'merchant', 'system') then 'kind'
+        when new.purpose not in ('general', 'collection', 'funding', 'clearing', 'suspense', 'loss', 'fees', 'bank', 'receivable', 'adjustments',
                              'reserve') then 'purpose'
-        when (kind = 'system') = (purpose in ('general', 'collection')) then 'system_purpose'
-        when (purpose = 'collection') <> (collection_of is not null) then 'collection_of'
-        when (purpose = 'clearing') <> (provider_id is not null) then 'provider_id'
-        when length(owner_name) not between 1 and 200 then 'owner_name'
-        when normal_side <> case when purpose in ('funding', 'clearing', 'loss', 'fees', 'bank', 'receivable', 'adjustments', 'reserve')
+        when (new.kind = 'system') = (new.purpose in ('general', 'collection')) then 'system_purpose'
+        when (new.purpose = 'collection') <> (new.collection_of is not null) then 'collection_of'
+        when (new.purpose = 'clearing') <> (new.provider_id is not null) then 'provider_id'
+        when length(new.owner_name) not between 1 and 200 then 'owner_name'
+        when new.normal_side <> case when new.purpose in ('funding', 'clearing', 'loss', 'fees', 'bank', 'receivable', 'adjustments', 'reserve')
                                  then 'debit' else 'credit' end then 'normal_side'
-        when status not in ('open', 'closed') then 'status'
-        when posting_mode not in ('plain', 'sharded', 'append_only') then 'posting_mode'
-        when posting_mode <> 'plain' and (may_overdraw or normal_side <> 'credit') then 'mode_of_account'
-        when (posting_mode = 'sharded') <> (shards is not null) or shards not between 2 and 64 then 'shards'
-        when posting_mode = 'sharded' and has_money then 'money_in_shards'
+        when new.status not in ('open', 'closed') then 'status'
+        when new.posting_mode not in ('plain', 'sharded', 'append_only') then 'posting_mode'
+        when new.posting_mode <> 'plain' and (new.may_overdraw or new.normal_side <> 'credit') then 'mode_of_account'
+        when (new.posting_mode = 'sharded') <> (new.shards is not null) or new.shards not between 2 and 64 then 'shards'
+        when new.posting_mode = 'sharded' and (new.available_minor <> 0 or new.reserved_minor <> 0) then 'money_in_shards'
     end;
 begin
     if broken is not null then
         raise check_violation using message = 'new row for relation "account" violates the rule ' || broken;
     end if;
-    return true;
+    return null;
 end
 $$;
 revoke all on function tekil.check_account from public;
-grant execute on function tekil.check_account to tekil_engine;
+-- Triggers fire in the order of their names. The capital puts this one before those of the foreign keys, whose errors say less.
+create or replace trigger "Account_rules"
+    after insert or update of kind, purpose, owner_name, normal_side, may_overdraw, status, collection_of, provider_id, posting_mode, shards
+    on tekil.account for each row execute function tekil.check_account();
+create or replace trigger money_in_shards after update of available_minor, reserved_minor on tekil.account
+    for each row when (new.shards is not null) execute function tekil.check_account();

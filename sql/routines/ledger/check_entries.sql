@@ -7,17 +7,18 @@ create or replace function tekil.check_entries() returns trigger
 as $$
 declare
     bad text;
-    open_from constant timestamptz := (select c.locked_until from tekil.ledger_calendar c where c.only_row);
+    open_from timestamptz;
 begin
     perform from fresh n group by n.transaction_id
      having sum(n.amount_minor) <> 0 or min(n.currency collate "C") <> max(n.currency collate "C")
          or bool_or((select a.currency from tekil.account_row(n.account_id) a) is distinct from n.currency)
-         or min(n.posted_at) < open_from
-         or (select t.posted_at >= open_from from tekil.ledger_transaction t where t.transaction_id = n.transaction_id) is not true
+         or (select least(t.posted_at, min(n.posted_at)) >= (select c.locked_until from tekil.ledger_calendar c where c.only_row)
+               from tekil.ledger_transaction t where t.transaction_id = n.transaction_id) is not true
          or count(*) <> (select count(*) from tekil.ledger_entry e where e.transaction_id = n.transaction_id);
     if not found then
         return null;
     end if;
+    open_from := (select c.locked_until from tekil.ledger_calendar c where c.only_row);
     select n.transaction_id into bad from fresh n
      where (select true from tekil.ledger_transaction t where t.transaction_id = n.transaction_id) is null limit 1;
     if found then

@@ -7,23 +7,9 @@ create or replace function tekil.lock_for_posting(effects tekil.effect_row[]) re
     set search_path = pg_catalog
 as $$
 declare
-    is_usual boolean;
     moved bigint[];
     apart bigint[];
 begin
-    -- The usual case takes one statement: every account is open and moves in its own row. The scan is that of tekil.account_row.
-    with wanted as (select e.account_id, bool_and(e.part = 'entry' and e.amount_minor > 0) as credited_only
-                      from unnest(effects) e group by 1 order by 1)
-    select count(*) filter (where l.status = 'open') = (select count(*) from wanted) into is_usual
-      from wanted w cross join lateral (
-           select a.status from tekil.account a
-            where a.account_id between w.account_id and w.account_id
-              and (a.posting_mode = 'plain' or a.posting_mode = 'append_only' and not w.credited_only)
-            order by a.account_id desc limit 1 for no key update) l;
-    if is_usual then
-        return '{}';
-    end if;
-
     moved := array(select distinct e.account_id from unnest(effects) e);
     apart := tekil.posted_apart(effects);
     perform from tekil.account a where a.account_id = any (moved) and a.account_id <> all (apart)

@@ -1,4 +1,4 @@
--- needs: ledger/posting_time ledger/effect_row ledger/lock_for_posting ledger/move_accounts
+-- needs: ledger/posting_time ledger/effect_row ledger/apply_effects
 -- Writes what effect functions returned: reservations end, accounts move by netted deltas, entries are posted.
 -- The caller holds the records and payments, which guard their reservations. Accounts are locked here, in their order.
 -- No condition is one that a partial index has: such an index looks small, and read whole a row it is not.
@@ -12,7 +12,7 @@ declare
 begin
     posted_at := tekil.posting_time(posted_at);
     with ended as (
-        update tekil.balance_reservation r
+        update tekil.stored_reservation r
            set status = e.reservation_status, ended_at = posted_at, is_indexed = false
           from unnest(effects) e
          where e.part = 'reservation' and r.operation_id = e.operation_id and r.ended_at is null
@@ -36,7 +36,7 @@ begin
       from unnest(effects) e where e.part = 'entry';
 
     -- Last, because other batches wait for these locks until the commit.
-    perform tekil.move_accounts(effects, tekil.lock_for_posting(effects), posted_at);
+    perform tekil.apply_effects(effects, posted_at);
 end
 $$;
 revoke all on function tekil.post_effects(tekil.effect_row[], text, text, timestamptz) from public;

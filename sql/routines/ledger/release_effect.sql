@@ -11,7 +11,7 @@ begin
     return query
     select r.operation_id, 'reservation', null::smallint, r.account_id, r.amount_minor, r.currency, 'Released'
       from unnest(operation_ids) as wanted (operation_id)
-      join tekil.balance_reservation r on r.operation_id = wanted.operation_id;
+      join tekil.stored_reservation r on r.operation_id = wanted.operation_id;
 end
 $$;
 revoke all on function tekil.release_effect(uuid[]) from public;

@@ -1,3 +1,4 @@
+-- needs: compact/balance_reservation
 -- What posting modes keep beside an account's row fits it: shards, the legs of what is reserved on them, unfolded credits.
 -- A row names what does not hold.
 create or replace function tekil.verify_posting_modes() returns table (subject text, problem text)
@@ -23,7 +24,7 @@ as $$
       from tekil.account a
       join tekil.balance_reservation r on r.account_id = a.account_id and r.status = 'Active'
       left join legs l on l.operation_id = r.operation_id
-     group by r.operation_id, a.account_id
+     group by r.operation_id, r.amount_minor, a.account_id
     having coalesce(sum(l.leg), 0) <> case a.posting_mode when 'sharded' then r.amount_minor else 0 end
     union all
     select 'reservation ' || g.operation_id, 'has a leg and does not exist'

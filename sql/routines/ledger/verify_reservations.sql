@@ -1,4 +1,4 @@
--- needs: ledger/account_balance
+-- needs: ledger/account_balance compact/balance_reservation
 -- Every account's reserved sum is that of its active reservations, and each goes with its payment's state. A row names what does not hold.
 create or replace function tekil.verify_reservations() returns table (subject text, problem text)
     language sql stable

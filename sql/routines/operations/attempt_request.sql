@@ -1,4 +1,4 @@
--- needs: payments/payment_text
+-- needs: payments/payment_text compact/provider_attempt
 -- The attempts with their request bodies, whether those are stored or derived.
 create or replace view tekil.attempt_request as
 select a.operation_id, a.attempt, a.state, a.started_at, a.send_before, a.provider_version,

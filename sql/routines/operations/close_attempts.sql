@@ -10,7 +10,7 @@ declare
     ordinary uuid[];
 begin
     with closed as (
-        update tekil.provider_attempt a
+        update tekil.stored_attempt a
            set state = case when o.outcome in ('not_sent', 'expired') then 'not_sent'
                             when o.http_status is null then 'no_answer' else 'answered' end,
                http_status = o.http_status, why = o.code, ended_at = moment,

@@ -24,12 +24,14 @@ as $$
 declare
     held tekil.finish_row[] := tekil.lock_outcomes(operation_ids, lease_epochs, attempts, outcomes, references_, codes, http_statuses, asked);
     moment constant timestamptz := clock_timestamp();
-    ordinary constant uuid[] := tekil.close_attempts(held, answers, instance, moment);
+    ordinary uuid[];
     lost tekil.finish_row[];
     unexplained tekil.finish_row[] := '{}';
     batch record;
     may_open_case boolean := true = any (sent_late) or codes && array['amount_mismatch', 'posting_failed'];
 begin
+    perform tekil.expand_payments(operation_ids);
+    ordinary := tekil.close_attempts(held, answers, instance, moment);
     if cardinality(ordinary) < cardinality(held) then
         held := tekil.decide_states(held, moment);
         perform tekil.record_unusual_outcomes(array(select h from unnest(held) h where h.operation_id not in (select unnest(ordinary))),

@@ -1,4 +1,4 @@
--- needs: operations/close_attempts operations/operation
+-- needs: operations/close_attempts operations/operation compact/provider_attempt
 -- An outcome that arrives after its lease was lost posts nothing: it closes its attempt and becomes an event. An Unknown
 -- operation that nobody holds is then due for an inquiry. The records are locked.
 create or replace function tekil.keep_late_outcomes(lost tekil.finish_row[], answers text[], instance uuid, moment timestamptz)

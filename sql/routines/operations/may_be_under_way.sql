@@ -1,3 +1,4 @@
+-- needs: compact/provider_attempt
 -- Whether a request may still reach the provider: an attempt is open, or, before a resolution as not executed, its
 -- send_before has not passed. A charge is exempt from that wait once its own sender has closed the attempt.
 create or replace function tekil.may_be_under_way(id uuid, not_executed boolean) returns boolean

@@ -4,7 +4,8 @@
 -- A row that does not come back has lost its lease or has ended; refusal says why one may not be sent any more.
 -- provider_versions are those of the settings that the engine would send with; an outdated one is refused as provider_changed.
 -- references_ are the provider's ids of prepared charges, which are committed here, before the charge is confirmed.
--- Asked again after a lost answer, it tells the attempt that is already open under the same lease.
+-- Asked again after a lost answer, it tells the attempt that is already open under the same lease. That attempt may not be on
+-- a synchronous standby yet, but the record's lock is a write, so this commit waits for it.
 create or replace function tekil.open_attempts(operation_ids uuid[], lease_epochs bigint[], request_bodies text[],
     instance uuid, lease interval, margin interval, provider_versions int[] default null, references_ text[] default null)
     returns table (operation_id uuid, attempt int, send_before text, remaining_us bigint, refusal text)
@@ -33,11 +34,6 @@ begin
           from unnest(held) h where r.operation_id = h.operation_id and h.locked_until < moment + lease * 0.5;
     end if;
 
-    -- What is told again was perhaps committed here and not yet on a synchronous standby: this write's own commit waits
-    -- for it, before anything is sent.
-    update tekil.provider_attempt a set why = null
-     where a.operation_id = any (array(select h.operation_id from unnest(held) h)) and a.state = 'open' and a.instance_id = instance;
-
     if cardinality(array_remove(references_, null)) > 0 then
         perform tekil.keep_prepared(held);
     end if;
@@ -64,7 +60,7 @@ begin
                                              and tekil.of_earlier_account(x.provider_version, x.started_at, v.account_version, v.switched_until)) as is_earlier
                                 from tekil.provider_attempt x where x.operation_id = h.operation_id) a),
     opened as (
-        insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
+        insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
             send_before, state, started_at, provider_version, start_event)
         select i.operation_id, i.attempt, i.provider_id, i.lease_epoch, instance, i.request_body, i.send_before, 'open', moment,
                i.version, nextval('tekil.key_event_event_id_seq')

@@ -9,13 +9,11 @@ begin
         if tekil.has_parties(new) then
             return null;
         end if;
-    elsif not exists (select from fresh n
-                       where (select m.merchant_id from tekil.merchant m where m.merchant_id = n.merchant_id) is null
+    elsif not exists (select from fresh n group by n.merchant_id, n.provider_id, n.collection_account_id, n.currency
+                      having (select m.merchant_id from tekil.merchant m where m.merchant_id = n.merchant_id) is null
                           or (select v.provider_id from tekil.provider v where v.provider_id = n.provider_id) is null
-                          or (select a.currency from tekil.account_row(n.account_id) a) is distinct from n.currency
-                          or n.collection_account_id is not null
-                             and (select a.currency from tekil.account_row(n.collection_account_id) a)
-                                 is distinct from n.currency) then
+                          or (select a.currency from tekil.account_row(n.collection_account_id) a) is distinct from n.currency
+                          or bool_or((select a.currency from tekil.account_row(n.account_id) a) is distinct from n.currency)) then
         return null;
     end if;
     raise exception 'a payment names a merchant, a provider or an account in its currency that is not there' using errcode = '23503';

@@ -1,7 +1,7 @@
 -- The row rules of tekil.payment, called by its CHECK constraint. A change here does not check existing rows again.
 create or replace function tekil.check_payment(status text, source text, account_id bigint, collection_account_id bigint,
     amount_minor bigint, captured_minor bigint, refund_held_minor bigint, refunded_minor bigint, charged_back_minor bigint,
-    decline_code text, failure_code text, unknown_reason text, completed_at timestamptz) returns boolean
+    decline_code text, failure_code text, unknown_reason text, completed_at timestamptz, stage text, is_compact boolean) returns boolean
     language plpgsql immutable parallel safe
 as $$
 declare
@@ -15,6 +15,7 @@ declare
         when (status in ('Completed', 'Failed')) <> (completed_at is not null) then 'completed_at'
         when (status = 'Failed') <> (decline_code is not null or failure_code is not null) then 'failure_code'
         when status = 'Unknown' and unknown_reason is null then 'unknown_reason'
+        when is_compact and (status not in ('Processing', 'Completed') or stage is not null) then 'is_compact'
     end;
 begin
     if broken is not null then

@@ -25,7 +25,7 @@ begin
           from unnest(decided) d
          where p.operation_id = d.operation_id and d.was = 'Unknown' and d.outcome = 'unknown' and d.reference is not null
            and (p.unknown_reason, p.provider_reference) is distinct from (d.code, d.reference);
-        update tekil.balance_reservation b set is_indexed = true
+        update tekil.stored_reservation b set is_indexed = true
           from unnest(decided) d where b.operation_id = d.operation_id and d.becomes = 'Unknown' and d.was = 'Processing';
         return query select d.operation_id, d.was, null::smallint, null from unnest(decided) d where d.becomes = d.was;
     end if;

@@ -1,5 +1,5 @@
 -- needs: payments/accept_row payments/lock_payers
--- Decides which payments their accounts can bear: locks the payers in order, then runs through each one's payments in
+-- Reserves for the payments that their accounts can cover: locks the payers in order, then runs through each one's payments in
 -- arrival order over the locked balance and skips only those that do not fit. Nothing else declines.
 -- A token payment is funded by its provider, so it always fits.
 create or replace function tekil.fold_balances(claims tekil.accept_row[]) returns tekil.accept_row[]
@@ -38,6 +38,11 @@ begin
         end if;
         decided := decided || claim;
     end loop;
+    update tekil.account a set available_minor = a.available_minor - s.amount, reserved_minor = a.reserved_minor + s.amount
+      from (select d.account_id, sum(d.amount_minor)::bigint as amount
+              from unnest(decided) d where d.decline_code is null and d.source = 'account' group by d.account_id) s
+     cross join lateral tekil.account_row(s.account_id) r
+     where a.ctid = r.row_id and a.posting_mode <> 'sharded'; -- shards were drawn from when they were locked
     return decided;
 end
 $$;

@@ -39,7 +39,7 @@ begin
 
     select count(*) filter (where p.status = 'Processing'), count(*) filter (where p.status = 'Unknown')
       into processing, unknown from tekil.payment p where p.operation_id = any (open_ids);
-    insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
+    insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body,
         send_before, state, why, started_at, ended_at)
     select r.operation_id, coalesce(a.last, 0) + 1, r.provider_id, r.lease_epoch, instance, coalesce(a.request_body, ''),
            moment, 'no_answer', 'restored', least(o.id_made_at, r.created_at), moment

@@ -20,7 +20,7 @@ begin
              order by r.merchant_id, r.idempotency_key for no key update) l;
     moment := clock_timestamp();
 
-    insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body, send_before,
+    insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, request_body, send_before,
         state, why, started_at, ended_at)
     select r.operation_id, (select coalesce(max(a.attempt), 0) + 1 from tekil.provider_attempt a where a.operation_id = r.operation_id),
            r.provider_id, r.lease_epoch, instance, i.request_body, moment, 'no_answer', 'commits_lost', r.created_at, moment

@@ -44,7 +44,7 @@ begin
     if not tekil.reserve(paid.collection_account_id, start_refund.refund_id, start_refund.amount_minor) then
         return 'insufficient';
     end if;
-    insert into tekil.balance_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
+    insert into tekil.stored_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
     values (start_refund.refund_id, 'refund', paid.collection_account_id, start_refund.amount_minor, paid.currency, 'Active', moment,
             moment + interval '24 hours');
     update tekil.payment p

@@ -16,7 +16,7 @@ as $$
     union all
     select 'refund ' || r.refund_id, r.status || ' with reservation ' || coalesce(b.status, 'missing')
       from tekil.refund r
-      left join tekil.balance_reservation b on b.operation_id = r.refund_id and b.holder = 'refund'
+      left join tekil.stored_reservation b on b.operation_id = r.refund_id and b.holder = 'refund'
      where coalesce(b.status, 'none') <> all (case when r.charge_reference is not null then array['none']
                 when r.status = 'Completed' then array[case when r.case_id is null then 'Finalized' else 'none' end]
                 when r.status = 'Failed' then array['Released', 'none'] else array['Active'] end)

@@ -5,6 +5,8 @@ create or replace function tekil.start_stages(operation_ids uuid[]) returns void
     set search_path = pg_catalog
 as $$
 begin
+    perform tekil.expand_payments(array(
+        select i.id from unnest(operation_ids) i (id) join tekil.idempotency_record r on r.operation_id = i.id and r.kind <> 'payment'));
     with started as (
         update tekil.payment p set stage = p.status
           from unnest(operation_ids) i (id) join tekil.idempotency_record r on r.operation_id = i.id and r.kind <> 'payment'
@@ -16,7 +18,7 @@ begin
                coalesce(s.checkout -> 'saveMethod', 'false')::boolean, s.checkout ->> 'returnUrl', s.status, s.created_at
           from started s),
     reserved as (
-        update tekil.balance_reservation b set is_indexed = true from started s where b.operation_id = s.operation_id)
+        update tekil.stored_reservation b set is_indexed = true from started s where b.operation_id = s.operation_id)
     insert into tekil.payment_step (operation_id, payment_id, kind, merchant_id, merchant_key, requested_by, provider_id, amount_minor,
         currency, status, decline_code, created_at, completed_at)
     select s.operation_id, s.operation_id, s.kind, s.merchant_id, s.idempotency_key, 'merchant ' || s.merchant_id, s.provider_id,

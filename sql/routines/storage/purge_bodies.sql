@@ -39,7 +39,7 @@ begin
                                                         where c.operation_id = o.payment_id and c.state = 'open') as is_due
           from tekil.operation o where o.operation_id = any (passed || kept)),
     purged as (
-        update tekil.provider_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
+        update tekil.stored_attempt a set request_body = case when a.request_body is not null then '' end, answer_body = null
           from judged j where j.is_due and a.operation_id = j.operation_id and (a.request_body <> '' or a.answer_body is not null))
     insert into tekil.kept_body
     select j.operation_id, greatest(now() + interval '1 day', j.completed_at + settings.provider_bodies) from judged j where j.is_due is not true

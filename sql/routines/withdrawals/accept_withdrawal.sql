@@ -51,7 +51,7 @@ begin
         return;
     end if;
 
-    insert into tekil.balance_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
+    insert into tekil.stored_reservation (operation_id, holder, account_id, amount_minor, currency, status, created_at, expires_at)
     values (made.withdrawal_id, 'withdrawal', account, made.amount_minor, made.currency, 'Active', moment, moment + interval '24 hours');
     perform tekil.note_withdrawal(made, null, jsonb_build_object('step', 'accepted', 'needsApproval', reason), instance, moment);
     if reason is not null then

@@ -14,7 +14,7 @@ begin
     values (w.withdrawal_id, 'send_withdrawal', look.object_id, look.object_version, look.effect, look.effect_hash, w.amount_minor,
             w.currency, reason, w.reference, '{}', look.facts,
             tekil.deciders_for('send_withdrawal', w.amount_minor, w.currency, look.effect), moment, moment, due);
-    update tekil.balance_reservation b set expires_at = due + interval '24 hours' where b.operation_id = w.withdrawal_id;
+    update tekil.stored_reservation b set expires_at = due + interval '24 hours' where b.operation_id = w.withdrawal_id;
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1, lease_holder = null, locked_until = '9999-12-31 00:00:00+00'
      where r.operation_id = w.withdrawal_id;

@@ -7,7 +7,7 @@ as $$
     select 'withdrawal ' || w.withdrawal_id, 'is ' || w.status || ', ' || f.problem
       from tekil.withdrawal w
       left join tekil.idempotency_record r on r.operation_id = w.withdrawal_id
-      left join tekil.balance_reservation b on b.operation_id = w.withdrawal_id
+      left join tekil.stored_reservation b on b.operation_id = w.withdrawal_id
       left join tekil.action_request q on q.request_id = w.withdrawal_id
      cross join lateral (values
         ('its record ' || coalesce(r.status, 'missing'), case when r.status is null then w.completed_at is null else r.status <> w.status end),
@@ -26,7 +26,7 @@ as $$
          case w.approval when 'pending' then (q.state in ('pending', 'approved')) is not true
                          when 'approved' then (q.state in ('executing', 'unknown', 'executed', 'failed')) is not true end),
         ('and was sent without approval',
-         w.sendable_at is null and exists (select from tekil.provider_attempt a where a.operation_id = w.withdrawal_id and a.start_event is not null))
+         w.sendable_at is null and exists (select from tekil.stored_attempt a where a.operation_id = w.withdrawal_id and a.start_event is not null))
            ) f (problem, holds)
      where f.holds
 $$;

@@ -133,9 +133,11 @@ void LedgerTest::theEngineMayDoNothingButItsWork_data()
     QTest::addColumn<QByteArray>("sql");
     for (const char* sql :
          {"delete from tekil.payment",
-          "delete from tekil.balance_reservation",
+          "delete from tekil.stored_reservation",
           "delete from tekil.account",
-          "delete from tekil.provider_attempt",
+          "delete from tekil.stored_attempt",
+          "update tekil.provider_attempt set why = null",
+          "delete from tekil.compact_reference",
           "truncate tekil.outbox_message",
           "truncate tekil.payment cascade",
           "truncate tekil.idempotency_record",

@@ -430,7 +430,7 @@ void PostingModeTest::aFailureAtAnyStatementLeavesNothing_data()
     QTest::addColumn<int>("mode");
     QTest::addColumn<QByteArray>("table");
     for (int mode = 0; mode < 3; ++mode)
-        for (const char* table : {"account", "account_shard", "reservation_leg", "balance_reservation",
+        for (const char* table : {"account", "account_shard", "reservation_leg", "stored_reservation",
                                   "unfolded_credit", "ledger_transaction", "ledger_entry", "payment", "outbox_message"})
             QTest::addRow("%s, %s", kModes[mode].first, table) << mode << QByteArray(table);
 }

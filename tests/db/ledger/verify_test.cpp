@@ -86,21 +86,21 @@ void VerifyTest::tamperingIsFound_data()
         "where account_id = {account}",
         "reservations", "account {account}");
     row("an Unknown payment's reservation released",
-        "update tekil.balance_reservation set status = 'Released', ended_at = now() "
+        "update tekil.stored_reservation set status = 'Released', ended_at = now() "
         "where operation_id = '{unknown}'",
         "reservations", "payment {unknown}");
-    row("a reservation deleted", "delete from tekil.balance_reservation where operation_id = '{completed}'",
+    row("a reservation deleted", "delete from tekil.stored_reservation where operation_id = '{completed}'",
         "reservations", "payment {completed}");
     row("a reservation of other money",
-        "update tekil.balance_reservation set amount_minor = 9999 where operation_id = '{completed}'", "reservations",
+        "update tekil.stored_reservation set amount_minor = 9999 where operation_id = '{completed}'", "reservations",
         "payment {completed}");
     row("a charge deleted", "delete from tekil.ledger_transaction where transaction_id = '{completed}'",
         "single effect", "payment {completed}");
     row("a second charge",
         "insert into tekil.ledger_transaction values ('00000000-0000-4000-8000-000000000009', 'funding', null, null, "
         "'x', now()); "
-        "alter table tekil.ledger_transaction drop constraint ledger_transaction_operation, "
-        "drop constraint ledger_transaction_single; update tekil.ledger_transaction set kind = 'charge', operation_id "
+        "alter table tekil.ledger_transaction drop constraint ledger_transaction_rules; update "
+        "tekil.ledger_transaction set kind = 'charge', operation_id "
         "= '{completed}' "
         "where transaction_id = '00000000-0000-4000-8000-000000000009'",
         "single effect", "payment {completed}");

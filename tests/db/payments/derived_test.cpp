@@ -156,10 +156,12 @@ private Q_SLOTS:
         Desk desk(1'000);
         for (const char* invoice : {"1", "2"})
             QCOMPARE(desk.till->pay({.invoice = invoice}).status, 201);
-        QCOMPARE(desk.books.sql("select array_agg(p.accepted_at is null order by p.invoice_id) || "
+        QCOMPARE(desk.books.sql("select array_agg(a.started_at = p.accepted_at order by p.invoice_id) || "
                                 "bool_and(a.request_body is null)"
                                 " from tekil.payment p join tekil.provider_attempt a using (operation_id)"),
                  "{f,t,t}"s);
+        QCOMPARE(desk.books.sql("select count(*) from tekil.stored_attempt"),
+                 "1"s); // the bank's response is the usual one
     }
 
     void aSharedCommitWithoutAResponseSendsOnce()
@@ -170,10 +172,10 @@ private Q_SLOTS:
                                            "host=" + cutter.directory()
                                                + " port=5432 user=tekil_engine dbname=" + desk.books.database.name());
         desk.till->pay({.invoice = "1"});
-        cutter.arm(std::string(sql::operations::accept.name));
+        cutter.arm(std::string(sql::payments::acceptCharges.name));
         QCOMPARE(desk.till->pay({.invoice = "2"}).status, 201);
         QCOMPARE(cutter.cuts(), 1);
-        QCOMPARE(desk.books.sql("select accepted_at is null from tekil.payment where invoice_id = '2'"), "t"s);
+        QCOMPARE(desk.books.sql("select send_before is not null from tekil.payment where invoice_id = '2'"), "t"s);
         QCOMPARE(historyOf(desk.books, "key-2"), "claimed accepted attempt answer"s);
         QCOMPARE(desk.bank->counts().requests, std::uint64_t{2});
     }

@@ -132,7 +132,7 @@ void GathererTest::aBatchReadsWhatItNeedsHoweverSmallTheTablesWere()
     QVERIFY(desk.becomes("select count(*) from pg_stat_activity where datname = current_database() and "
                          "application_name like 'tekil %'",
                          "0"));
-    for (const char* table : {"idempotency_record", "payment", "balance_reservation", "provider_attempt"}) {
+    for (const char* table : {"idempotency_record", "payment", "stored_reservation", "stored_attempt"}) {
         const std::int64_t reads = std::stoll(desk.books.sql(
             std::string("select coalesce(seq_tup_read, 0) + coalesce(idx_tup_fetch, 0) from pg_stat_user_tables "
                         "where relid = 'tekil.")
@@ -298,7 +298,7 @@ void GathererTest::whatIsInTheWayIsTriedAgain_data()
     QTest::addColumn<QString>("state");
     QTest::addColumn<QString>("table");
     for (const char* state : {"40001", "40P01", "55P03", "57014"})
-        for (const char* table : {"idempotency_record", "payment", "provider_attempt", "ledger_transaction"})
+        for (const char* table : {"idempotency_record", "payment", "stored_attempt", "ledger_transaction"})
             QTest::addRow("%s %s", state, table) << state << QString::fromUtf8(("tekil." + std::string(table)).c_str());
 }
 
@@ -411,7 +411,7 @@ void GathererTest::aCommitWithoutAnAnswerIsDoneAndToldOnce_data()
 {
     QTest::addColumn<QString>("statement");
     for (const auto& statement :
-         {sql::operations::claim, sql::operations::accept, sql::operations::openAttempts, sql::operations::finish})
+         {sql::operations::claim, sql::payments::acceptCharges, sql::operations::openAttempts, sql::payments::complete})
         QTest::newRow(std::string(statement.name).c_str()) << QString::fromStdString(std::string(statement.name));
 }
 

@@ -270,7 +270,7 @@ void UpkeepTest::anAttemptThatIsToldAgainWritesSomething()
     const Wanted paid = m_books->sent("1", 1'000);
     const std::string before = m_books->sql("select pg_current_xact_id()::text");
     QVERIFY(!m_books->openAttempt(paid.id).empty());
-    QVERIFY(m_books->sql("select xmin::text::bigint > " + before + " from tekil.provider_attempt") == "t");
+    QVERIFY(m_books->sql("select xmax::text::bigint > " + before + " from tekil.idempotency_record") == "t");
 }
 
 void UpkeepTest::theHeartbeatTellsWhatItsRowWas()

@@ -87,7 +87,7 @@ private Q_SLOTS:
     {
         const Uuid silent = unknown(429), pending = unknown(429), throttled = unknown(429);
         m_books->sql(
-            "insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, "
+            "insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, "
             "send_before, state, started_at, ended_at) select operation_id, 2, provider_id, lease_epoch, instance_id, "
             "send_before, 'no_answer', started_at, ended_at from tekil.provider_attempt where operation_id = '"
             + silent.text() + "'");

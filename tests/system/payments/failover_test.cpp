@@ -110,17 +110,19 @@ private:
     {
         const std::string of = " where operation_id = '" + id + "';";
         std::string text = "begin; delete from journal.outbox_message" + of;
-        for (const char* table : {"ledger_entry", "ledger_transaction", "key_event", "payment_state_change"})
+        for (const char* table :
+             {"ledger_entry", "ledger_transaction", "key_event", "payment_state_change", "compact_reference"})
             text += "alter table tekil." + std::string(table) + " disable trigger append_only;";
         text += "update tekil.account a set available_minor = a.available_minor - e.amount_minor from "
                 "tekil.ledger_entry e "
                 "where e.account_id = a.account_id and e.transaction_id = '"
                 + id + "'; delete from tekil.ledger_entry where transaction_id = '" + id + "';";
         for (const char* table :
-             {"ledger_transaction", "key_event", "payment_state_change", "outbox_message", "provider_attempt",
-              "balance_reservation", "business_identity", "idempotency_record", "payment"})
+             {"ledger_transaction", "key_event", "payment_state_change", "compact_reference", "outbox_message",
+              "stored_attempt", "stored_reservation", "business_identity", "idempotency_record", "payment"})
             text += "delete from tekil." + std::string(table) + of;
-        for (const char* table : {"ledger_entry", "ledger_transaction", "key_event", "payment_state_change"})
+        for (const char* table :
+             {"ledger_entry", "ledger_transaction", "key_event", "payment_state_change", "compact_reference"})
             text += "alter table tekil." + std::string(table) + " enable trigger append_only;";
         // Its part of the counters was in the same commits.
         text += "lock table tekil.payment_flow, tekil.payment_total; delete from tekil.payment_flow; "
@@ -128,7 +130,7 @@ private:
                 "insert into tekil.payment_total select 'New', 'Processing', p.currency, count(*), sum(p.amount_minor) "
                 "from tekil.payment p group by p.currency union all "
                 "select c.from_status, c.to_status, p.currency, count(*), sum(p.amount_minor) "
-                "from tekil.payment_state_change c join tekil.payment p using (operation_id) "
+                "from tekil.payment_history c join tekil.payment p using (operation_id) "
                 "group by c.from_status, c.to_status, p.currency;";
         lab.owner(text + kOldHeartbeat + "commit");
     }

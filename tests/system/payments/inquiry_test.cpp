@@ -46,7 +46,7 @@ void InquiryTest::whatAnInquiryTellsMovesEverythingInOneCommit()
              end.toStdString());
     // Each row names the transaction that wrote it last.
     QCOMPARE(lab.sql("select count(distinct x.xmin::text)::text from (select xmin from tekil.payment "
-                     "union all select xmin from tekil.balance_reservation "
+                     "union all select xmin from tekil.stored_reservation "
                      "union all select xmin from tekil.idempotency_record "
                      "union all select xmin from tekil.ledger_transaction where operation_id is not null "
                      "union all (select xmin from tekil.payment_state_change order by version desc limit 1) "

@@ -47,14 +47,14 @@ private Q_SLOTS:
         }
     }
 
-    void theRequestMessageIsLeftOutOnlyWhereTheEnginesOwnRelayWouldDiscardIt()
+    void messagesAreLeftOutOnlyWhereTheEnginesOwnRelayWouldDiscardThem()
     {
         const std::string kinds
             = "select string_agg(sequence || kind, ' ' order by sequence) from journal.outbox_message";
         EngineLab whole, apiOnly({.config = "roles = [\"api\"]\nstep_workers = 2"});
         for (const EngineLab* lab : {&whole, &apiOnly})
             QCOMPARE(lab->post(payment("1.00"), freshKey()).status, 201);
-        QCOMPARE(whole.sql(kinds), "2PaymentCompleted"s);
+        QCOMPARE(whole.sql("select count(*) from journal.outbox_message"), "0"s);
         QCOMPARE(apiOnly.sql(kinds), "1PaymentRequested 2PaymentCompleted"s);
         QVERIFY(
             apiOnly.becomes("select count(*) from pg_stat_activity where application_name like 'tekil finish%'", "2"));

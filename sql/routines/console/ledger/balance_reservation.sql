@@ -1,4 +1,4 @@
--- needs: console/people/reads_customers
+-- needs: console/people/reads_customers compact/balance_reservation
 -- What is held for a payment, a refund of it or a withdrawal, and how the hold ended.
 create view console.balance_reservation as
 select r.operation_id, r.holder, coalesce(f.operation_id, r.operation_id) as payment_id, r.account_id,

@@ -1,4 +1,4 @@
--- needs: console/version people/uuid_of
+-- needs: console/version people/uuid_of compact/payment_reference
 -- The payments that others know by this name, and what the name is: a provider's reference of it (reference) or of a refund
 -- of it, a refund's id (refund), the id or key of a capture or cancellation (step),
 -- or a key that was refused because this payment had paid the invoice (refused_key).
@@ -6,7 +6,7 @@ create function console.payments_known_as(name text) returns table (operation_id
     language sql stable security definer rows 2
     set search_path = pg_catalog
 as $$
-    select c.operation_id, 'reference' from tekil.payment_state_change c where c.provider_reference = payments_known_as.name
+    select c.operation_id, 'reference' from tekil.payment_reference c where c.provider_reference = payments_known_as.name
     union
     select a.operation_id, 'reference' from tekil.provider v
       join tekil.charge_alias a on a.provider_id = v.provider_id and a.alias = payments_known_as.name

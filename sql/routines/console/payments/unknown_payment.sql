@@ -27,7 +27,7 @@ select r.operation_id, r.created_at, (extract(epoch from r.created_at) * 1000000
   join tekil.merchant m on m.merchant_id = r.merchant_id
   join tekil.provider v on v.provider_id = r.provider_id
   join tekil.currency c on c.code = r.currency
-  left join tekil.balance_reservation b on b.operation_id = r.operation_id
+  left join tekil.stored_reservation b on b.operation_id = r.operation_id
   left join tekil.desk_take t on t.kind = 'payment' and t.object_id = r.operation_id::text
   left join tekil.operator o on o.operator_id = t.operator_id;
 grant select on console.unknown_payment to tekil_support, tekil_auditor, tekil_admin;

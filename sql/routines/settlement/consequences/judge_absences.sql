@@ -1,4 +1,4 @@
--- needs: settlement/consequences/settlement_verdict settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told operations/may_be_under_way operations/of_earlier_account
+-- needs: settlement/consequences/settlement_verdict settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told operations/may_be_under_way operations/of_earlier_account compact/provider_attempt
 -- What follows from payments and refunds that complete reports lack. Of a Completed one: a case. An Unknown one was not charged where the
 -- reports cover all the time in which it could have been, nothing may be under way, and the last word of a provider that can be
 -- asked is "not found", said after that time; until it is, it is to be asked.

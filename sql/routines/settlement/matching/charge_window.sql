@@ -1,3 +1,4 @@
+-- needs: compact/provider_attempt
 -- When a provider may have booked a payment's charge, as far as is known, with its grace on both sides: from the first attempt
 -- until nothing that was sent can arrive any more; of a Completed one until it was told. A capture starts it anew.
 create or replace function tekil.charge_window(operation_id uuid) returns tstzrange

@@ -1,0 +1,87 @@
+-- needs: compact/capture_json compact/store_responses payments/payment_json ledger/charge_posting ledger/posting_time ledger/apply_effects
+-- The finish of ordinary charges, whose first attempt the provider has captured in its response to the engine that accepted them.
+-- They stay compact. Returns those that it has completed; tekil.finish_operations takes the others, and gives the same result for
+-- these. Unless `announce` is set, only a merchant with a webhook gets a message.
+-- Locks: records and then accounts in key order; a record's lock guards its payment.
+create or replace function tekil.complete_charges(operation_ids uuid[], references_ text[], http_statuses int[], answers text[], instance uuid,
+    announce boolean)
+    returns table (operation_id uuid, response_body text)
+    language plpgsql
+    set search_path = pg_catalog
+as $$
+#variable_conflict use_column
+declare
+    moment constant timestamptz := clock_timestamp();
+    posted constant timestamptz := tekil.posting_time(moment);
+    completed bigint[];
+    bodies text[];
+    to_store bigint[];
+    to_announce uuid[];
+    effects tekil.effect_row[];
+begin
+    with held as (
+        select i.arrival, i.operation_id from unnest(operation_ids) with ordinality as i (operation_id, arrival)
+          join tekil.idempotency_record r on r.operation_id = i.operation_id
+         where r.lease_epoch = 1 and r.completed_at is null
+         order by r.merchant_id, r.idempotency_key for no key update of r),
+    paid as (
+        update tekil.payment p
+           set status = 'Completed', provider_reference = references_[h.arrival], http_status = http_statuses[h.arrival],
+               message_sequence = 2, version = 2, updated_at = moment, completed_at = moment,
+               end_event = case when p.send_before is not null and answers[h.arrival] = tekil.capture_json(p.operation_id,
+                                     references_[h.arrival], p.amount_minor, p.currency, c.exponent)
+                                then nextval('tekil.key_event_event_id_seq') end
+          from held h, tekil.currency c
+         where p.operation_id = h.operation_id and c.code = p.currency
+           and p.is_compact and p.version = 1 and p.accepted_by = instance
+           and (p.send_before is not null or (select a.state = 'open' and a.instance_id = instance from tekil.stored_attempt a
+                                               where a.operation_id = p.operation_id and a.attempt = 1))
+        returning h.arrival, p.operation_id, p.merchant_id, p.idempotency_key, p.source, p.account_id, p.collection_account_id,
+                  p.amount_minor, p.currency, p.provider_reference, p.end_event,
+                  tekil.payment_json(p.operation_id, p.status, p.invoice_id, p.invoice_is_number, p.amount_minor, p.currency, c.exponent,
+                      p.provider_reference, null, null, p.created_at, p.completed_at, p.metadata) as body),
+    closed as (
+        update tekil.idempotency_record r
+           set status = 'Completed', completed_at = moment, response_status = 201, lease_holder = null, locked_until = null,
+               lease_epoch = 2, payment_method = null, buyer = null, metadata = null, claim_event = null, claimed_by = null
+          from paid p where r.merchant_id = p.merchant_id and r.idempotency_key = p.idempotency_key),
+    referenced as (
+        insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p),
+    effect as (
+        select p.operation_id, e.part, e.line, e.account_id, e.amount_minor, p.currency, e.reservation_status
+          from paid p, tekil.charge_posting(p.source, p.account_id, p.collection_account_id, p.amount_minor, p.amount_minor, p.currency) e),
+    transactions as (
+        insert into tekil.ledger_transaction (transaction_id, kind, operation_id, posted_by, posted_at)
+        select p.operation_id, 'charge', p.operation_id, (select 'engine ' || instance), posted from paid p),
+    entries as (
+        insert into tekil.ledger_entry (transaction_id, line, account_id, amount_minor, currency, posted_at)
+        select e.operation_id, e.line, e.account_id, e.amount_minor, e.currency, posted from effect e where e.part = 'entry')
+    select array_agg(p.arrival), array_agg(p.body), array_agg(p.arrival) filter (where p.end_event is null),
+           array_agg(p.operation_id) filter (where announce or (select true from tekil.webhook_endpoint w where w.merchant_id = p.merchant_id)),
+           array(select row (e.*)::tekil.effect_row from effect e)
+      into completed, bodies, to_store, to_announce, effects
+      from paid p;
+    if completed is null then
+        return;
+    end if;
+    if to_store is not null then
+        perform tekil.store_responses(to_store, operation_ids, answers);
+    end if;
+    if to_announce is not null then
+        insert into tekil.outbox_message (operation_id, sequence, kind, next_at, created_at)
+        select a.operation_id, 2, 'PaymentCompleted', moment, moment from unnest(to_announce) as a (operation_id);
+    end if;
+    perform tekil.apply_effects(effects, posted);
+
+    return query
+    with counted as (
+        insert into tekil.payment_flow as f (second, instance_id, step, from_status, to_status, currency, payments, amount_minor)
+        select date_trunc('second', moment), instance, 'finish', 'Processing', 'Completed', e.currency, count(*), sum(e.amount_minor)
+          from unnest(effects) e where e.line = 2 group by e.currency order by e.currency
+        on conflict on constraint payment_flow_pkey
+        do update set payments = f.payments + excluded.payments, amount_minor = f.amount_minor + excluded.amount_minor)
+    select operation_ids[c.arrival], c.body from unnest(completed, bodies) as c (arrival, body);
+end
+$$;
+revoke all on function tekil.complete_charges from public;
+grant execute on function tekil.complete_charges to tekil_engine;
