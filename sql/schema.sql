@@ -572,7 +572,7 @@ CREATE TABLE clearing_file (
     net_minor bigint NOT NULL,
     CONSTRAINT clearing_file_pkey PRIMARY KEY (file_id, currency),
     CONSTRAINT clearing_file_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT clearing_file_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT clearing_file_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT clearing_file_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 );
 
@@ -590,7 +590,7 @@ CREATE TABLE clearing_line (
     claimed_minor bigint,
     adjusted_minor bigint,
     CONSTRAINT clearing_line_pkey PRIMARY KEY (line_id),
-    CONSTRAINT clearing_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES settlement_line(line_id)
+    CONSTRAINT clearing_line_line_id_fkey FOREIGN KEY (line_id) REFERENCES settlement_line_all(line_id)
 );
 CREATE INDEX clearing_line_file ON clearing_line USING btree (file_id);
 CREATE INDEX clearing_line_payout ON clearing_line USING btree (payout_id) WHERE payout_id IS NOT NULL;
@@ -774,7 +774,7 @@ CREATE TABLE debt_change (
 CREATE INDEX debt_change_account ON debt_change USING btree (account_id);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON debt_change FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
-CREATE TABLE deposit (
+CREATE TABLE deposit_all (
     line_id bigint NOT NULL,
     file_id bigint NOT NULL,
     amount_minor bigint NOT NULL,
@@ -802,35 +802,38 @@ CREATE TABLE deposit (
     withdrawal_id uuid,
     CONSTRAINT deposit_pkey PRIMARY KEY (line_id),
     CONSTRAINT deposit_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT deposit_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT deposit_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT deposit_withdrawal_id_fkey FOREIGN KEY (withdrawal_id) REFERENCES withdrawal(withdrawal_id),
     CONSTRAINT deposit_amount CHECK (amount_minor > 0 OR amount_minor < 0 AND NOT is_counted),
     CONSTRAINT deposit_place_check CHECK (place >= 0)
 );
-CREATE INDEX deposit_day ON deposit USING btree (came_on, line_id);
-CREATE INDEX deposit_file ON deposit USING btree (file_id, came_on);
-CREATE INDEX deposit_money ON deposit USING btree (currency, amount_minor, came_on);
-CREATE INDEX deposit_name ON deposit USING btree (name, source);
-CREATE INDEX deposit_span ON deposit USING btree (currency, came_on);
-CREATE INDEX deposit_withdrawal ON deposit USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
-CREATE UNIQUE INDEX deposit_counted ON deposit USING btree (name, place) WHERE is_counted;
+CREATE INDEX deposit_day ON deposit_all USING btree (came_on, line_id);
+CREATE INDEX deposit_file ON deposit_all USING btree (file_id, came_on);
+CREATE INDEX deposit_money ON deposit_all USING btree (currency, amount_minor, came_on);
+CREATE INDEX deposit_name ON deposit_all USING btree (name, source);
+CREATE INDEX deposit_span ON deposit_all USING btree (currency, came_on);
+CREATE INDEX deposit_withdrawal ON deposit_all USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
+CREATE UNIQUE INDEX deposit_counted ON deposit_all USING btree (name, place) WHERE is_counted;
 
 CREATE TABLE deposit_arrival (
     line_id bigint NOT NULL,
     arrival_id uuid NOT NULL,
     CONSTRAINT deposit_arrival_pkey PRIMARY KEY (line_id),
-    CONSTRAINT deposit_arrival_line_id_fkey FOREIGN KEY (line_id) REFERENCES deposit(line_id)
+    CONSTRAINT deposit_arrival_line_id_fkey FOREIGN KEY (line_id) REFERENCES deposit_all(line_id)
 );
 CREATE INDEX deposit_arrival_id ON deposit_arrival USING btree (arrival_id);
 CREATE TRIGGER never_edited BEFORE UPDATE OR TRUNCATE ON deposit_arrival FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 CREATE TRIGGER only_reversed AFTER DELETE ON deposit_arrival REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION check_arrival_reversed();
 
-CREATE TABLE deposit_word (
+CREATE TABLE deposit_word_all (
     word uuid NOT NULL,
     line_id bigint NOT NULL,
+    -- The file that has the word. The deposit may be from an earlier one.
+    imported_with bigint,
     CONSTRAINT deposit_word_pkey PRIMARY KEY (word, line_id)
 );
-CREATE INDEX deposit_word_line ON deposit_word USING btree (line_id);
+CREATE INDEX deposit_word_import ON deposit_word_all USING btree (imported_with) WHERE imported_with IS NOT NULL;
+CREATE INDEX deposit_word_line ON deposit_word_all USING btree (line_id);
 
 CREATE TABLE desk_note (
     note_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -1766,7 +1769,7 @@ CREATE TABLE payout (
     CONSTRAINT payout_pkey PRIMARY KEY (payout_id),
     CONSTRAINT payout_line_id_key UNIQUE (line_id),
     CONSTRAINT payout_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT payout_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT payout_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT payout_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
 ) WITH (fillfactor=70);
 CREATE INDEX payout_day ON payout USING btree (pays_on, payout_id);
@@ -1797,7 +1800,7 @@ CREATE TABLE payout_change (
     file_id bigint NOT NULL,
     amount_minor bigint NOT NULL,
     remainder integer NOT NULL,
-    CONSTRAINT payout_change_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT payout_change_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT payout_change_payout_id_fkey FOREIGN KEY (payout_id) REFERENCES payout(payout_id) ON DELETE CASCADE
 );
 CREATE INDEX payout_change_file ON payout_change USING btree (file_id);
@@ -1815,7 +1818,7 @@ CREATE TABLE payout_failure (
     CONSTRAINT payout_failure_pkey PRIMARY KEY (failure_id),
     CONSTRAINT payout_failure_line_id_key UNIQUE (line_id),
     CONSTRAINT payout_failure_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT payout_failure_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT payout_failure_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT payout_failure_payout_id_fkey FOREIGN KEY (payout_id) REFERENCES payout(payout_id) ON DELETE SET NULL,
     CONSTRAINT payout_failure_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT payout_failure_amount_minor_check CHECK (amount_minor >= 0)
@@ -1823,7 +1826,7 @@ CREATE TABLE payout_failure (
 CREATE INDEX payout_failure_file ON payout_failure USING btree (file_id);
 CREATE INDEX payout_failure_payout ON payout_failure USING btree (payout_id);
 
-CREATE TABLE payout_line (
+CREATE TABLE payout_line_all (
     file_id bigint NOT NULL,
     line_id bigint NOT NULL,
     provider_id bigint NOT NULL,
@@ -1831,7 +1834,7 @@ CREATE TABLE payout_line (
     pays_on date NOT NULL,
     CONSTRAINT payout_line_pkey PRIMARY KEY (file_id, line_id)
 );
-CREATE INDEX payout_line_reference ON payout_line USING btree (provider_id, reference);
+CREATE INDEX payout_line_reference ON payout_line_all USING btree (provider_id, reference);
 
 CREATE TABLE prepared_charge (
     provider_id bigint NOT NULL,
@@ -2287,7 +2290,7 @@ CREATE TABLE server_state (
     CONSTRAINT server_state_only_row_check CHECK (only_row)
 );
 
-CREATE TABLE settlement_consequence (
+CREATE TABLE settlement_consequence_all (
     consequence_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     file_id bigint NOT NULL,
     -- Null: complete reports lack the payment.
@@ -2304,15 +2307,15 @@ CREATE TABLE settlement_consequence (
     -- That complete reports lack; else null: a line names its own.
     refund_id uuid,
     CONSTRAINT settlement_consequence_pkey PRIMARY KEY (consequence_id),
-    CONSTRAINT settlement_consequence_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT settlement_consequence_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT settlement_consequence_check CHECK (line_id IS NOT NULL OR payment_id IS NOT NULL),
     CONSTRAINT settlement_consequence_check1 CHECK ((state = 'done'::text) = (ended_at IS NOT NULL AND outcome IS NOT NULL)),
     CONSTRAINT settlement_consequence_state_check CHECK (state = ANY (ARRAY['held'::text, 'pending'::text, 'done'::text]))
 ) WITH (fillfactor=70);
-CREATE INDEX settlement_consequence_due ON settlement_consequence USING btree (next_at, consequence_id) WHERE state = 'pending'::text;
-CREATE INDEX settlement_consequence_file ON settlement_consequence USING btree (file_id, state);
-CREATE INDEX settlement_consequence_unapplied ON settlement_consequence USING btree (file_id) WHERE state = 'held'::text OR state = 'pending'::text AND line_id IS NOT NULL;
-CREATE UNIQUE INDEX settlement_consequence_absent ON settlement_consequence USING btree (COALESCE(refund_id, payment_id)) WHERE line_id IS NULL AND state <> 'done'::text;
+CREATE INDEX settlement_consequence_due ON settlement_consequence_all USING btree (next_at, consequence_id) WHERE state = 'pending'::text;
+CREATE INDEX settlement_consequence_file ON settlement_consequence_all USING btree (file_id, state);
+CREATE INDEX settlement_consequence_unapplied ON settlement_consequence_all USING btree (file_id) WHERE state = 'held'::text OR state = 'pending'::text AND line_id IS NOT NULL;
+CREATE UNIQUE INDEX settlement_consequence_absent ON settlement_consequence_all USING btree (COALESCE(refund_id, payment_id)) WHERE line_id IS NULL AND state <> 'done'::text;
 
 CREATE TABLE settlement_fetch (
     provider_id bigint NOT NULL,
@@ -2346,7 +2349,7 @@ CREATE TABLE settlement_fetch (
     CONSTRAINT settlement_fetch_every_check CHECK (every >= '00:01:00'::interval)
 ) WITH (fillfactor=50);
 
-CREATE TABLE settlement_file (
+CREATE TABLE settlement_file_all (
     file_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     provider_id bigint NOT NULL,
     profile text NOT NULL,
@@ -2407,16 +2410,16 @@ CREATE TABLE settlement_file (
     CONSTRAINT settlement_file_state_check CHECK (state = ANY (ARRAY['importing'::text, 'imported'::text, 'quarantined'::text, 'withdrawn'::text, 'voided'::text])),
     CONSTRAINT settlement_file_why CHECK (state <> 'quarantined'::text OR why IS NOT NULL)
 );
-CREATE INDEX settlement_file_covers ON settlement_file USING btree (provider_id, covers_to) WHERE covers_to IS NOT NULL;
-CREATE INDEX settlement_file_held ON settlement_file USING btree (provider_id) WHERE consequences = 'held'::text AND state = 'imported'::text;
-CREATE INDEX settlement_file_imported ON settlement_file USING btree (imported_at, file_id);
-CREATE INDEX settlement_file_profile ON settlement_file USING btree (profile, profile_version) WHERE profile_version IS NOT NULL;
-CREATE INDEX settlement_file_raw ON settlement_file USING btree (raw_sha256) WHERE state = 'imported'::text;
-CREATE INDEX settlement_file_schema27 ON settlement_file USING btree (provider_id, profile, profile_version) WHERE has_schema27_identity AND state = 'imported'::text;
-CREATE INDEX settlement_file_schema27_content ON settlement_file USING btree (content_sha256) WHERE has_schema27_identity AND state = 'imported'::text;
-CREATE INDEX settlement_file_uncleared ON settlement_file USING btree (file_id) WHERE cleared_line IS NOT NULL AND state = 'imported'::text;
-CREATE UNIQUE INDEX settlement_file_content ON settlement_file USING btree (provider_id, content_sha256) WHERE state = ANY (ARRAY['importing'::text, 'imported'::text]);
-CREATE UNIQUE INDEX settlement_file_quarantined ON settlement_file USING btree (provider_id, content_sha256, profile) WHERE state = 'quarantined'::text;
+CREATE INDEX settlement_file_covers ON settlement_file_all USING btree (provider_id, covers_to) WHERE covers_to IS NOT NULL;
+CREATE INDEX settlement_file_held ON settlement_file_all USING btree (provider_id) WHERE consequences = 'held'::text AND state = 'imported'::text;
+CREATE INDEX settlement_file_imported ON settlement_file_all USING btree (imported_at, file_id);
+CREATE INDEX settlement_file_profile ON settlement_file_all USING btree (profile, profile_version) WHERE profile_version IS NOT NULL;
+CREATE INDEX settlement_file_raw ON settlement_file_all USING btree (raw_sha256) WHERE state = 'imported'::text;
+CREATE INDEX settlement_file_schema27 ON settlement_file_all USING btree (provider_id, profile, profile_version) WHERE has_schema27_identity AND state = 'imported'::text;
+CREATE INDEX settlement_file_schema27_content ON settlement_file_all USING btree (content_sha256) WHERE has_schema27_identity AND state = 'imported'::text;
+CREATE INDEX settlement_file_uncleared ON settlement_file_all USING btree (file_id) WHERE cleared_line IS NOT NULL AND state = 'imported'::text;
+CREATE UNIQUE INDEX settlement_file_content ON settlement_file_all USING btree (provider_id, content_sha256) WHERE state = ANY (ARRAY['importing'::text, 'imported'::text]);
+CREATE UNIQUE INDEX settlement_file_quarantined ON settlement_file_all USING btree (provider_id, content_sha256, profile) WHERE state = 'quarantined'::text;
 
 CREATE TABLE settlement_job (
     job_id uuid NOT NULL,
@@ -2453,7 +2456,7 @@ CREATE TABLE settlement_job (
     -- The column problem, as {code, args}. Null if it has no code.
     reason jsonb,
     CONSTRAINT settlement_job_pkey PRIMARY KEY (job_id),
-    CONSTRAINT settlement_job_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT settlement_job_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT settlement_job_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
     CONSTRAINT settlement_job_requested_by_fkey FOREIGN KEY (requested_by) REFERENCES operator(operator_id),
     CONSTRAINT settlement_job_upload_id_fkey FOREIGN KEY (upload_id) REFERENCES settlement_upload(upload_id),
@@ -2475,7 +2478,7 @@ CREATE INDEX settlement_job_requested ON settlement_job USING btree (requested_a
 CREATE INDEX settlement_job_upload ON settlement_job USING btree (upload_id);
 CREATE INDEX settlement_job_work ON settlement_job USING btree (requested_at, job_id) WHERE state = ANY (ARRAY['queued'::text, 'running'::text]);
 
-CREATE TABLE settlement_line (
+CREATE TABLE settlement_line_all (
     line_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     provider_id bigint NOT NULL,
     -- What the source itself tells its lines apart by, where the profile says it, else line_hash: 128 bits of SHA-256.
@@ -2525,18 +2528,19 @@ CREATE TABLE settlement_line (
     CONSTRAINT settlement_line_occurrence_check CHECK (occurrence > 0),
     CONSTRAINT settlement_line_settled CHECK ((settled_minor IS NULL) = (settled_currency IS NULL))
 ) WITH (autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
-CREATE INDEX settlement_line_chargeback ON settlement_line USING btree (provider_id) WHERE kind = 'chargeback'::text;
-CREATE INDEX settlement_line_chargeback_reversal ON settlement_line USING btree (provider_id) WHERE kind = 'chargeback_reversal'::text;
-CREATE INDEX settlement_line_file ON settlement_line USING btree (file_id);
-CREATE INDEX settlement_line_nameless ON settlement_line USING btree (provider_id, currency, amount_minor, provider_ref, event_at, file_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['sale'::text, 'refund'::text, 'refund_reversal'::text, 'chargeback'::text]));
-CREATE INDEX settlement_line_nameless_rest ON settlement_line USING btree (provider_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['capture_reversal'::text, 'void'::text, 'chargeback_reversal'::text]));
-CREATE INDEX settlement_line_nameless_withdrawal ON settlement_line USING btree (provider_id, provider_ref) WHERE withdrawal_id IS NULL AND (kind = ANY (ARRAY['withdrawal'::text, 'withdrawal_return'::text]));
-CREATE INDEX settlement_line_payment ON settlement_line USING btree (payment_id) WHERE payment_id IS NOT NULL;
-CREATE INDEX settlement_line_withdrawal ON settlement_line USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
-CREATE TRIGGER clearing_change AFTER UPDATE OF payment_id ON settlement_line FOR EACH ROW WHEN (new.payment_id IS DISTINCT FROM old.payment_id) EXECUTE FUNCTION queue_renamed_lines();
-CREATE UNIQUE INDEX settlement_line_identity ON settlement_line USING btree (provider_id, line_key, occurrence);
+CREATE INDEX settlement_line_chargeback ON settlement_line_all USING btree (provider_id) WHERE kind = 'chargeback'::text;
+CREATE INDEX settlement_line_chargeback_reversal ON settlement_line_all USING btree (provider_id) WHERE kind = 'chargeback_reversal'::text;
+CREATE INDEX settlement_line_file ON settlement_line_all USING btree (file_id);
+CREATE INDEX settlement_line_nameless ON settlement_line_all USING btree (provider_id, currency, amount_minor, provider_ref, event_at, file_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['sale'::text, 'refund'::text, 'refund_reversal'::text, 'chargeback'::text]));
+CREATE INDEX settlement_line_nameless_rest ON settlement_line_all USING btree (provider_id) WHERE payment_id IS NULL AND (kind = ANY (ARRAY['capture_reversal'::text, 'void'::text, 'chargeback_reversal'::text]));
+CREATE INDEX settlement_line_nameless_withdrawal ON settlement_line_all USING btree (provider_id, provider_ref) WHERE withdrawal_id IS NULL AND (kind = ANY (ARRAY['withdrawal'::text, 'withdrawal_return'::text]));
+CREATE INDEX settlement_line_outgoing ON settlement_line_all USING btree (file_id) WHERE (kind = ANY (ARRAY['withdrawal'::text, 'withdrawal_return'::text, 'payout'::text])) OR provider_type = 'payout_reversal'::text;
+CREATE INDEX settlement_line_payment ON settlement_line_all USING btree (payment_id) WHERE payment_id IS NOT NULL;
+CREATE INDEX settlement_line_withdrawal ON settlement_line_all USING btree (withdrawal_id) WHERE withdrawal_id IS NOT NULL;
+CREATE TRIGGER clearing_change AFTER UPDATE OF payment_id ON settlement_line_all FOR EACH ROW WHEN (new.payment_id IS DISTINCT FROM old.payment_id) EXECUTE FUNCTION queue_renamed_lines();
+CREATE UNIQUE INDEX settlement_line_identity ON settlement_line_all USING btree (provider_id, line_key, occurrence);
 
-CREATE TABLE settlement_match (
+CREATE TABLE settlement_match_all (
     line_id bigint NOT NULL,
     payment_id uuid NOT NULL,
     -- The refund's id, or the payment's own.
@@ -2545,15 +2549,18 @@ CREATE TABLE settlement_match (
     rule text NOT NULL,
     amount_minor bigint NOT NULL,
     at timestamp with time zone NOT NULL,
+    -- The file whose import made the match, if that could have been staged.
+    imported_with bigint,
     CONSTRAINT settlement_match_pkey PRIMARY KEY (line_id),
     CONSTRAINT settlement_match_leg_id_part_key UNIQUE (leg_id, part),
     CONSTRAINT settlement_match_amount_minor_check CHECK (amount_minor > 0),
     CONSTRAINT settlement_match_part_check CHECK (part >= 0)
 );
-CREATE INDEX settlement_match_by_hand ON settlement_match USING btree (line_id) WHERE rule = 'by_hand'::text;
-CREATE INDEX settlement_match_instalment ON settlement_match USING btree (at) WHERE rule = 'R7'::text;
-CREATE TRIGGER never_edited BEFORE UPDATE OR TRUNCATE ON settlement_match FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
-CREATE TRIGGER only_reversed AFTER DELETE ON settlement_match REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION check_reversed();
+CREATE INDEX settlement_match_by_hand ON settlement_match_all USING btree (line_id) WHERE rule = 'by_hand'::text;
+CREATE INDEX settlement_match_instalment ON settlement_match_all USING btree (at) WHERE rule = 'R7'::text;
+CREATE TRIGGER never_edited BEFORE UPDATE OR TRUNCATE ON settlement_match_all FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
+CREATE TRIGGER not_staged BEFORE INSERT ON settlement_match_all FOR EACH ROW WHEN (new.imported_with IS NULL) EXECUTE FUNCTION refuse_staged_leg();
+CREATE TRIGGER only_reversed AFTER DELETE ON settlement_match_all REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION check_reversed();
 
 CREATE TABLE settlement_piece (
     upload_id uuid NOT NULL,
@@ -2616,7 +2623,7 @@ CREATE TABLE settlement_proposal (
 CREATE UNIQUE INDEX settlement_proposal_payment ON settlement_proposal USING btree (line_id, payment_id) WHERE payment_id IS NOT NULL;
 CREATE UNIQUE INDEX settlement_proposal_payouts ON settlement_proposal USING btree (line_id, payouts) WHERE payouts IS NOT NULL;
 
-CREATE TABLE settlement_reject (
+CREATE TABLE settlement_reject_all (
     file_id bigint NOT NULL,
     record_no bigint NOT NULL,
     physical_line bigint NOT NULL,
@@ -2625,21 +2632,21 @@ CREATE TABLE settlement_reject (
     -- The column why, as {code, args}.
     reason jsonb,
     CONSTRAINT settlement_reject_pkey PRIMARY KEY (file_id, record_no),
-    CONSTRAINT settlement_reject_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT settlement_reject_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT settlement_reject_raw_check CHECK (length(raw) <= 4096)
 );
 
-CREATE TABLE settlement_repeat (
+CREATE TABLE settlement_repeat_all (
     line_id bigint NOT NULL,
     file_id bigint NOT NULL,
     record_no bigint NOT NULL,
     physical_line bigint NOT NULL,
     replacement jsonb,
     CONSTRAINT settlement_repeat_pkey PRIMARY KEY (line_id, file_id),
-    CONSTRAINT settlement_repeat_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
-    CONSTRAINT settlement_repeat_line_id_fkey FOREIGN KEY (line_id) REFERENCES settlement_line(line_id) ON DELETE CASCADE
+    CONSTRAINT settlement_repeat_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
+    CONSTRAINT settlement_repeat_line_id_fkey FOREIGN KEY (line_id) REFERENCES settlement_line_all(line_id) ON DELETE CASCADE
 );
-CREATE INDEX settlement_repeat_file ON settlement_repeat USING btree (file_id);
+CREATE INDEX settlement_repeat_file ON settlement_repeat_all USING btree (file_id);
 
 CREATE TABLE settlement_reversal (
     reversal_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -2666,12 +2673,31 @@ CREATE TABLE settlement_rule (
     CONSTRAINT settlement_rule_pkey PRIMARY KEY (rule)
 );
 
+-- Subtotals of a staged file, which its last transaction adds up and deletes.
+CREATE TABLE settlement_slice (
+    file_id bigint NOT NULL,
+    last_line bigint NOT NULL,
+    payout_parts jsonb NOT NULL,
+    -- The lines that are not in the subtotals.
+    loose_lines bigint[] NOT NULL,
+    CONSTRAINT settlement_slice_pkey PRIMARY KEY (file_id, last_line),
+    CONSTRAINT settlement_slice_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id)
+);
+
 CREATE TABLE settlement_turn (
     provider_id bigint NOT NULL,
     taken_at timestamp with time zone NOT NULL,
+    -- The file whose rows are hidden. Each transaction of its import clears this first and sets it again last, so only the import sees them.
+    staged_file_id bigint,
+    -- The rows of the staged file are being deleted, and its import cannot continue.
+    is_abandoned boolean NOT NULL DEFAULT false,
+    -- The import has withdrawn a held file, so it can only commit as a whole.
+    has_withdrawn boolean NOT NULL DEFAULT false,
     CONSTRAINT settlement_turn_pkey PRIMARY KEY (provider_id),
-    CONSTRAINT settlement_turn_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id)
+    CONSTRAINT settlement_turn_provider_id_fkey FOREIGN KEY (provider_id) REFERENCES provider(provider_id),
+    CONSTRAINT settlement_turn_staged_file_id_fkey FOREIGN KEY (staged_file_id) REFERENCES settlement_file_all(file_id)
 ) WITH (fillfactor=50);
+CREATE UNIQUE INDEX settlement_turn_staged ON settlement_turn USING btree (staged_file_id) WHERE staged_file_id IS NOT NULL;
 
 CREATE TABLE settlement_upload (
     upload_id uuid NOT NULL,
@@ -2737,7 +2763,7 @@ CREATE TABLE statement_span (
     member_no integer NOT NULL DEFAULT 1,
     CONSTRAINT statement_span_pkey PRIMARY KEY (file_id, member_no, account, currency),
     CONSTRAINT statement_span_currency_fkey FOREIGN KEY (currency) REFERENCES currency(code),
-    CONSTRAINT statement_span_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file(file_id),
+    CONSTRAINT statement_span_file_id_fkey FOREIGN KEY (file_id) REFERENCES settlement_file_all(file_id),
     CONSTRAINT statement_span_check CHECK (first_on <= last_on)
 );
 CREATE INDEX statement_span_last ON statement_span USING btree (last_on);

@@ -1,5 +1,6 @@
 #include "core/engine/reconciler.h"
 
+#include "core/reconciliation/import_transaction.h"
 #include "core/reconciliation/settlement_import.h"
 #include "sql_queries.h"
 
@@ -14,7 +15,14 @@ Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid in
         spdlog::warn("settlement lines could not be matched by their aliases: {}", matched.error().detail);
     if (const auto followed = connection.run(sql::disputes::followWaiting, db::Params().add(instance)); !followed)
         spdlog::warn("waiting disputes could not be applied: {}", followed.error().detail);
+    const auto discarded = reconciliation::discardAbandonedImport(connection);
+    if (!discarded)
+        spdlog::warn("an unfinished settlement import could not be deleted: {}", discarded.error().detail);
+    const bool isDiscarding = discarded && *discarded;
     const auto applied = reconciliation::applyConsequences(connection, instance);
+    // The hidden matches of that import may be in the way.
+    if (!applied && isDiscarding && applied.error().code == ErrorCode::SerializationFailed)
+        return jobs::NextRun(kPause);
     if (!applied)
         return applied.error();
     std::string told;
@@ -23,7 +31,7 @@ Result<jobs::NextRun> applySettlementEffects(db::Connection& connection, Uuid in
             told += (told.empty() ? "" : ", ") + std::to_string(count) + " " + outcome;
     if (!told.empty())
         spdlog::info("from settlement files: {}", told);
-    return applied->more ? jobs::NextRun(kPause) : std::nullopt;
+    return applied->more || isDiscarding ? jobs::NextRun(kPause) : std::nullopt;
 }
 
 } // namespace tekil::engine

@@ -1,11 +1,14 @@
 #include "core/reconciliation/progress_text.h"
 
+#include <utility>
+
 namespace tekil::reconciliation {
 
 std::optional<std::string> ProgressText::at(Clock::time_point now, const ImportProgress& progress)
 {
-    const bool isMatching = progress.phase == ImportPhase::Matching; // reported only once
-    if (now < m_next && !(isMatching && m_isLong))
+    const bool isMatching = progress.phase == ImportPhase::Matching;
+    const bool beginsMatching = isMatching && !std::exchange(m_isMatching, true);
+    if (now < m_next && !(beginsMatching && m_isLong))
         return std::nullopt;
     m_next = now + kInterval;
     m_isLong = true;

@@ -23,6 +23,7 @@ private:
 
     Clock::time_point m_next;
     bool m_isLong = false;
+    bool m_isMatching = false;
 };
 
 } // namespace tekil::reconciliation

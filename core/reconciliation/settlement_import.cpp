@@ -1,6 +1,7 @@
 #include "core/reconciliation/settlement_import.h"
 
 #include "core/base/json.h"
+#include "core/reconciliation/import_transaction.h"
 #include "core/reconciliation/line_batch.h"
 #include "core/reconciliation/profile_store.h"
 #include "core/reconciliation/reasons.h"
@@ -11,18 +12,21 @@
 
 #include <spdlog/spdlog.h>
 
-#include <sys/resource.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <fstream>
+#include <utility>
 
 namespace tekil::reconciliation {
 
 namespace {
 
-constexpr std::size_t kBatch = 10'000;
+constexpr std::int64_t kAnalyzedLines = 5'000; // a file with so many changes the planner's statistics
+constexpr std::chrono::milliseconds kReadingStep{50};
+constexpr std::size_t kStepLines = 1'000;
+constexpr std::size_t kStepEntries = 10'000; // of a statement, whose equal entries are told apart within a batch
+constexpr std::size_t kLookupsPerLine = 5; // a step looks up so many rows in the time that it stores one line
+constexpr std::size_t kSearchedPerLine = 20; // more, because each search by reference reads all payments of its days
 constexpr std::size_t kMostRejects = 1'000; // in one statement
 constexpr std::size_t kRejectBytes = 4'096; // that are kept of a record
 constexpr std::int64_t kMostStrangers = 1'000; // charges that no payment here is, in a file without any other
@@ -44,7 +48,7 @@ std::optional<std::int64_t> writtenVersion(const FileReport& file)
 }
 
 // Whose file it is.
-Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& options, const FileReport& file)
+Result<Provider> providerOf(db::Connection& connection, const ImportOptions& options, const FileReport& file)
 {
     std::vector<Uuid> operations;
     std::vector<std::string> merchants;
@@ -59,7 +63,7 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
     db::Params params;
     params.add(options.provider).add(file.profile).add(operations).add(merchants).add(nameOf(options.channel));
     params.add(writtenVersion(file));
-    const auto rows = transaction.run(sql::settlement::findProvider, params);
+    const auto rows = connection.run(sql::settlement::findProvider, params, db::Mode::Reads);
     if (!rows)
         return rows.error();
     if (rows->count() == 1) {
@@ -81,16 +85,28 @@ Result<Provider> providerOf(db::Transaction& transaction, const ImportOptions& o
                    rows->count() == 0 ? reason("no_providers") : reason("provider_not_detected", names));
 }
 
-// Takes the lines of the second reading into the database, in batches. After an error it only lets the file end.
+// ANALYZE holds locks until its transaction ends, so it ends the step.
+Result<void> analyze(ImportTransaction& steps, const FileReport& file)
+{
+    if (file.lines < kAnalyzedLines)
+        return {};
+    const auto done = steps.current().run(sql::settlement::learnSizes);
+    return done ? steps.endStep() : done.error();
+}
+
+// Takes the lines of the second reading into the database, a batch in each step. After an error it stores nothing.
 class Storing : public LineSink {
 public:
-    Storing(db::Transaction& transaction, ImportReport& report, std::int64_t providerId, const Profile& profile,
-            const Schema27Lines& earlier)
-        : m_transaction(transaction), m_report(report), m_providerId(providerId), m_earlier(earlier),
+    Storing(ImportTransaction& steps, std::size_t stepLines, ImportReport& report, std::int64_t providerId,
+            const Profile& profile, const Schema27Lines& earlier)
+        : m_steps(steps), m_stepLines(stepLines), m_report(report), m_providerId(providerId), m_earlier(earlier),
           m_identities(profile, report.file.lines), m_dialect(report.file.dialect), m_batch(report.file.unreadColumn)
     {
     }
 
+    const Result<void>& done() const { return m_done; }
+    // Lines of other files that this one lists without an unread column.
+    const std::vector<std::int64_t>& confirmed() const { return m_confirmed; }
     void enterMember(std::size_t member);
     void line(SettlementLine line) override
     {
@@ -102,7 +118,7 @@ public:
         const LineIdentity identity = m_identities.next(line);
         const auto earlier = m_earlier.stored.find({m_member, line.physicalLine});
         m_batch.add(line, earlier == m_earlier.stored.end() ? identity : earlier->second);
-        if (m_batch.size() >= kBatch)
+        if (m_batch.size() >= m_stepLines)
             storeLines();
     }
     void skipped(SkippedRecord /*record*/) override {}
@@ -128,7 +144,8 @@ private:
     void storeLines();
     void storeRejects();
 
-    db::Transaction& m_transaction;
+    ImportTransaction& m_steps;
+    std::size_t m_stepLines;
     ImportReport& m_report;
     std::int64_t m_providerId;
     const Schema27Lines& m_earlier;
@@ -137,6 +154,7 @@ private:
     std::size_t m_member = 0;
     LineBatch m_batch;
     std::vector<RejectedRecord> m_rejects;
+    std::vector<std::int64_t> m_confirmed;
     Result<void> m_done;
 };
 
@@ -157,7 +175,7 @@ Result<void> countInto(ImportReport& report, const db::Rows& rows)
             report.why = name;
         } else if (what == "known")
             report.knownFrom[name] += rows.int64(row, 2);
-        else
+        else if (what == "line")
             report.inserted += rows.int64(row, 2);
     }
     return {};
@@ -178,8 +196,17 @@ void Storing::storeLines()
 {
     if (!m_done)
         return;
-    const auto rows = m_transaction.run(sql::settlement::addLines, m_batch.take(m_report.fileId, m_providerId));
+    const bool wasEmpty = m_report.inserted == 0;
+    const auto rows = m_steps.current().run(sql::settlement::addLines, m_batch.take(m_report.fileId, m_providerId));
     m_done = rows ? countInto(m_report, *rows) : rows.error();
+    if (!m_done)
+        return;
+    for (int row = 0; row < rows->count(); ++row)
+        if (rows->text(row, 0) == "confirm")
+            m_confirmed.push_back(rows->int64(row, 2));
+    m_done = m_steps.endStep();
+    if (m_done && wasEmpty && m_report.inserted > 0)
+        m_done = analyze(m_steps, m_report.file);
 }
 
 void Storing::storeRejects()
@@ -198,8 +225,8 @@ void Storing::storeRejects()
         return;
     db::Params params;
     params.add(m_report.fileId).add(records).add(physicalLines).add(whys).addByteaArray(raws).add(reasons);
-    if (const auto stored = m_transaction.run(sql::settlement::addRejects, params); !stored)
-        m_done = stored.error();
+    const auto stored = m_steps.current().run(sql::settlement::addRejects, params);
+    m_done = stored ? m_steps.endStep() : stored.error();
 }
 
 std::string lastPart(const std::string& path)
@@ -249,6 +276,21 @@ ReadingOptions firstReading(const Profile* profile, const ImportOptions& options
             .sheet = options.sheet};
 }
 
+// The same with pauses, for a reading outside any transaction.
+ReadingOptions paced(ReadingOptions reading, db::Connection& connection)
+{
+    reading.goesOn = [&connection, goesOn = std::move(reading.goesOn),
+                      pace = ImportPace()](std::int64_t bytes, std::optional<std::int64_t> total) mutable {
+        if (pace.worked() >= kReadingStep) {
+            // The import's next statement reports a lost connection.
+            const auto latest = connection.run(sql::settlement::latestXid, {}, db::Mode::Reads);
+            pace.rest(latest ? latest->int64(0, 0) : 0);
+        }
+        return !goesOn || goesOn(bytes, total);
+    };
+    return reading;
+}
+
 // One file's import on one connection.
 class Import {
 public:
@@ -265,13 +307,22 @@ private:
     Result<void> release(db::Transaction& transaction);
     Result<void> confirm(db::Transaction& transaction);
     Result<void> addFile(db::Transaction& transaction);
-    Result<void> storeLines(db::Transaction& transaction, const Profile& profile);
+    Result<void> runInTurn(ImportTransaction& steps);
+    Result<Schema27Lines> findEarlierLines(ImportTransaction& steps, ReadingOptions reading) const;
+    Result<void> storeLines(ImportTransaction& steps, const Profile& profile);
     Result<void> storeFailedPayouts(db::Transaction& transaction) const;
-    Result<void> store(db::Transaction& transaction);
+    Result<void> storeCover(db::Transaction& transaction, const Profile& profile);
+    Result<void> endMatchingStep(ImportTransaction& steps) const;
+    Result<void> matchNamedLines(ImportTransaction& steps);
+    Result<void> sumSlices(ImportTransaction& steps) const;
+    Result<std::string> findAbsenceTimes(ImportTransaction& steps) const;
+    Result<void> store(ImportTransaction& steps);
+    Result<void> finish(db::Transaction& transaction, const std::string& absenceTimes);
     Result<void> commit(db::Transaction& transaction);
     Result<void> lookAgain();
     Result<void> refuseStrangers(db::Transaction& transaction);
-    Result<void> tellMatching() const;
+    std::function<bool()> goesOnIn(ImportPhase phase) const;
+    std::size_t stepLines() const;
 
     db::Connection& m_connection;
     int m_fd;
@@ -279,33 +330,13 @@ private:
     const Profile& m_profile;
     ImportReport& m_report;
     Provider m_provider;
+    std::vector<std::int64_t> m_confirmed; // as Storing::confirmed()
     std::optional<Profile> m_ownDays; // the file's profile, where the provider's days begin at another time
 };
 
-// A large file keeps a server's process busy for a minute and more. One on this machine goes on with what payments
-// leave of it; where that is another account's business, it stays as it is.
-void letPaymentsGoFirst(const db::Rows& turn)
-{
-    constexpr int kNicer = 10;
-    const std::int64_t server = turn.int64(0, 0);
-    if (!turn.boolean(0, 1))
-        return;
-    const std::string process = "/proc/" + std::to_string(server);
-    std::ifstream name(process + "/comm");
-    if (std::string comm; !std::getline(name, comm) || comm != "postgres")
-        return;
-    setpriority(PRIO_PROCESS, static_cast<id_t>(server), kNicer);
-    // Each backend is a session of its own. With autogroups (sched(7)), only the group's value counts between sessions.
-    if (getsid(static_cast<pid_t>(server)) == server)
-        std::ofstream(process + "/autogroup") << kNicer;
-}
-
 Result<void> Import::run()
 {
-    auto transaction = db::Transaction::begin(m_connection);
-    if (!transaction)
-        return transaction.error();
-    const auto provider = providerOf(*transaction, m_options, m_report.file);
+    const auto provider = providerOf(m_connection, m_options, m_report.file);
     if (!provider) {
         const auto readable = acceptable(m_report.file);
         return readable ? provider.error() : readable.error();
@@ -313,33 +344,41 @@ Result<void> Import::run()
     m_provider = *provider;
     if (const auto read = readByProvidersDays(); !read)
         return read;
-    const auto sound = acceptable(m_report.file);
     m_report.provider = provider->name;
     // A person's own text that nobody named and nobody has released says which column is the money.
     const bool isReadAnyhow = !m_options.profile && m_report.file.profileVersion > 0 && !provider->isTrusted;
     m_report.held = m_options.hold || isReadAnyhow || (m_options.channel != Channel::Command && !provider->isTrusted);
-    const auto turn = transaction->run(sql::settlement::takeTurn, db::Params().add(m_provider.id));
-    if (!turn)
-        return turn.error();
-    if (m_options.lowersPriority)
-        letPaymentsGoFirst(*turn);
+    ImportTransaction steps(m_connection, m_provider.id);
+    const bool isStatement = m_report.file.kind == ReportKind::Statement;
+    if (const auto begun = steps.begin(isStatement, m_options.lowersPriority, goesOnIn(ImportPhase::Reading)); !begun)
+        return begun;
+    const auto done = runInTurn(steps);
+    if (!done || m_options.preview)
+        steps.discard(goesOnIn(ImportPhase::Matching));
+    return done;
+}
+
+Result<void> Import::runInTurn(ImportTransaction& steps)
+{
+    db::Transaction& transaction = steps.current();
+    const auto sound = acceptable(m_report.file);
     // Only now: whoever had the turn may have brought the same.
-    const auto known = isKnown(*transaction, sound.ok());
+    const auto known = isKnown(transaction, sound.ok());
     if (!known)
         return known.error();
     if (*known)
-        return m_report.released ? release(*transaction) : sound ? confirm(*transaction) : Result<void>();
+        return m_report.released ? release(transaction) : sound ? confirm(transaction) : Result<void>();
     if (!sound) {
         m_report.state = ImportState::Quarantined;
         m_report.why = sound.error().detail;
         m_report.whyJson = reasonJson(reasonOf(sound.error()));
     }
-    if (const auto added = addFile(*transaction); !added)
+    if (const auto added = addFile(transaction); !added)
         return added;
     if (sound)
-        if (const auto stored = store(*transaction); !stored)
+        if (const auto stored = store(steps); !stored)
             return stored;
-    return m_options.preview ? Result<void>() : commit(*transaction);
+    return m_options.preview ? Result<void>() : commit(transaction);
 }
 
 // A file names a day, and when that begins is the provider's to say.
@@ -354,7 +393,7 @@ Result<void> Import::readByProvidersDays()
     m_ownDays = m_profile;
     m_ownDays->dayZone = *m_provider.zone;
     m_ownDays->cutOffMinute = cutOff;
-    ReadingOptions again = firstReading(&*m_ownDays, m_options, m_report.file.contentBytes);
+    ReadingOptions again = paced(firstReading(&*m_ownDays, m_options, m_report.file.contentBytes), m_connection);
     again.sheet = m_report.file.sheet;
     auto read = readFile(m_fd, again);
     if (!read)
@@ -443,31 +482,49 @@ Result<void> Import::addFile(db::Transaction& transaction)
     return {};
 }
 
-Result<void> Import::storeLines(db::Transaction& transaction, const Profile& profile)
+Result<Schema27Lines> Import::findEarlierLines(ImportTransaction& steps, ReadingOptions reading) const
+{
+    Result<void> stepped;
+    const auto goesOn = told(m_options, ImportPhase::Reading, m_report.file.contentBytes);
+    reading.goesOn = [&](std::int64_t bytes, std::optional<std::int64_t> total) {
+        stepped = steps.endLongStep();
+        return stepped && (!goesOn || goesOn(bytes, total));
+    };
+    auto earlier = findSchema27Lines(steps.current(), m_provider.id, m_fd, reading);
+    if (!stepped)
+        return stepped.error();
+    return earlier;
+}
+
+Result<void> Import::storeLines(ImportTransaction& steps, const Profile& profile)
 {
     ReadingOptions again{.profile = &profile,
                          .limits = {},
                          .firstLines = 0,
                          .firstRejects = 0,
-                         .goesOn = told(m_options, ImportPhase::Reading, m_report.file.contentBytes),
+                         .goesOn = {},
                          .sheet = m_report.file.sheet};
-    const auto earlier = findSchema27Lines(transaction, m_provider.id, m_fd, again);
+    const auto earlier = findEarlierLines(steps, again);
     if (!earlier)
         return earlier.error();
     if (const std::vector held(earlier->heldFiles.begin(), earlier->heldFiles.end()); !held.empty()) {
-        const auto rows = transaction.run(sql::settlement::giveWay, db::Params().add(m_report.fileId).add(held));
+        const auto rows = steps.current().run(sql::settlement::giveWay, db::Params().add(m_report.fileId).add(held));
         if (const auto counted = rows ? countInto(m_report, *rows) : rows.error(); !counted)
             return counted;
     }
     again.monthFirst = m_report.file.monthFirst;
-    Storing storing(transaction, m_report, m_provider.id, profile, *earlier);
-    again.goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes);
+    Storing storing(steps, stepLines(), m_report, m_provider.id, profile, *earlier);
+    const auto goesOn = told(m_options, ImportPhase::Storing, m_report.file.contentBytes);
+    again.goesOn = [&](std::int64_t bytes, std::optional<std::int64_t> total) {
+        return storing.done() && (!goesOn || goesOn(bytes, total));
+    };
     again.onMember = [&storing](std::size_t member) { storing.enterMember(member); };
     const auto read = readFile(m_fd, again, &storing);
     if (!read)
-        return read.error();
+        return storing.done() ? read.error() : storing.done().error();
     if (const auto stored = storing.finish(); !stored)
         return stored;
+    m_confirmed = storing.confirmed();
     if (read->contentSha256 != m_report.file.contentSha256)
         return failure(ErrorCode::Refused, reason("file_changed"));
     for (const auto& [file, count] : m_report.knownFrom)
@@ -495,25 +552,124 @@ Result<void> Import::storeFailedPayouts(db::Transaction& transaction) const
     return stored ? Result<void>() : stored.error();
 }
 
-Result<void> Import::store(db::Transaction& transaction)
+Result<void> Import::storeCover(db::Transaction& transaction, const Profile& profile)
+{
+    m_report.covers = coverOf(m_report.file, m_fd);
+    if (!m_report.covers)
+        return {};
+    db::Params params;
+    params.add(m_report.fileId).add(m_report.covers->fromUs).add(m_report.covers->toUs).add(listsRefunds(profile));
+    const auto done = transaction.run(sql::settlement::cover, params);
+    return done ? Result<void>() : done.error();
+}
+
+Result<void> Import::endMatchingStep(ImportTransaction& steps) const
+{
+    if (const auto ended = steps.endStep(); !ended)
+        return ended;
+    if (!goesOnIn(ImportPhase::Matching)())
+        return Error{ErrorCode::Draining, "the import was cancelled"};
+    return {};
+}
+
+// The lines that the provider's own references name, which may be all lines of a file.
+Result<void> Import::matchNamedLines(ImportTransaction& steps)
+{
+    const std::size_t portion = stepLines();
+    const std::size_t most = portion * kSearchedPerLine;
+    for (std::optional<std::int64_t> after; steps.isStaged();) {
+        const auto found = steps.current().run(sql::settlement::findNamedLines,
+                                               db::Params().add(m_report.fileId).add(after).add(most).add(portion));
+        if (!found)
+            return found.error();
+        if (found->count() == 0)
+            break;
+        after = found->int64(0, 0);
+        if (const auto ended = endMatchingStep(steps); !ended)
+            return ended;
+        for (int row = 0; row < found->count() && !found->isNull(row, 1); ++row) {
+            db::Params params;
+            params.add(m_report.fileId).add(found->text(row, 1)).add(found->text(row, 2)).add(found->text(row, 3));
+            const auto rows = steps.current().run(sql::settlement::matchNamedLines, params);
+            if (const auto counted = rows ? countInto(m_report, *rows) : rows.error(); !counted)
+                return counted;
+            if (const auto ended = endMatchingStep(steps); !ended)
+                return ended;
+        }
+    }
+    return {};
+}
+
+Result<void> Import::sumSlices(ImportTransaction& steps) const
+{
+    while (steps.isStaged()) {
+        const auto summed = steps.current().run(sql::settlement::sumSlice,
+                                                db::Params().add(m_report.fileId).add(stepLines() * kLookupsPerLine));
+        if (!summed)
+            return summed.error();
+        if (!summed->boolean(0, 0))
+            break;
+        if (const auto ended = endMatchingStep(steps); !ended)
+            return ended;
+    }
+    return {};
+}
+
+// When the payments were created that the file may lack, as a tstzmultirange.
+Result<std::string> Import::findAbsenceTimes(ImportTransaction& steps) const
+{
+    if (!steps.isStaged())
+        return std::string("{(,)}");
+    const std::size_t most = stepLines() * kLookupsPerLine;
+    std::string ranges;
+    for (std::optional<std::string> after;;) {
+        const auto found = steps.current().run(sql::settlement::findAbsenceTimes,
+                                               db::Params().add(m_report.fileId).add(after).add(most));
+        if (!found)
+            return found.error();
+        if (found->count() == 0)
+            return "{" + ranges + "}";
+        after = std::string(found->text(0, 0));
+        if (const auto more = found->optionalText(0, 1))
+            ranges.append(ranges.empty() ? "" : ",").append(*more);
+        if (const auto ended = endMatchingStep(steps); !ended)
+            return ended.error();
+    }
+}
+
+// Until finish(), it writes only rows that a staged file hides.
+Result<void> Import::store(ImportTransaction& steps)
 {
     const Profile& profile = m_ownDays ? *m_ownDays : m_profile;
-    if (const auto stored = storeLines(transaction, profile); !stored)
+    if (std::cmp_greater(m_report.file.read, stepLines()))
+        steps.stage(m_report.fileId);
+    if (const auto stored = storeLines(steps, profile); !stored)
         return stored;
-    if (const auto stored = storeFailedPayouts(transaction); !stored)
+    if (const auto stored = storeCover(steps.current(), profile); !stored)
         return stored;
-    m_report.covers = coverOf(m_report.file, m_fd);
-    db::Params period;
-    period.add(m_report.fileId);
-    if (m_report.covers)
-        if (const auto done = transaction.run(
-                sql::settlement::cover,
-                period.add(m_report.covers->fromUs).add(m_report.covers->toUs).add(listsRefunds(profile)));
+    if (const auto ended = endMatchingStep(steps); !ended)
+        return ended;
+    if (const auto analyzed = analyze(steps, m_report.file); !analyzed)
+        return analyzed;
+    if (const auto matched = matchNamedLines(steps); !matched)
+        return matched;
+    if (const auto summed = sumSlices(steps); !summed)
+        return summed;
+    const auto absenceTimes = findAbsenceTimes(steps);
+    return absenceTimes ? finish(steps.current(), *absenceTimes) : absenceTimes.error();
+}
+
+// The last transaction: what needs the whole file, and what changes other files, payouts and cases.
+Result<void> Import::finish(db::Transaction& transaction, const std::string& absenceTimes)
+{
+    if (!m_confirmed.empty())
+        if (const auto done = transaction.run(sql::settlement::confirmLines,
+                                              db::Params().add(m_report.fileId).add(m_confirmed));
             !done)
             return done.error();
-    if (const auto on = tellMatching(); !on)
-        return on;
-    const auto matched = transaction.run(sql::settlement::match, db::Params().add(m_report.fileId));
+    if (const auto stored = storeFailedPayouts(transaction); !stored)
+        return stored;
+    const auto matched = transaction.run(sql::settlement::match, db::Params().add(m_report.fileId).add(absenceTimes));
     if (!matched)
         return matched.error();
     if (const auto counted = countInto(m_report, *matched); !counted)
@@ -545,11 +701,16 @@ Result<void> Import::refuseStrangers(db::Transaction& transaction)
     return failure(ErrorCode::Refused, reason("no_charge_matches", strangers, m_provider.name));
 }
 
-Result<void> Import::tellMatching() const
+std::size_t Import::stepLines() const
 {
-    if (m_options.goesOn && !m_options.goesOn({.phase = ImportPhase::Matching, .doneBytes = 0, .totalBytes = {}}))
-        return Error{ErrorCode::Draining, "the import was cancelled"};
-    return {};
+    return m_options.stepLines.value_or(m_report.file.kind == ReportKind::Statement ? kStepEntries : kStepLines);
+}
+
+std::function<bool()> Import::goesOnIn(ImportPhase phase) const
+{
+    return [this, phase] {
+        return !m_options.goesOn || m_options.goesOn({.phase = phase, .doneBytes = 0, .totalBytes = {}});
+    };
 }
 
 Result<void> Import::commit(db::Transaction& transaction)
@@ -633,7 +794,7 @@ Result<ImportReport> importFile(db::Connection& connection, int fd, const Import
             return stored.error();
         written = *std::move(stored);
     }
-    ReadingOptions reading = firstReading(options.profile, options, std::nullopt);
+    ReadingOptions reading = paced(firstReading(options.profile, options, std::nullopt), connection);
     reading.written = written;
     auto read = readFile(fd, reading);
     if (!read && !isTheFiles(read.error().code))

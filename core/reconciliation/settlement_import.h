@@ -1,8 +1,8 @@
 // Brings a settlement file into the database, and applies what follows from it.
 //
-// importFile() reads the file to its end, proves it, then stores its lines and what each settles in one transaction
-// that touches no payment and no account. applyConsequences() does the rest in small transactions, from rows alone:
-// whoever calls it goes on where another one was killed.
+// importFile() reads the file to its end, proves it, then stores its lines and what each settles, which touches no
+// payment and no account. The file becomes visible whole or not at all (ImportTransaction). applyConsequences() does
+// the rest in small transactions, from rows alone: whoever calls it goes on where another one was killed.
 #pragma once
 
 #include "core/base/uuid.h"
@@ -40,18 +40,19 @@ struct ImportOptions {
     Channel channel = Channel::Command;
     std::string by = {}; // who brings it
     bool hold = false; // its consequences wait for two people
-    bool preview = false; // the very same, rolled back
+    bool preview = false; // the very same, but it never becomes visible
     std::size_t firstLines = 20; // how many are kept for people
     // Called often; false ends it as Draining, and nothing of it stays.
     std::function<bool(const ImportProgress&)> goesOn = {};
-    // The last thing in the transaction that stores a file: what it writes stays with the import, or neither does.
+    // The last thing in an import's last transaction: what it writes stays with the import, or neither does.
     std::function<Result<void>(db::Transaction&, const ImportReport&)> within = {};
     std::string sheet = {}; // of a workbook, as ReadingOptions::sheet
     bool lowersPriority = true; // of the connection's server process, for as long as it lives
+    std::optional<std::size_t> stepLines = {}; // in one transaction, if not the default; a file with more is staged
 };
 
-// The connection is of a login with the engine's rights, with no transaction open and no limit of time that is shorter
-// than the import; connectForImport() makes such a one. The descriptor is a regular file's and stays the caller's.
+// The connection is of a login with the engine's rights, with no transaction open and no limit of time;
+// connectForImport() makes such a one. The descriptor is a regular file's and stays the caller's.
 // Refused: a file that cannot be read at all, with the line; a provider that has to be named; one that is held and
 // tells what another one tells that waits for people, with its name. Nothing is stored then. A commit whose answer was
 // lost is looked for before this returns; CommitInDoubt: even that was not possible, and importing it again tells.

@@ -1,2 +1,2 @@
 -- What autovacuum may do at any moment of an import.
-vacuum (analyze) tekil.settlement_line, tekil.settlement_match, tekil.settlement_consequence, tekil.settlement_file, tekil.payment
+vacuum (analyze) tekil.settlement_line_all, tekil.settlement_match_all, tekil.settlement_consequence_all, tekil.settlement_file_all, tekil.payment

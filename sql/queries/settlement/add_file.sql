@@ -1,9 +1,10 @@
 -- Begins a file's import, or keeps a file whose proof fails ($16 says why). Held ones with the same content, read otherwise, give way.
-with gone as materialized (
-    select tekil.withdraw_settlement(array(
-               select f.file_id from tekil.settlement_file f
-                where f.provider_id = $1 and f.content_sha256 = $7::bytea and f.consequences = 'held' and f.state = 'imported'
-                  and $16::text is null), 'its content was read in another way') as done)
+with held as materialized (
+    select array(select f.file_id from tekil.settlement_file f
+                  where f.provider_id = $1 and f.content_sha256 = $8::bytea and f.consequences = 'held' and f.state = 'imported'
+                    and $16::text is null) as ids),
+gone as materialized (select tekil.withdraw_settlement(h.ids, 'its content was read in another way') as done from held h),
+turn as (update tekil.settlement_turn t set has_withdrawn = cardinality(h.ids) > 0 from held h where t.provider_id = $1)
 insert into tekil.settlement_file (provider_id, profile, format, kind, name, channel, raw_sha256, content_sha256, content_bytes,
     proof, completeness, findings, sums, read_count, skipped_count, rejected_count, state, why, consequences, imported_by,
     profile_version, members, reason, imported_at)

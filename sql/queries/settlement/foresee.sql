@@ -1,7 +1,7 @@
 -- What follows from a file as payments stand now: how many payments, refunds and strange lines, by what it is.
 with open as (
     select coalesce(array_agg(c.consequence_id), '{}') as ids from tekil.settlement_consequence c
-     where c.file_id = $1 and c.state <> 'done')
+     where c.file_id = $1 and c.state in ('held', 'pending'))
 select v.verdict, count(distinct coalesce(v.refund_id, v.subject))
   from open cross join lateral (select j.* from tekil.judge_lines(open.ids) j
                                 union all select j.* from tekil.judge_absences(open.ids) j) v

@@ -65,7 +65,7 @@ private Q_SLOTS:
         m_shop->sql("create table public.seen (timeout text); grant insert on public.seen to public;"
                     "create function public.record_timeout() returns trigger language plpgsql as $$ begin"
                     " insert into public.seen values (current_setting('statement_timeout')); return null; end $$;"
-                    "create trigger record_timeout after update of state on tekil.settlement_file"
+                    "create trigger record_timeout after update of state on tekil.settlement_file_all"
                     " for each row when (new.state = 'voided') execute function public.record_timeout()");
         actions::Executor executor(m_shop->database.dsn("tekil_engine"), m_shop->instance, [] {});
         QVERIFY(executor.step(m_shop->engine).ok());

@@ -161,10 +161,10 @@ void ReleaseTest::aLargeFileIsTakenBackInPortions()
     QCOMPARE(desk.complaints(), std::string());
     must(reconciliation::applyConsequences(desk.engine, desk.instance));
     QCOMPARE(desk.sql(standing), std::string("withdrawn 0 0"));
-    // VACUUM and ANALYZE see none of the import's uncommitted lines, and record the tables as empty.
+    // VACUUM and ANALYZE record the tables as empty before the import's first commit.
     std::jthread maintenance([&desk](const std::stop_token& over) {
         while (!over.stop_requested())
-            for (const char* table : {"settlement_line", "settlement_match", "settlement_consequence"}) {
+            for (const char* table : {"settlement_line_all", "settlement_match_all", "settlement_consequence_all"}) {
                 desk.sql(std::string("vacuum tekil.") + table);
                 desk.sql(std::string("analyze tekil.") + table);
             }

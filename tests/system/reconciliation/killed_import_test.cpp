@@ -35,7 +35,7 @@ bool importsHaveEnded(EngineLab& lab)
 std::int64_t depositIndexPagesRead(EngineLab& lab)
 {
     return std::stoll(lab.owner("select idx_blks_read + idx_blks_hit from pg_statio_user_tables "
-                                "where relid = 'tekil.deposit'::regclass"));
+                                "where relid = 'tekil.deposit_all'::regclass"));
 }
 
 } // namespace
@@ -58,8 +58,9 @@ void KilledImportTest::leavesNothingAndTheNextOneDoesItWhole()
     {
         Process import(
             {buildDirectory() + "/bin/tekild", "settlement", "import", file, "--workspace", lab.workspace()});
-        // Nobody sees its rows yet, but the table has grown by them.
-        QVERIFY(lab.becomes("select pg_relation_size('tekil.deposit') > 1000000", "t", kPatience));
+        QVERIFY(
+            lab.becomes("select count(*) from tekil.settlement_turn where staged_file_id is not null", "1", kPatience));
+        QCOMPARE(lab.owner(stored), std::string("0 0 0 0"));
         QVERIFY(import.isRunning());
         import.send(SIGKILL);
         QCOMPARE(import.wait().value_or(0), -SIGKILL);
@@ -67,7 +68,10 @@ void KilledImportTest::leavesNothingAndTheNextOneDoesItWhole()
     // The server ends the statement that it is at before it looks for its client.
     QVERIFY(importsHaveEnded(lab));
     QCOMPARE(lab.owner(stored), std::string("0 0 0 0"));
-    lab.owner("vacuum (analyze, truncate false) tekil.deposit"); // as autovacuum may: many pages, and no rows
+    // The engine deletes the hidden rows.
+    QVERIFY(lab.becomes("select count(*) from tekil.settlement_turn where staged_file_id is not null", "0", kPatience));
+    QCOMPARE(lab.owner("select count(*) from tekil.deposit_all"), std::string("0"));
+    lab.owner("vacuum (analyze, truncate false) tekil.deposit_all"); // as autovacuum may: many pages, and no rows
 
     const std::int64_t pagesBefore = depositIndexPagesRead(lab);
     QCOMPARE(lab.tekild({"settlement", "import", file}).exitCode, 0);

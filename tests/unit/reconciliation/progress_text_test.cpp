@@ -33,6 +33,7 @@ private Q_SLOTS:
         QVERIFY(!text.at(kStart + 5s, {ImportPhase::Storing, 20, 200}));
         QCOMPARE(text.at(kStart + 6s, {ImportPhase::Storing, 50, 200}).value_or(""), "storing 25%"s);
         QCOMPARE(text.at(kStart + 7s, kMatching).value_or(""), "matching"s);
+        QVERIFY(!text.at(kStart + 8s, kMatching));
     }
 };
 

@@ -47,7 +47,7 @@ begin
 end
 $$;
 revoke all on function tekil.queue_renamed_lines() from public;
-create or replace trigger clearing_change after update of payment_id on tekil.settlement_line
+create or replace trigger clearing_change after update of payment_id on tekil.settlement_line_all
     for each row when (new.payment_id is distinct from old.payment_id) execute function tekil.queue_renamed_lines();
 
 -- `changed` are the new rows of an insert or update, or the old rows of an update or delete; the argument is their sign.

@@ -1,4 +1,4 @@
--- needs: cases/open_subject_cases
+-- needs: cases/open_subject_cases settlement/consequences/agreed_fee settlement/files/file_lines settlement/staging/unsummed_lines
 -- Compares what a provider kept of a file's charges with what was agreed, and opens one case a currency where they differ: by more
 -- than a minor unit a line and half a percent of the commission, so that its rounding is none. A charge may be several lines; the fixed
 -- part is kept with the first instalment. What another file has told with the same commission is not told again. A held file is looked at
@@ -13,11 +13,20 @@ declare
     nobody constant uuid := '00000000-0000-0000-0000-000000000000';
     file tekil.settlement_file;
     agreed tekil.provider;
+    doubtful bigint[] := tekil.unsummed_lines(check_fees.file_id);
 begin
     select * into file from tekil.settlement_file f where f.file_id = check_fees.file_id;
     select * into agreed from tekil.provider v where v.provider_id = file.provider_id;
     if agreed.settlement_fee_percent is null or file.consequences = 'held' then
         return;
+    end if;
+    if doubtful is not null then
+        doubtful := array(
+            select unnest(doubtful)
+            union
+            select o.line_id from tekil.file_lines(file.file_id, doubtful) l
+             cross join lateral (select * from tekil.settlement_line x where x.payment_id = l.payment_id offset 0) o
+             where o.file_id = file.file_id);
     end if;
     perform tekil.open_subject_cases(array_agg('fee_variance'::text), array_agg(null::uuid), array_agg(t.subject), array_agg(t.line_id),
                 array_agg('fees'::text), array_agg(t.facts), nobody)
@@ -25,12 +34,11 @@ begin
                     jsonb_build_object('fileId', file.file_id, 'file', file.name, 'charges', count(*), 'currency', w.currency,
                         'expectedMinor', sum(w.expected), 'amountMinor', sum(w.kept), 'atRiskMinor', abs(sum(w.kept) - sum(w.expected))) as facts
                from (select l.fee_currency as currency, min(l.line_id) as line_id, count(*) as lines, sum(l.fee_minor)::bigint as kept,
-                            round(sum(coalesce(l.settled_minor, l.amount_minor)) * agreed.settlement_fee_percent / 100
-                                  + case when min(coalesce(l.instalment, 0)) <= 1
-                                         then agreed.settlement_fee_fixed * 10::numeric ^ min(c.exponent) else 0 end)::bigint as expected
-                       from tekil.settlement_line l
+                            tekil.agreed_fee(agreed, sum(coalesce(l.settled_minor, l.amount_minor)), min(coalesce(l.instalment, 0)),
+                                             min(c.exponent)) as expected
+                       from tekil.file_lines(file.file_id, doubtful) l
                        join tekil.currency c on c.code = l.fee_currency
-                      where l.file_id = file.file_id and l.kind = 'sale' and l.is_booked and l.fee_minor is not null
+                      where l.kind = 'sale' and l.is_booked and l.fee_minor is not null
                         and l.fee_currency = coalesce(l.settled_currency, l.currency)
                         and not exists (
                             select from tekil.settlement_line e join tekil.settlement_file h on h.file_id = e.file_id

@@ -1,4 +1,4 @@
--- needs: settlement/files/settlement_count settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told
+-- needs: settlement/consequences/absent_charges settlement/files/settlement_count settlement/matching/charge_window settlement/files/settlement_cover settlement/matching/is_refund_told
 -- Notes the payments that a file's provider should have told of by now and did not: those whose whole window is covered
 -- without a gap, by this file in part, and that no line names. A Completed one is looked at when the reports reach its due
 -- time, which is its end and the provider's grace; payments that have no end are followed until they have
@@ -6,12 +6,11 @@
 -- that it proves of no Unknown payment that it was not charged, and a row tells how many it lacks. Each is a case, unless
 -- they are a thousand and more than the file has lines. A file that names no payment of this provider at all may be another
 -- one's: where it lacks many Unknown ones it waits for two people, whatever way it came, and a row "waits" tells why.
--- Completed refunds are looked for where the file's source lists refunds.
-create or replace function tekil.note_absences(file_id bigint) returns setof tekil.settlement_count
+-- Completed refunds are looked for where the file's source lists refunds. Completed payments are looked for among those created at `created_in`.
+create or replace function tekil.note_absences(file_id bigint, created_in tstzmultirange) returns setof tekil.settlement_count
     language plpgsql
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
-    set work_mem = '256MB'
     set enable_seqscan = off
     set jit = off
 as $$
@@ -32,27 +31,7 @@ begin
     end if;
     cover := tekil.settlement_cover(file.provider_id, file.file_id);
     select v.settlement_grace into grace from tekil.provider v where v.provider_id = file.provider_id;
-    -- Its lines are not analysed yet: by a join with files the planner would go through all of them for each payment.
-    absent := array(
-        select p.operation_id
-          from (select x.operation_id, x.created_at, x.completed_at from tekil.payment x
-                 where x.provider_id = file.provider_id and x.status = 'Completed'
-                   and (x.stage is null or not exists (select from tekil.payment_step s where s.payment_id = x.operation_id
-                                                          and s.kind = 'capture' and s.status = 'Completed'))
-                union all
-                select s.payment_id, s.created_at, s.completed_at from tekil.payment_step s -- days after its authorization
-                 where s.provider_id = file.provider_id and s.kind = 'capture' and s.status = 'Completed') p
-         where p.created_at > file.covers_from - grace - interval '2 days' and p.created_at < file.covers_to + grace
-           and tstzrange(p.created_at - grace, p.completed_at + grace, '[]') <@ cover
-           and p.completed_at + grace > file.covers_from
-           -- Nearly all of them are in this file: those are known by one hash of it, which must fit into memory.
-           and p.operation_id not in (select l.payment_id from tekil.settlement_line l
-                                       where l.file_id = file.file_id and l.kind = 'sale' and l.payment_id is not null)
-           and (select count(*) from tekil.settlement_line l
-                 where l.payment_id = p.operation_id and l.kind = 'sale'
-                   and (l.file_id = file.file_id
-                        or (select h.consequences from tekil.settlement_file h where h.file_id = l.file_id) <> 'held')) = 0
-         limit greatest(most, file.read_count) + 1);
+    absent := array(select a.operation_id from tekil.absent_charges(file.file_id, created_in, greatest(most, file.read_count) + 1) a);
     lacks := cardinality(absent) > greatest(1, file.read_count / 100);
     if lacks then
         update tekil.settlement_file f set covers_from = null, covers_to = null where f.file_id = file.file_id;
@@ -111,5 +90,5 @@ begin
      where settlement_consequence.state = 'held' and excluded.state = 'pending';
 end
 $$;
-revoke all on function tekil.note_absences(bigint) from public;
-grant execute on function tekil.note_absences(bigint) to tekil_engine;
+revoke all on function tekil.note_absences from public;
+grant execute on function tekil.note_absences to tekil_engine;

@@ -1,8 +1,9 @@
--- needs: settlement/files/confirm_lines settlement/matching/aliased_charge settlement/files/learn_sizes settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
+-- needs: settlement/matching/aliased_charge settlement/matching/payment_of_reference settlement/files/held_beside settlement/files/give_way settlement/matching/match_lines settlement/consequences/note_open_lines settlement/payouts/note_deposits payments/utc_text
 -- Stores one batch of a file's lines, each with the payment or refund that its references name by key, matches them, and
 -- notes what is open. A line that is known, by its key and occurrence, is not stored again; where it says something else
 -- than it did, that is noted and nothing is overwritten. Returns what it came to, in numbers; of known lines, which files told
--- them first; and a row "held" where the import is to be refused (tekil.give_way).
+-- them first; a row "confirm" with the id of each line for tekil.confirm_lines; and a row "held" where the import is to be refused
+-- (tekil.give_way).
 -- `extras` has a line's former identity (key, occurrence, hash) and a bank entry's marks. `unread_column` holds for all lines.
 create or replace function tekil.add_settlement_lines(file_id bigint, provider_id bigint, line_keys uuid[], occurrences int[],
     line_hashes uuid[], records bigint[], physical_lines bigint[], kinds text[], provider_types text[], booked boolean[],
@@ -128,8 +129,8 @@ begin
         on conflict do nothing),
     -- Nearly every line is the whole of a Completed payment: it is matched while that is at hand, as tekil.match_lines would.
     matched as (
-        insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at)
-        select s.line_id, g.own_id, g.own_id, 0, 'R3', g.amount, clock_timestamp()
+        insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at, imported_with)
+        select s.line_id, g.own_id, g.own_id, 0, 'R3', g.amount, clock_timestamp(), file
           from stored s join given g on g.line_key = s.line_key and g.occurrence = s.occurrence
          where g.is_settled
            and (select bool_and(m.part = 0) from tekil.settlement_match m where m.leg_id = g.own_id) is not false
@@ -139,9 +140,6 @@ begin
     select array(select s.line_id from stored s order by s.line_id),
            array(select s.line_id from stored s where s.line_id not in (select m.line_id from matched m) order by s.line_id)
       into added, loose;
-    if cardinality(added) >= 5000 and not exists (select from tekil.settlement_line l where l.file_id = file and l.line_id < added[1]) then
-        perform tekil.learn_sizes();
-    end if;
     return next row ('line', 'inserted', cardinality(added))::tekil.settlement_count;
     return query select 'match', 'R3', (cardinality(added) - cardinality(loose))::bigint where cardinality(added) > cardinality(loose);
 
@@ -166,7 +164,7 @@ begin
                                 and x.occurrence = g.occurrence offset 0) l
          where l.line_id < coalesce(added[1], l.line_id + 1);
         if doubted is not null and add_settlement_lines.unread_column is null then
-            perform tekil.confirm_lines(file, doubted);
+            return query select 'confirm', '', d.line_id from unnest(doubted) d (line_id);
         end if;
     end if;
     if 'entry' = any (kinds) then

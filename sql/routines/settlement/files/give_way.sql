@@ -16,6 +16,8 @@ begin
                        from tekil.settlement_file h where h.file_id = any (held) order by h.file_id limit 1;
     else
         perform tekil.withdraw_settlement(held, 'a file that waits for nobody tells the same');
+        update tekil.settlement_turn t set has_withdrawn = true
+         where t.provider_id = (select f.provider_id from tekil.settlement_file f where f.file_id = give_way.file_id);
     end if;
 end
 $$;

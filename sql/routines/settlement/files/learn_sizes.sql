@@ -1,13 +1,13 @@
--- Has the tables of settlement lines measured as the running import sees them. The server's own ANALYZE counts nothing that is not committed
--- yet: where it came by while a large file was read, each line seems to be the only one, and is looked for among all others. It runs as the
--- owner, since only an owner may. Until the import ends nobody else measures them. Another import that does the same is not waited for long.
+-- Runs ANALYZE on the tables that a large import fills, because it outruns autovacuum: with the statistics of an empty table, the planner
+-- reads a whole index for each line. It runs as the owner, since only an owner may.
 create or replace function tekil.learn_sizes() returns void
     language plpgsql security definer
     set search_path = pg_catalog
-    set lock_timeout = '6s'
+    set default_statistics_target = 20 -- a small sample keeps its transaction short
+    set lock_timeout = '2s'
 as $$
 begin
-    analyze tekil.settlement_line, tekil.settlement_consequence, tekil.settlement_match, tekil.deposit, tekil.deposit_word;
+    analyze tekil.settlement_line_all, tekil.settlement_consequence_all, tekil.settlement_match_all, tekil.deposit_all, tekil.deposit_word_all;
 exception
     when lock_not_available then
         null;

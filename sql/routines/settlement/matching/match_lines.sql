@@ -10,8 +10,9 @@ create or replace function tekil.match_lines(line_ids bigint[], is_ended boolean
     set jit = off
 as $$
     with made as (
-        insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at)
-        select l.line_id, l.payment_id, coalesce(l.refund_id, l.payment_id), w.part, w.rule, abs(l.amount_minor), clock_timestamp()
+        insert into tekil.settlement_match (line_id, payment_id, leg_id, part, rule, amount_minor, at, imported_with)
+        select l.line_id, l.payment_id, coalesce(l.refund_id, l.payment_id), w.part, w.rule, abs(l.amount_minor), clock_timestamp(),
+               (select f.file_id from tekil.settlement_file f where f.file_id = l.file_id and f.state = 'importing')
           from unnest(line_ids) with ordinality as i (line_id, place)
           cross join lateral (select * from tekil.settlement_line x where x.line_id = i.line_id offset 0) l
           cross join lateral (

@@ -42,7 +42,13 @@ begin
                   from waiting w join names n on n.name = w.name where d.line_id = w.line_id;
                 exit;
             exception when unique_violation then
-                null; -- that import has ended: its deposits are seen now
+                -- The other import has ended, and its deposits are seen now, unless it is staged.
+                if exists (select from tekil.deposit_all d
+                             join tekil.deposit_all o on o.name = d.name and o.is_counted
+                             join tekil.settlement_turn t on t.staged_file_id = o.file_id
+                            where d.line_id = any (member.ids)) then
+                    raise exception 'a statement with the same entries is being imported' using errcode = 'lock_not_available';
+                end if;
             end;
         end loop;
     end loop;

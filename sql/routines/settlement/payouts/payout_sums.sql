@@ -1,4 +1,4 @@
--- needs: settlement/payouts/payout_standing settlement/payouts/paid_elsewhere settlement/payouts/card_scheme
+-- needs: settlement/payouts/payout_standing settlement/payouts/payout_parts settlement/staging/unsummed_lines
 -- What a settlement file's lines come to that should reach a bank account: by their payout's reference, or by merchant number, value
 -- date and card scheme. A scheme whose refunds are more than its charges is netted with the others. known_id is the payout of
 -- another file that has this reference: the provider has issued its file again, with more in it. What another file's payouts have already is
@@ -25,22 +25,14 @@ as $$
                            case when s.payout is null then s.pays_on end as day,
                            case when s.payout is null and min(s.total) over (partition by s.payout, s.merchant_no, s.currency, s.pays_on) > 0
                                 then s.scheme end as scheme
-                      from (select l.provider_id, l.other_refs ->> 'payout' as payout, l.other_refs ->> 'acquirerMerchant' as merchant_no,
-                                   tekil.card_scheme(l.other_refs ->> 'cardBin') as scheme,
-                                   n.currency, l.value_date as pays_on,
-                                   sum(n.moved - coalesce(e.paid, 0)) + coalesce(sum(l.net_remainder), 0) * 1e-8 as total,
-                                   bool_and(n.moved is not null) as is_told
-                              from tekil.settlement_line l
-                             cross join lateral (
-                                 select coalesce(l.net_currency, l.settled_currency, l.currency) as currency,
-                                        coalesce(l.net_minor, coalesce(l.settled_minor, l.amount_minor) - case
-                                            when l.fee_currency = coalesce(l.settled_currency, l.currency) then l.fee_minor
-                                            when coalesce(l.fee_minor, 0) = 0 then 0 end) as moved) n
-                             cross join lateral (
-                                 select case when (select m.line_id from tekil.settlement_match m where m.line_id = l.line_id) is null
-                                             then tekil.paid_elsewhere(l, n.moved) end as paid offset 0) e
-                             where l.file_id = payout_sums.file_id and l.is_booked and l.kind <> 'payout'
-                               and (l.value_date is not null or l.other_refs ? 'payout') and (e.paid = n.moved) is not true
+                      from (select p.provider_id, p.payout, p.merchant_no, p.scheme, p.currency, p.pays_on, sum(p.total) as total,
+                                   bool_and(p.is_told) as is_told
+                              from (select * from tekil.payout_parts(payout_sums.file_id, tekil.unsummed_lines(payout_sums.file_id))
+                                    union all
+                                    select r.* from tekil.settlement_slice c
+                                     cross join lateral jsonb_to_recordset(c.payout_parts) r (provider_id bigint, payout text, merchant_no text,
+                                                            scheme text, currency text, pays_on date, total numeric, is_told boolean)
+                                     where c.file_id = payout_sums.file_id) p
                              group by 1, 2, 3, 4, 5, 6) s) g
              group by g.provider_id, g.payout, g.merchant_no, g.scheme, g.currency, g.day
             having bool_and(g.is_told) and sum(g.total) <> 0 and max(g.pays_on) is not null) t

@@ -19,7 +19,9 @@ begin
          order by max(k.likeness) desc, min(e.line_id) limit 1;
         continue when not found;
         update tekil.deposit d set name = same.name, place = same.place where d.line_id = own.line_id;
-        insert into tekil.deposit_word (word, line_id) select w, same.line_id from unnest(own.words) w on conflict do nothing;
+        insert into tekil.deposit_word (word, line_id, imported_with)
+        select w, same.line_id, (select d.file_id from tekil.deposit d where d.line_id = own.line_id) from unnest(own.words) w
+        on conflict do nothing;
         earlier := array(select e from unnest(earlier) e where (e.name, e.place) <> (same.name, same.place));
     end loop;
 end

@@ -36,7 +36,7 @@ begin
 
     foreach heir in array array(select h from unnest(heirs) h where h.replacement is not null) loop
         line := jsonb_populate_record(null::tekil.settlement_line, heir.replacement);
-        line.line_id := nextval(pg_get_serial_sequence('tekil.settlement_line', 'line_id'));
+        line.line_id := nextval(pg_get_serial_sequence('tekil.settlement_line_all', 'line_id'));
         insert into tekil.settlement_line overriding system value select line.*;
         insert into tekil.settlement_repeat
         select line.line_id, r.file_id, r.record_no, r.physical_line, case when r.replacement ->> 'line_hash' <> line.line_hash::text then r.replacement end

@@ -18,8 +18,9 @@ declare
     payouts uuid[];
     added bigint[];
 begin
-    perform from tekil.settlement_turn t where t.provider_id = file.provider_id for update skip locked;
-    if not found and exists (select from tekil.settlement_turn t where t.provider_id = file.provider_id) then
+    perform from tekil.settlement_turn t where t.provider_id = file.provider_id and t.staged_file_id is null for update skip locked;
+    if not found and exists (select from tekil.settlement_turn t where t.provider_id = file.provider_id)
+       or file.kind = 'statement' and exists (select from tekil.staged_statements()) then
         return row (null, null, '{}')::tekil.action_run; -- an import is running
     end if;
     perform from tekil.settlement_consequence c where c.file_id = file.file_id and c.state <> 'done' order by c.consequence_id for update;

@@ -1,0 +1,2 @@
+-- Releases the session locks of an import.
+select pg_advisory_unlock_all()
