@@ -9,7 +9,8 @@ begin
             refunded_minor)
         select 0, p.operation_id, p.created_at, p.merchant_id, p.provider_id, p.currency, p.status, 0, 0
           from tekil.payment p where p.operation_id = coalesce(new.operation_id, old.operation_id);
-        insert into tekil.payment_segment_change (created_at) select p.created_at from tekil.payment p where p.operation_id = new.operation_id;
+        insert into tekil.payment_segment_change (created_at) select p.created_at
+          from tekil.payment p where p.operation_id = coalesce(new.operation_id, old.operation_id);
     else
         insert into tekil.insight_change (sign, operation_id, created_at, merchant_id, provider_id, currency, status, stage, code,
             charged_minor, refunded_minor, completed_at)
