@@ -1618,6 +1618,7 @@ CREATE INDEX payment_merchant_failed ON payment USING btree (merchant_id, create
 CREATE INDEX payment_merchant_stage ON payment USING btree (merchant_id, stage, created_at NULLS FIRST) WHERE stage <> 'Completed'::text;
 CREATE INDEX payment_stage ON payment USING btree (stage, created_at, operation_id) WHERE stage IS NOT NULL;
 CREATE TRIGGER clearing_change AFTER UPDATE OF status ON payment FOR EACH ROW WHEN (new.source <> 'account'::text AND new.status = 'Completed'::text) EXECUTE FUNCTION queue_clearing_change();
+CREATE TRIGGER derived_history AFTER UPDATE ON payment FOR EACH ROW WHEN (old.is_compact AND old.completed_at IS NOT NULL) EXECUTE FUNCTION keep_derived_history();
 CREATE TRIGGER insight_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.created_at < (clock_timestamp() - '00:00:20'::interval)) EXECUTE FUNCTION log_insight_change();
 CREATE TRIGGER insight_changed AFTER UPDATE OF status, stage, captured_minor, refunded_minor, created_at ON payment FOR EACH ROW WHEN (LEAST(old.created_at, new.created_at) < (clock_timestamp() - '00:00:20'::interval)) EXECUTE FUNCTION log_insight_change();
 CREATE TRIGGER metadata_added AFTER INSERT ON payment FOR EACH ROW WHEN (new.metadata IS NOT NULL) EXECUTE FUNCTION index_metadata('payment');

@@ -162,6 +162,18 @@ private Q_SLOTS:
         QVERIFY(!failed && failed.error().detail.ends_with("is_compact"));
     }
 
+    void theEngineCannotRewriteDerivedHistory()
+    {
+        Sent books;
+        QVERIFY(books.complete());
+        for (const char* change : {"status = 'Processing', completed_at = null", "is_compact = false",
+                                   "completed_at = now()", "accepted_by = null"}) {
+            const auto done = books.engine.exec("update tekil.payment set "s + change);
+            QVERIFY2(!done && done.error().detail.ends_with("append-only"), change);
+        }
+        QVERIFY(books.engine.exec("update tekil.payment set refund_held_minor = 1, version = 3").ok());
+    }
+
     void onlyASubscriberGetsAMessage()
     {
         Sent alone, withWebhook;
