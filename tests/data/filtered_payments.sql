@@ -29,7 +29,7 @@ select id, merchant, case when merchant = 120 then 'old_' || n else md5(n::text)
        case when n = 780 then 1000 + n * 7919 % 49900 * 2 when is_old and n % 10 = 4 then 100 else 0 end,
        case when was_unknown then 3 else 2 end, at, at, at + latency
   from draft;
-insert into tekil.provider_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before, state, started_at, ended_at)
+insert into tekil.stored_attempt (operation_id, attempt, provider_id, lease_epoch, instance_id, send_before, state, started_at, ended_at)
 select id, 1, 100, 1, id, at, 'answered', at, at + latency from draft;
 insert into tekil.payment_state_change (operation_id, version, from_status, to_status, cause, at)
 select id, 2, 'Processing', 'Unknown', 'provider_call', at from draft where was_unknown;
@@ -42,4 +42,4 @@ insert into tekil.dispute (dispute_id, operation_id, provider_id, merchant_id, s
 select id, id, 100, merchant, 'event', '{}', 'open', false, false, 100, 0, 'USD', 0, 'USD', false, at from draft where n = 781;
 drop table draft;
 reset session_replication_role;
-analyze tekil.payment, tekil.provider_attempt, tekil.staged_payment, tekil.key_event, tekil.dispute, tekil.merchant, tekil.provider;
+analyze tekil.payment, tekil.stored_attempt, tekil.staged_payment, tekil.key_event, tekil.dispute, tekil.merchant, tekil.provider;
