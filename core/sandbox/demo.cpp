@@ -18,9 +18,11 @@ namespace {
 using namespace std::chrono_literals;
 
 // A bank as it is on a bad day: mostly quick, sometimes slow, now and then a decline or no answer at all.
+// Both banks execute every refund, so that a visitor's first approval does not fail by chance.
 constexpr const char* kBankScript = R"({
   "seed": 20260305,
   "rules": [
+    { "when": { "kind": "refund" }, "do": "delay", "ms": 350 },
     { "when": { "everyNth": 19 }, "do": "decline", "declineCode": "do_not_honor", "ms": 120 },
     { "when": { "everyNth": 47 }, "do": "drop", "how": "fin", "ms": 300 },
     { "when": { "everyNth": 61 }, "do": "delay", "ms": 4200 },
@@ -33,6 +35,7 @@ constexpr const char* kBankScript = R"({
 constexpr const char* kOldBankScript = R"({
   "seed": 1071, "idempotent": false, "inquiry": false,
   "rules": [
+    { "when": { "kind": "refund" }, "do": "delay", "ms": 350 },
     { "when": { "everyNth": 37 }, "do": "drop", "how": "fin", "ms": 700 },
     { "when": { "everyNth": 23 }, "do": "decline", "declineCode": "insufficient_limit", "ms": 200 },
     { "do": "delay", "ms": 180 }

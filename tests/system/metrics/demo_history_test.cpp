@@ -75,7 +75,10 @@ class DemoHistoryTest : public QObject {
               "select console.decide_action(gen_random_uuid(), request_id, version, effect_hash, 'approve', null)"
               " from console.action_request where request_id = '"
                   + request + "'");
-        QTRY_COMPARE(sql("select state from tekil.action_request where request_id = '" + request + "'"), "executed");
+        QTRY_COMPARE(sql("select case state when 'failed' then to_jsonb(q)::text else state end from "
+                         "tekil.action_request q where request_id = '"
+                         + request + "'"),
+                     "executed");
     }
 
     std::string problems() const
