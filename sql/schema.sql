@@ -1075,7 +1075,6 @@ CREATE TABLE idempotency_record (
     checkout text,
     destination text,
     metadata text,
-    CONSTRAINT idempotency_record_pkey PRIMARY KEY (merchant_id, idempotency_key),
     CONSTRAINT idempotency_record_operation_id_key UNIQUE (operation_id),
     CONSTRAINT idempotency_record_rules CHECK (check_record(idempotency_key, kind, request_hash, status, provider_id, customer_id, payment_type, invoice_id, amount_minor, description, buyer, lease_epoch, response_status, response_body, completed_at, shrunk_at)) NOT VALID
 ) WITH (fillfactor=100, autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=100000, autovacuum_vacuum_insert_scale_factor=0, autovacuum_vacuum_insert_threshold=1000000);
@@ -1083,6 +1082,9 @@ CREATE INDEX idempotency_record_expiry ON idempotency_record USING btree (expire
 CREATE INDEX idempotency_record_lease ON idempotency_record USING btree (status, provider_id, locked_until) WHERE status = ANY (ARRAY['Processing'::text, 'Unknown'::text]);
 CREATE INDEX idempotency_record_open ON idempotency_record USING btree (created_at, operation_id) WHERE status = 'Unknown'::text;
 CREATE INDEX idempotency_record_unknown ON idempotency_record USING btree (merchant_id, created_at NULLS FIRST) WHERE status = 'Unknown'::text AND kind = 'payment'::text AND isfinite(created_at);
+CREATE TRIGGER one_record_per_key AFTER INSERT ON idempotency_record REFERENCING NEW TABLE AS fresh FOR EACH STATEMENT EXECUTE FUNCTION check_tombstones();
+CREATE UNIQUE INDEX idempotency_record_live ON idempotency_record USING btree (idempotency_key, merchant_id) WHERE shrunk_at IS NULL;
+CREATE UNIQUE INDEX idempotency_record_tombstone ON idempotency_record USING btree (idempotency_key, merchant_id) WHERE shrunk_at IS NOT NULL;
 
 CREATE TABLE inquiry_allowance (
     provider_id bigint NOT NULL,
@@ -1605,6 +1607,8 @@ CREATE TABLE payment (
     send_before timestamp with time zone,
     start_event bigint,
     end_event bigint,
+    -- Rises about every 500,000 payments, and leads the index of keys. Search for a key in tekil.payment_by_key.
+    key_generation smallint NOT NULL DEFAULT LEAST(COALESCE(pg_sequence_last_value('key_event_event_id_seq'::regclass), 0::bigint) >> 21, 32767::bigint),
     CONSTRAINT payment_pkey PRIMARY KEY (operation_id),
     CONSTRAINT payment_given_back CHECK ((refund_held_minor + refunded_minor + charged_back_minor) <= COALESCE(captured_minor, amount_minor)),
     CONSTRAINT payment_rules CHECK (check_payment(status, source, account_id, collection_account_id, amount_minor, captured_minor, refund_held_minor, refunded_minor, charged_back_minor, decline_code, failure_code, unknown_reason, completed_at, stage, is_compact)) NOT VALID
@@ -1612,7 +1616,7 @@ CREATE TABLE payment (
 CREATE INDEX payment_created ON payment USING btree (created_at, operation_id);
 CREATE INDEX payment_customer ON payment USING btree (customer_id, created_at, operation_id) WHERE customer_id IS NOT NULL;
 CREATE INDEX payment_invoice ON payment USING btree (invoice_id text_pattern_ops, created_at);
-CREATE INDEX payment_key ON payment USING btree (idempotency_key);
+CREATE INDEX payment_key ON payment USING btree (key_generation, idempotency_key);
 CREATE INDEX payment_merchant ON payment USING btree (merchant_id, created_at NULLS FIRST) WHERE isfinite(created_at);
 CREATE INDEX payment_merchant_failed ON payment USING btree (merchant_id, created_at NULLS FIRST) WHERE (decline_code IS NOT NULL OR failure_code IS NOT NULL) AND stage IS NULL;
 CREATE INDEX payment_merchant_stage ON payment USING btree (merchant_id, stage, created_at NULLS FIRST) WHERE stage <> 'Completed'::text;

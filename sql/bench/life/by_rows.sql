@@ -16,7 +16,7 @@ select :merchant::bigint, k.id::text, k.id, 1, sha256(uuid_send(k.id)), 'Process
   from (select t.at, (lpad(to_hex((extract(epoch from t.at) * 1000)::bigint), 12, '0')
                       || '7' || substr(replace(gen_random_uuid()::text, '-', ''), 14))::uuid as id
           from (select clock_timestamp() as at) t) k
-on conflict (merchant_id, idempotency_key) do nothing
+on conflict do nothing
 returning operation_id as op, created_at as created, claim_event
 \gset
 commit;

@@ -66,7 +66,7 @@ select p.operation_id::text, p.status, p.amount_minor, p.currency, p.exponent, p
 --@ hint invoice_prefix
    || jsonb_build_object('invoice_prefix', :invoice_prefix::text)
 --@ where key
-   and p.idempotency_key = :key
+   and p.operation_id = any (array(select console.payments_with_key(:key)))
 --@ hint key
    || jsonb_build_object('own_index', true)
 --@ where key_prefix

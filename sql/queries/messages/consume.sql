@@ -12,7 +12,7 @@ fresh as (
     on conflict do nothing
     returning left(message_id, 36)::uuid as operation_id),
 waiting as (
-    select r.merchant_id, r.idempotency_key,
+    select r.operation_id, r.merchant_id, r.idempotency_key,
            r.locked_until < clock_timestamp() or r.created_at < pg_postmaster_start_time() as is_late
       from fresh f join tekil.idempotency_record r on r.operation_id = f.operation_id
      where r.kind = 'payment' and r.lease_holder is null and r.lease_epoch = 1 and r.completed_at is null
@@ -21,7 +21,7 @@ waiting as (
 taken as (
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1, lease_holder = $2::uuid, locked_until = clock_timestamp() + $3::interval
-      from waiting w where r.merchant_id = w.merchant_id and r.idempotency_key = w.idempotency_key
+      from waiting w where (r.operation_id, r.merchant_id, r.idempotency_key) = (w.operation_id, w.merchant_id, w.idempotency_key)
     returning r.*, w.is_late),
 events as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id)

@@ -9,8 +9,7 @@ found as (
      cross join lateral (
            select x.* from tekil.idempotency_record x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
            union all
-           select x.* from tekil.idempotency_record x
-            where x.merchant_id = i.merchant_id and x.idempotency_key = i.idempotency_key and i.operation_id is null) r
+           select x.* from tekil.key_record(i.merchant_id, i.idempotency_key) x where i.operation_id is null) r
      where r.kind = i.kind or i.kind = 'payment' and r.kind in ('authorization', 'checkout'))
 select r.ord, r.operation_id,
        case when r.kind = 'refund' then tekil.refund_body(r.operation_id)
@@ -40,6 +39,6 @@ select i.ord, p.operation_id,
  cross join lateral (
        select x.* from tekil.payment x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
        union all
-       (select x.* from tekil.payment x where x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
-         order by x.created_at desc limit 1)) p
+       (select x.* from (select * from tekil.payment_by_key k where k.idempotency_key = i.idempotency_key offset 0) x
+         where i.operation_id is null and x.merchant_id = i.merchant_id order by x.created_at desc limit 1)) p
  where i.ord not in (select f.ord from found f)

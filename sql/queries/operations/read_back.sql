@@ -30,12 +30,13 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
               $11::boolean[], $12::text[]) with ordinality
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,
              has_token, features, ord)
-  left join tekil.key_response r on r.merchant_id = i.merchant_id and r.idempotency_key = i.idempotency_key
+  left join tekil.key_response_of(i.merchant_id, i.idempotency_key) r on true
   left join lateral (select 202::smallint as status, tekil.withdrawal_json(w) as body from tekil.withdrawal w
                       where r.kind = 'withdrawal' and w.withdrawal_id = r.operation_id and w.approval = 'pending' offset 0) h on true
   cross join lateral (select case when r.operation_id is null then tekil.key_refusal(i.idempotency_key) end as refusal offset 0) k
-  left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency from tekil.payment x
-                      where (k.refusal is not null or r.hash_version = 0) and x.idempotency_key = i.idempotency_key and x.merchant_id = i.merchant_id
+  left join lateral (select x.operation_id, x.invoice_id, x.amount_minor, x.currency
+                       from (select * from tekil.payment_by_key y where y.idempotency_key = i.idempotency_key offset 0) x
+                      where (k.refusal is not null or r.hash_version = 0) and x.merchant_id = i.merchant_id
                       order by x.created_at desc limit 1) p on true
   left join tekil.merchant m on m.merchant_id = i.merchant_id and not m.disabled
   left join tekil.merchant_account g on g.merchant_id = i.merchant_id

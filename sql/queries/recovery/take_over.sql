@@ -10,14 +10,14 @@ with room as (
       left join unnest($5::bigint[], $6::bigint[]) as h (provider_id, places) on h.provider_id = v.provider_id),
 processing as (
     select x.* from room cross join lateral (
-        select r.merchant_id, r.idempotency_key, r.lease_holder, r.provider_id
+        select r.operation_id, r.merchant_id, r.idempotency_key, r.lease_holder, r.provider_id
           from tekil.idempotency_record r
          where r.provider_id = room.provider_id and r.status = 'Processing' and r.locked_until < clock_timestamp()
            and r.operation_id <> all ($4::uuid[])
          order by r.locked_until limit room.places for no key update skip locked) x),
 unknown as (
     select x.* from room cross join lateral (
-        select r.merchant_id, r.idempotency_key, r.lease_holder, r.provider_id
+        select r.operation_id, r.merchant_id, r.idempotency_key, r.lease_holder, r.provider_id
           from tekil.idempotency_record r
          where r.provider_id = room.provider_id and r.status = 'Unknown' and r.locked_until < clock_timestamp()
            and r.operation_id <> all ($4::uuid[])
@@ -29,7 +29,7 @@ taken as (
     update tekil.idempotency_record r
        set lease_epoch = r.lease_epoch + 1, lease_holder = $1, locked_until = clock_timestamp() + $2::interval
       from due d
-     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key
+     where (r.operation_id, r.merchant_id, r.idempotency_key) = (d.operation_id, d.merchant_id, d.idempotency_key)
     returning r.*, d.lease_holder as holder_before),
 told as (
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts)

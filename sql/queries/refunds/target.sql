@@ -8,6 +8,6 @@ select m.refunds_allowed or earlier.refund_id is not null or k.kind is not disti
   from tekil.merchant m
   left join tekil.payment p on p.operation_id = $2 and p.merchant_id = m.merchant_id
   left join tekil.provider v on v.provider_id = p.provider_id
-  left join tekil.idempotency_record k on k.merchant_id = $1 and k.idempotency_key = $3
+  left join tekil.key_record($1, $3) k on true
   left join tekil.refund earlier on earlier.merchant_id = $1 and earlier.merchant_key = $3 and not earlier.key_reused and k.kind is null
  where m.merchant_id = $1

@@ -1,4 +1,4 @@
--- needs: accounts/account_json operations/claim_at_once operations/close_operations operations/decided_row operations/key_response
+-- needs: accounts/account_json operations/claim_at_once operations/close_operations operations/decided_row operations/key_response storage/key_record
 -- Opens a wallet for a merchant and stores the response under its idempotency key, in one transaction. It runs as the owner,
 -- because an engine may grant no other account. Outcomes: opened | replay | mismatch | expired | key_refused,
 -- whose body is the reason. A key's history outlives its record, so it never opens a second wallet.
@@ -16,7 +16,7 @@ begin
       into wallet, outcome
       from tekil.key_event e join tekil.account a on a.account_id = (e.facts ->> 'accountId')::bigint
      where e.merchant_id = merchant and e.idempotency_key = key and e.kind = 'claimed'
-       and not exists (select from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key)
+       and not exists (select from tekil.key_record(merchant, key))
      order by e.event_id desc limit 1;
     if found then
         return;
@@ -26,7 +26,7 @@ begin
     if known.outcome is not null then
         outcome := case known.outcome when 'done' then 'opened' else known.outcome end;
         body := known.body;
-        wallet := (select r.account_id from tekil.idempotency_record r where r.merchant_id = merchant and r.idempotency_key = key);
+        wallet := (select r.account_id from tekil.key_record(merchant, key) r);
         return;
     end if;
     insert into tekil.account (kind, owner_name, currency, normal_side, is_wallet)
@@ -34,7 +34,7 @@ begin
     insert into tekil.merchant_account (merchant_id, account_id) values (merchant, wallet);
     outcome := 'opened';
     body := tekil.account_json(merchant, wallet);
-    update tekil.idempotency_record r set account_id = wallet where r.merchant_id = merchant and r.idempotency_key = key;
+    update tekil.idempotency_record r set account_id = wallet where r.operation_id = id;
     perform tekil.close_operations(array[tekil.decided_row(id, 'Completed', body)], moment);
     insert into tekil.key_event (merchant_id, idempotency_key, operation_id, kind, instance_id, facts, at)
     values (merchant, key, id, 'claimed', instance, jsonb_build_object('accountId', wallet), moment);

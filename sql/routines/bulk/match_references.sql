@@ -1,4 +1,4 @@
--- needs: people/uuid_of
+-- needs: people/uuid_of payments/payment_by_key
 -- The Unknown payment that each reference names: by id, idempotency key, invoice or provider reference. Without one, `problem` is
 -- not_found, not_unknown or ambiguous. A reference that also fits another payment is ambiguous, because the evidence
 -- may be about that one: a list of declines names an invoice whose first attempt failed, while its retry is Unknown.
@@ -13,7 +13,7 @@ as $$
           from named n cross join lateral (
                select x.operation_id, coalesce(x.stage, x.status) as status from tekil.payment x where x.operation_id = tekil.uuid_of(n.name)
                union all
-               (select x.operation_id, coalesce(x.stage, x.status) from tekil.payment x where x.idempotency_key = n.name)
+               (select x.operation_id, coalesce(x.stage, x.status) from tekil.payment_by_key x where x.idempotency_key = n.name)
                union all
                (select x.operation_id, coalesce(x.stage, x.status) from tekil.payment x where x.invoice_id = n.name) offset 0) p
         union

@@ -44,7 +44,7 @@ begin
         update tekil.idempotency_record r
            set status = 'Completed', completed_at = moment, response_status = 201, lease_holder = null, locked_until = null,
                lease_epoch = 2, payment_method = null, buyer = null, metadata = null, claim_event = null, claimed_by = null
-          from paid p where r.merchant_id = p.merchant_id and r.idempotency_key = p.idempotency_key),
+          from paid p where (r.operation_id, r.merchant_id, r.idempotency_key) = (p.operation_id, p.merchant_id, p.idempotency_key)),
     referenced as (
         insert into tekil.compact_reference (operation_id, provider_reference) select p.operation_id, p.provider_reference from paid p),
     effect as (

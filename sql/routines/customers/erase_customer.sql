@@ -1,4 +1,4 @@
--- needs: customers/customer_data customers/without_texts storage/key_refusal
+-- needs: customers/customer_data customers/without_texts storage/key_refusal storage/key_record payments/payment_by_key
 -- Erases a customer's id, the merchant's free texts and metadata, destinations and the provider's bodies,
 -- after tekil.customer_erasure found nothing open.
 -- An operation that has begun since is new data, and is left alone. Amounts, references and the audit log stay.
@@ -28,29 +28,31 @@ declare
     operations uuid[] := payments || refunds || steps || transfers || withdrawals;
 begin
     if data.wallets <> '{}' then
-        operations := operations || array(select r.operation_id from tekil.idempotency_record r
-                                           where r.merchant_id = merchant and r.kind = 'account' and r.account_id = any (data.wallets));
+        operations := operations || array(select e.operation_id from tekil.key_event e
+                                           where e.merchant_id = merchant and e.kind = 'claimed' and (e.facts ->> 'accountId')::bigint = any (data.wallets));
     end if;
     perform from tekil.idempotency_record r where r.operation_id = any (operations) order by r.merchant_id, r.idempotency_key for no key update;
+    -- A payment's key that retention has freed gets its record back, unless a later payment has used it.
+    -- The record starts live, so that it conflicts with a concurrent claim.
+    insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
+        payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, completed_at, response_status,
+        expires_at, account_id)
+    select p.merchant_id, p.idempotency_key, p.operation_id, 0, no_hash, p.status, p.provider_id, p.payment_type, p.invoice_id,
+           p.invoice_is_number, p.amount_minor, p.currency, 1, p.created_at, p.completed_at,
+           case p.status when 'Completed' then 201 else 402 end, never, case p.source when 'account' then p.account_id end
+      from tekil.payment p
+     where p.operation_id = any (payments) and tekil.key_refusal(p.idempotency_key) is null
+       and not exists (select from tekil.key_record(merchant, p.idempotency_key))
+       and not exists (select from (select * from tekil.payment_by_key x where x.idempotency_key = p.idempotency_key offset 0) o
+                        where o.merchant_id = merchant and o.created_at > p.created_at)
+     order by p.idempotency_key
+    on conflict do nothing;
     update tekil.idempotency_record r
        set shrunk_at = coalesce(r.shrunk_at, moment), expires_at = never, response_status = null, response_body = null,
            description = null, customer_id = null, payment_method = null,
            hash_version = case when r.operation_id = any (hashed) then r.hash_version else 0 end,
            request_hash = case when r.operation_id = any (hashed) then r.request_hash else no_hash end
      where r.operation_id = any (operations);
-    -- A payment's key that retention has freed gets its tombstone back, unless a later payment has used it.
-    insert into tekil.idempotency_record (merchant_id, idempotency_key, operation_id, hash_version, request_hash, status, provider_id,
-        payment_type, invoice_id, invoice_is_number, amount_minor, currency, lease_epoch, created_at, completed_at, shrunk_at, expires_at,
-        account_id)
-    select p.merchant_id, p.idempotency_key, p.operation_id, 0, no_hash, p.status, p.provider_id, p.payment_type, p.invoice_id,
-           p.invoice_is_number, p.amount_minor, p.currency, 1, p.created_at, p.completed_at, moment, never,
-           case p.source when 'account' then p.account_id end
-      from tekil.payment p
-     where p.operation_id = any (payments) and tekil.key_refusal(p.idempotency_key) is null
-       and not exists (select from tekil.payment o
-                        where o.idempotency_key = p.idempotency_key and o.merchant_id = merchant and o.created_at > p.created_at)
-     order by p.idempotency_key
-    on conflict do nothing;
     update tekil.payment p set customer_id = null, description = null, metadata = null where p.operation_id = any (payments);
     update tekil.staged_payment s set saved_method = null, return_url = case when s.return_url is not null then '' end
      where s.payment_id = any (payments);

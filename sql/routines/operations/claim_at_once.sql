@@ -1,4 +1,4 @@
--- needs: operations/claim_keys operations/key_response
+-- needs: operations/claim_keys operations/key_response_of
 -- The claim of a request that ends in its own transaction. The outcome is null if the caller now holds the key. Otherwise it is
 -- done (this very request, whose commit was in doubt) | replay | mismatch | expired | duplicate | key_refused, whose body is the reason.
 create or replace function tekil.claim_at_once(claim tekil.claim_row, instance uuid, out outcome text, out first_id uuid,
@@ -13,7 +13,7 @@ begin
     if found then
         return;
     end if;
-    select * into known from tekil.key_response r where r.merchant_id = claim.merchant_id and r.idempotency_key = claim.idempotency_key;
+    select * into known from tekil.key_response_of(claim.merchant_id, claim.idempotency_key);
     outcome := case when not found then 'key_refused'
                     when (known.hash_version, known.request_hash) <> (claim.hash_version, claim.request_hash) then 'mismatch'
                     when known.operation_id = claim.operation_id then 'done' else known.on_repeat end;

@@ -1,6 +1,6 @@
 -- needs: operations/claim_row operations/internal_key storage/key_refusal
 -- The one claim: stores each request whose key is free, under a lease for `instance`, and returns those that it stored.
--- The conflict has no target, because under the time profile each partition has its own primary key.
+-- The conflict has no target, because the profiles have different indexes. In the plain one, tombstones cause no conflict.
 create or replace function tekil.claim_keys(claims tekil.claim_row[], instance uuid, lease interval)
     returns table (operation_id uuid, provider_id bigint)
     language plpgsql
@@ -17,10 +17,13 @@ begin
     select c.*, 'Processing', instance, moment + lease, 1, moment,
            moment + (select m.key_retention from tekil.merchant m where m.merchant_id = c.merchant_id),
            nextval('tekil.key_event_event_id_seq'), instance
-      from unnest(claims) c
-     where case when (select s.key_profile = 'time' or isfinite(s.keys_dropped_before) from tekil.storage s)
+      from unnest(claims) c, (select s.key_profile, s.keys_dropped_before from tekil.storage s limit 1) storage
+     where case when storage.key_profile = 'time' or isfinite(storage.keys_dropped_before)
                 then c.idempotency_key = tekil.internal_key(c.operation_id) or tekil.key_refusal(c.idempotency_key) is null
                 else true end
+       and (select true from tekil.idempotency_record t
+             where storage.key_profile = 'plain' and t.merchant_id = c.merchant_id and t.idempotency_key = c.idempotency_key
+               and t.shrunk_at is not null) is null
      order by c.merchant_id, c.idempotency_key collate "C"
     on conflict do nothing
     returning r.operation_id, r.provider_id;

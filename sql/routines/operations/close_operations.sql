@@ -13,7 +13,8 @@ begin
            claim_event = case when r.payment_id is not null or r.kind in ('withdrawal', 'transfer') then r.claim_event end,
            claimed_by = case when r.payment_id is not null or r.kind in ('withdrawal', 'transfer') then r.claimed_by end
       from unnest(decided) d
-     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key and d.becomes in ('Completed', 'Failed');
+     where (r.operation_id, r.merchant_id, r.idempotency_key) = (d.operation_id, d.merchant_id, d.idempotency_key)
+       and d.becomes in ('Completed', 'Failed');
 end
 $$;
 revoke all on function tekil.close_operations from public;

@@ -25,7 +25,8 @@ begin
                  from tekil.provider v where v.provider_id = r.provider_id),
            recovery_tries = case when r.status = 'Unknown' then r.recovery_tries + 1 else 0 end
       from unnest(unusual) d
-     where r.merchant_id = d.merchant_id and r.idempotency_key = d.idempotency_key and d.becomes = 'Unknown';
+     where (r.operation_id, r.merchant_id, r.idempotency_key) = (d.operation_id, d.merchant_id, d.idempotency_key)
+       and d.becomes = 'Unknown';
 end
 $$;
 revoke all on function tekil.record_unusual_outcomes from public;

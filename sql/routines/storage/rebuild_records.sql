@@ -1,4 +1,4 @@
--- needs: storage/add_key_days storage/add_key_partition
+-- needs: storage/add_key_days storage/add_key_partition storage/check_tombstones
 -- Rebuilds tekil.idempotency_record for the profile in tekil.storage, with all its rows, checks, indexes and grants.
 -- This drops the views and functions that depend on the table, so the caller migrates afterwards, which restores them.
 create or replace function tekil.rebuild_records() returns void
@@ -31,7 +31,12 @@ begin
     -- A unique index of a partitioned table must hold the partition key. Both partition keys follow from the primary key,
     -- so equal keys meet in one partition. The payment's own primary key keeps operation ids unique.
     if settings.key_profile = 'plain' then
-        steps := steps || 'alter table tekil.idempotency_record add primary key (merchant_id, idempotency_key), add unique (operation_id)'::text;
+        steps := steps || array[
+            'alter table tekil.idempotency_record add unique (operation_id)',
+            'create unique index idempotency_record_live on tekil.idempotency_record (idempotency_key, merchant_id) where shrunk_at is null',
+            'create unique index idempotency_record_tombstone on tekil.idempotency_record (idempotency_key, merchant_id) where shrunk_at is not null',
+            'create trigger one_record_per_key after insert on tekil.idempotency_record
+                 referencing new table as fresh for each statement execute function tekil.check_tombstones()'];
     else
         steps := steps || 'create index idempotency_record_operation on tekil.idempotency_record (operation_id)'::text;
     end if;

@@ -143,7 +143,7 @@ private Q_SLOTS:
         const std::string shape = R"(
             select (select md5(string_agg(r::text, '' order by r.operation_id)) from tekil.idempotency_record r) || c.relacl::text
                 || (select string_agg(conname, ' ' order by conname) from pg_constraint where conrelid = c.oid and contype = 'c')
-                || (select count(*) from pg_index where indrelid = c.oid and (indpred is not null or indexprs is not null))
+                || (select count(*) from pg_index where indrelid = c.oid and not indisunique and coalesce(indpred, indexprs) is not null)
                 || (select count(*) from console.key_event)
               from pg_class c where c.oid = 'tekil.idempotency_record'::regclass)";
         const std::string before = keys.sql(shape);

@@ -1,4 +1,4 @@
--- needs: console/customers/shown_customer console/payments/payments_known_as customers/customer_of
+-- needs: console/customers/shown_customer console/payments/payments_known_as customers/customer_of storage/key_record payments/payment_by_key
 -- Up to 8 customers that an id leads to, each with an anchor for tekil.customer_of. is_named: the text is the customer id, as given or
 -- in upper or lower case. The merchants of a customer id are taken from its first and last 2,000 payments, and the customers of an
 -- account that is no wallet from its last 50 entries.
@@ -18,7 +18,7 @@ declare
     accounts bigint[];
 begin
     payments := array[id, case_subject]
-        || array(select p.operation_id from tekil.payment p where p.idempotency_key = wanted limit 20)
+        || array(select p.operation_id from tekil.payment_by_key p where p.idempotency_key = wanted limit 20)
         || array(select p.operation_id from tekil.payment p where p.invoice_id = wanted limit 20)
         || array(select k.operation_id from console.payments_known_as(wanted) k limit 20)
         || array(select f.operation_id from tekil.merchant m
@@ -33,9 +33,7 @@ begin
                   where a.account_id = number and a.kind = 'customer' and not a.is_wallet);
     accounts := array[number]
         || array(select (k.facts ->> 'accountId')::bigint from tekil.reconciliation_case k where k.case_id = number and k.kind = 'debt')
-        || array(select r.account_id from tekil.merchant m
-                  cross join lateral (select x.account_id, x.kind from tekil.idempotency_record x
-                                       where x.merchant_id = m.merchant_id and x.idempotency_key = wanted offset 0) r where r.kind = 'account')
+        || array(select r.account_id from tekil.merchant m, tekil.key_record(m.merchant_id, wanted) r where r.kind = 'account')
         || array(select w.account_id from tekil.withdrawal w
                   where w.withdrawal_id in (id, case_subject) or w.idempotency_key = wanted or w.reference = wanted
                      or w.provider_reference = wanted limit 20)

@@ -20,5 +20,6 @@ select r.operation_id, m.name as merchant, r.idempotency_key, r.kind, r.status, 
   from tekil.idempotency_record r
   join tekil.merchant m on m.merchant_id = r.merchant_id
   join tekil.currency c on c.code = r.currency
- where r.idempotency_key not like '§%'; -- see tekil.internal_key
+ where r.idempotency_key not like '§%' -- see tekil.internal_key
+   and (r.shrunk_at is null or r.shrunk_at is not null); -- lets a search by key use the index of each
 grant select on console.idempotency_record to tekil_support, tekil_auditor, tekil_admin;

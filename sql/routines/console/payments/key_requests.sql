@@ -1,4 +1,4 @@
--- needs: console/version operations/key_history
+-- needs: console/version operations/key_history storage/key_record
 -- The latest 500 events of a key, in no order: its own, its refusals, and those of other keys that were refused because the key's
 -- payment had their invoice. A null merchant means every merchant, and requests that were not authenticated.
 create function console.key_requests(merchant bigint, key text)
@@ -15,7 +15,12 @@ declare
 begin
     return query
     with own as materialized (
-        select k.* from unnest(merchants) m (id)
+        select k.*
+          from (select x.id from unnest(merchants) x (id)
+                 where x.id in (select p.merchant_id from tekil.payment_by_key p where p.idempotency_key = key)
+                    or (select true from tekil.key_event e where e.merchant_id = x.id and e.idempotency_key = key limit 1)
+                    or (select true from tekil.key_record(x.id, key))
+                    or (select true from tekil.withdrawal w where w.merchant_id = x.id and w.idempotency_key = key limit 1) offset 0) m
          cross join lateral (select * from tekil.key_history x where x.merchant_id = m.id and x.idempotency_key = key
                               order by x.event_id desc limit 500) k)
     select e.kind, e.facts, (extract(epoch from e.at) * 1000000)::bigint, e.event_id, e.operation_id, e.instance_id,

@@ -1,4 +1,4 @@
--- needs: console/version segments/wanted_terms segments/slices_with_term segments/slice_bit segments/has_prefix customers/customer_payments_between
+-- needs: console/version segments/wanted_terms segments/slices_with_term segments/slice_bit segments/has_prefix customers/customer_payments_between payments/payment_by_key
 -- The slices of a row of console.payment_windows that can hold a match, in the list's order. Without hints it is the whole window.
 create function console.payment_spans(first timestamptz, last timestamptz, hints jsonb) returns table (since timestamptz, until timestamptz)
     language plpgsql stable security definer rows 10
@@ -31,7 +31,7 @@ begin
        and (prefixes ->> 'word_prefix' is null or tekil.has_prefix(g.invoice_lows, g.invoice_highs, prefixes ->> 'word_prefix'));
     if hints ? 'word' then -- which is also a key
         select segments || array_agg(g.since), masks || array_agg(tekil.slice_bit(p.created_at, g.edges)) into segments, masks
-          from (select x.created_at from tekil.payment x where x.idempotency_key = hints ->> 'word' offset 0) p
+          from (select x.created_at from tekil.payment_by_key x where x.idempotency_key = hints ->> 'word' offset 0) p
          cross join lateral (select x.since, x.edges from tekil.payment_segment x where x.since <= p.created_at order by x.since desc limit 1) g
          where p.created_at >= first and p.created_at < last;
     end if;

@@ -1,4 +1,4 @@
--- needs: console/version segments/few_with_prefix
+-- needs: console/version segments/few_with_prefix payments/payment_by_key
 -- Disjoint periods [since, until), in the list's order, that hold every payment that can pass a filter. console.payment_spans narrows each.
 -- `hints` describes the filter, and sql/console/payments/list.sql has its members. Leaving one out only makes the periods wider.
 -- The column `narrow_by` repeats it for a period that has segments.
@@ -29,7 +29,7 @@ begin
     if times is null and hints ? 'word' then
         times := tekil.few_with_prefix('invoice', hints ->> 'word_prefix');
         if times is not null then
-            times := times || array(select p.created_at from tekil.payment p where p.idempotency_key = hints ->> 'word');
+            times := times || array(select p.created_at from tekil.payment_by_key p where p.idempotency_key = hints ->> 'word');
         end if;
     end if;
     if times is not null then

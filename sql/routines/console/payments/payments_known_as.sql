@@ -1,4 +1,4 @@
--- needs: console/version people/uuid_of compact/payment_reference
+-- needs: console/version people/uuid_of compact/payment_reference storage/key_record
 -- The payments that others know by this name, and what the name is: a provider's reference of it (reference) or of a refund
 -- of it, a refund's id (refund), the id or key of a capture or cancellation (step),
 -- or a key that was refused because this payment had paid the invoice (refused_key).
@@ -24,9 +24,7 @@ as $$
     select o.payment_id, 'step' from tekil.payment_step o
      where o.operation_id = tekil.uuid_of(payments_known_as.name) and o.operation_id <> o.payment_id
     union
-    select r.payment_id, 'step' from tekil.merchant m
-     cross join lateral (select x.payment_id, x.kind from tekil.idempotency_record x
-                          where x.merchant_id = m.merchant_id and x.idempotency_key = payments_known_as.name offset 0) r
+    select r.payment_id, 'step' from tekil.merchant m, tekil.key_record(m.merchant_id, payments_known_as.name) r
      where r.kind in ('capture', 'cancellation')
     union
     select k.first, 'refused_key'
