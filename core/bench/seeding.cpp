@@ -19,9 +19,8 @@ Result<void> seedChunk(db::Connection& connection, const Seeding& seeding, const
     auto transaction = db::Transaction::begin(connection);
     if (!transaction)
         return transaction.error();
-    db::Params provider, parties, self, messages, records;
+    db::Params parties, self, messages, records;
     messages.add(seeding.withUnsentMessages);
-    provider.add(seeding.provider);
     parties.add(seeding.provider).add(instance);
     records.add(seeding.provider).add(instance).add(seeding.withExpiredKeys);
     self.add(instance);
@@ -29,7 +28,7 @@ Result<void> seedChunk(db::Connection& connection, const Seeding& seeding, const
     for (const auto& [statement, params] :
          {Step(&statements::draft, &draft), Step(&statements::messages, &messages),
           Step(&statements::records, &records), Step(&statements::identities, &none),
-          Step(&statements::payments, &provider), Step(&statements::stateChanges, &none),
+          Step(&statements::payments, &parties), Step(&statements::stateChanges, &none),
           Step(&statements::reservations, &none), Step(&statements::attempts, &parties),
           Step(&statements::events, &self), Step(&statements::transactions, &self), Step(&statements::entries, &none),
           Step(&statements::balances, &none), Step(&statements::counters, &none)})
