@@ -1,5 +1,6 @@
 #include "core/engine/upkeep.h"
 
+#include "core/jobs/backend_priority.h"
 #include "core/ledger/accounts.h"
 #include "sql_queries.h"
 
@@ -23,6 +24,10 @@ db::ConnectionSettings checkSettings()
 {
     db::ConnectionSettings settings = jobs::batchSettings("books", kLongestCheck);
     settings.extra.emplace_back("max_parallel_workers_per_gather", "0"); // the other cores are for payments
+    settings.preflight = [check = settings.preflight](db::Connection& connection) {
+        const auto checked = check(connection);
+        return checked ? jobs::lowerBackendPriority(connection) : checked;
+    };
     return settings;
 }
 

@@ -20,7 +20,4 @@ private:
     std::int64_t m_xid = 0; // at the last rest
 };
 
-// Lowers the CPU priority of a PostgreSQL backend on this machine for as long as it lives, if this account may.
-void lowerBackendPriority(std::int64_t pid);
-
 } // namespace tekil::reconciliation

@@ -1,5 +1,6 @@
 #include "core/reconciliation/import_transaction.h"
 
+#include "core/jobs/backend_priority.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -55,8 +56,8 @@ Result<void> ImportTransaction::begin(bool isStatement, bool lowersPriority, con
     const auto turn = current().run(sql::settlement::takeTurn, db::Params().add(m_providerId));
     if (!turn)
         return turn.error();
-    if (lowersPriority && turn->boolean(0, 2))
-        lowerBackendPriority(turn->int64(0, 1));
+    if (auto lowered = lowersPriority ? jobs::lowerBackendPriority(m_connection) : Result<void>(); !lowered)
+        return lowered;
     if (turn->boolean(0, 0))
         return Error{ErrorCode::SerializationFailed, "another file of this provider is being imported"};
     return {};

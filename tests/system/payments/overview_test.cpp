@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+#include <sys/resource.h>
+
 #include <csignal>
 #include <thread>
 
@@ -25,6 +27,9 @@ private Q_SLOTS:
                             "t", std::chrono::seconds(60)));
         QCOMPARE(lab.sql("select payments from tekil.counted_payments where status = 'Completed'"), std::string("5"));
         QVERIFY(lab.becomes("select count(*) > 1 from tekil.engine_beat", "t"));
+        const std::string backend = lab.sql("select pid from pg_stat_activity where datname = current_database() "
+                                            "and application_name = 'tekil books'");
+        QCOMPARE(getpriority(PRIO_PROCESS, static_cast<id_t>(std::stoi(backend))), 10);
         QCOMPARE(lab.judge(), std::string());
     }
 
@@ -33,7 +38,8 @@ private Q_SLOTS:
         EngineLab lab;
         const auto other = lab.startAnother();
         QVERIFY(other);
-        QVERIFY(lab.becomes("select count(*) >= 3 from tekil.books_check", "t", std::chrono::seconds(90)));
+        // A check has low priority, and the pause after it grows with its duration.
+        QVERIFY(lab.becomes("select count(*) >= 3 from tekil.books_check", "t", std::chrono::minutes(5)));
         // The one who is next waits its turn: no two checks overlap, and none follows within the cadence.
         QCOMPARE(lab.sql("select count(*) from (select started_at - lag(ended_at) over (order by started_at) as pause"
                          "  from tekil.books_check) c where c.pause < interval '9 seconds'"),
