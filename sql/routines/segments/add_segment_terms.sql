@@ -40,7 +40,7 @@ begin
                           where c.operation_id = p.operation_id and c.to_status = 'Unknown') end as unknown_at
                from tekil.payment p where p.created_at >= r.since and p.created_at < r.until offset 0) p),
     party as (
-        select since, merchant_id, provider_id, currency, bit_or(slice) as slices from item group by 1, 2, 3, 4),
+        select since, merchant_id, provider_id, currency, status, bit_or(slice) as slices from item group by 1, 2, 3, 4, 5),
     tagged as (
         select i.since, t.name, t.value, bit_or(i.slices) as slices
           from (select since, currency, payment_type, status, reason, refund, is_checkout, is_slow, is_disputed, bit_or(slice) as slices
@@ -50,12 +50,15 @@ begin
                                ('measured', (i.is_slow is not null)::text), ('slow', i.is_slow::text),
                                ('disputed', i.is_disputed::text)) t (name, value)
          where t.value is not null group by 1, 2, 3
-        union all -- the setup often rules out such a pair, although both of its values are common
+        union all -- such a pair is often rare, although both of its values are common
         select i.since, t.name, t.value, bit_or(i.slices)
           from party i, lateral (values ('merchant/provider', i.merchant_id || '/' || i.provider_id),
                                         ('merchant/currency', i.merchant_id || '/' || i.currency),
-                                        ('provider/currency', i.provider_id || '/' || i.currency)) t (name, value)
-         group by 1, 2, 3),
+                                        ('provider/currency', i.provider_id || '/' || i.currency),
+                                        ('merchant/status', i.merchant_id || '/' || i.status),
+                                        ('provider/status', i.provider_id || '/' || i.status),
+                                        ('currency/status', i.currency || '/' || i.status)) t (name, value)
+         where t.value is not null group by 1, 2, 3),
     term (since, field, term, slices) as (
         select t.since, 'tag', tekil.tag_term(t.name, t.value), bit_or(t.slices) from tagged t group by 1, 3
         union all

@@ -26,7 +26,10 @@ begin
             union all
             select 'tag', x.term, x.term
               from (values ('merchant/provider', merchant || '/' || provider), ('merchant/currency', merchant || '/' || (hints ->> 'currency')),
-                           ('provider/currency', provider || '/' || (hints ->> 'currency'))) h (name, value),
+                           ('provider/currency', provider || '/' || (hints ->> 'currency')),
+                           ('merchant/status', merchant || '/' || (hints ->> 'status')),
+                           ('provider/status', provider || '/' || (hints ->> 'status')),
+                           ('currency/status', (hints ->> 'currency') || '/' || (hints ->> 'status'))) h (name, value),
                    tekil.tag_term(h.name, h.value) x (term)
              where h.value is not null
             union all

@@ -28,17 +28,18 @@ class FilterCostTest : public QObject {
     // Common, old, rare and absent values of tests/data/filtered_payments.sql.
     static QStringList filters()
     {
-        QStringList all = u"currency:TRY,currency:USD,currency:JPY,currency:EUR,merchant:merchant1,merchant:merchant20,"
-                          "merchant:merchant21,merchant:nobody,provider:provider1,provider:provider2,type:gift,"
-                          "reason:do_not_honor,reason:stolen_card,account:1014,account:2001,account:1001..1001,"
-                          "account:2001..2002,amount:10.02,amount:10.01,amount:16426,amount>500,amount>5000,amount<10,"
-                          "amount<=10.5,amount>=90000000000,amount>11 amount<11.5,invoice:1*,invoice:1001*,"
-                          "invoice:10007*,invoice:OLD*,invoice:77*,invoice:1000777,key:a*,key:abc*,key:old_*,key:old_2,"
-                          "1002,old_2,customer:guest,customer:C-5,customer:nobody,retried:today,retried:-25d,"
-                          "unknown:today,unknown:-25d,created:-20d,currency:USD created:..-30d,reference:none,"
-                          "metadata:none,id:019cbdae-17be-7d51-84cb-d30304861d00,merchant:merchant1 state:failed,"
-                          "merchant:merchant21 currency:JPY provider:provider2,state:canceled currency:USD"_s.split(
-                              u',');
+        QStringList all
+            = u"currency:TRY,currency:USD,currency:JPY,currency:EUR,merchant:merchant1,merchant:merchant20,"
+              "merchant:merchant21,merchant:nobody,provider:provider1,provider:provider2,type:gift,"
+              "reason:do_not_honor,reason:stolen_card,account:1014,account:2001,account:1001..1001,"
+              "account:2001..2002,amount:10.02,amount:10.01,amount:16426,amount>500,amount>5000,amount<10,"
+              "amount<=10.5,amount>=90000000000,amount>11 amount<11.5,invoice:1*,invoice:1001*,"
+              "invoice:10007*,invoice:OLD*,invoice:77*,invoice:1000777,key:a*,key:abc*,key:old_*,key:old_2,"
+              "1002,old_2,customer:guest,customer:C-5,customer:nobody,retried:today,retried:-25d,"
+              "unknown:today,unknown:-25d,created:-20d,currency:USD created:..-30d,reference:none,"
+              "metadata:none,id:019cbdae-17be-7d51-84cb-d30304861d00,merchant:merchant1 state:failed,"
+              "merchant:merchant3 state:failed,provider:provider1 state:failed,currency:USD state:completed,"
+              "merchant:merchant21 currency:JPY provider:provider2,state:canceled currency:USD"_s.split(u',');
         for (const QString& offer : filterOffers())
             if (!offer.endsWith(u':'))
                 all << offer;
@@ -165,6 +166,14 @@ private Q_SLOTS:
         }
         for (const QString& filter : {u"state:failed"_s, u"invoice:10007*"_s, u"key:a*"_s})
             QVERIFY2(listed(filter, false) == walked(filter, false), qPrintable(filter));
+    }
+
+    void aMerchantWithoutFailuresDoesNotReadThoseOfOthers()
+    {
+        setHorizon("1 min");
+        summarize();
+        QCOMPARE(listed(u"merchant:merchant1 state:failed"_s), QStringList());
+        QCOMPARE(rowsRead(u"merchant:merchant1 state:failed"_s), rowsRead(u"merchant:nobody"_s));
     }
 
     void aLateChangeIsFoundBeforeAndAfterTheJobAppliesIt_data()
