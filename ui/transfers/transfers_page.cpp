@@ -1,6 +1,6 @@
 #include "ui/transfers/transfers_page.h"
 
-#include "core/base/uuid.h"
+#include "sql_console.h"
 #include "ui/db/problem.h"
 #include "ui/records/transfers/movement_text.h"
 #include "ui/widgets/text/format.h"
@@ -12,7 +12,6 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kWithdrawalsTab = 0, kTransfersTab = 1;
-constexpr int kMostHits = 8; // of one statement
 
 } // namespace
 
@@ -49,40 +48,48 @@ FindHit TransfersPage::hitOf(const Movement& movement, const QString& by)
             .by = by};
 }
 
+QString TransfersPage::foundBy(const QString& code)
+{
+    return code == u"id"_s            ? tr("ID")
+           : code == u"key"_s         ? tr("idempotency key")
+           : code == u"metadata"_s    ? tr("metadata")
+           : code == u"refused_key"_s ? tr("already used this key's reference")
+                                      : tr("reference");
+}
+
 void TransfersPage::find(const QString& text, std::function<void(const FindAnswer&)> then)
 {
     m_session->cancel(m_find);
     const QString wanted = text.trimmed();
-    QVector<Query> queries;
-    QStringList by;
-    const auto search = [&](const QString& name, const QString& fragment,
-                            QVector<std::pair<QString, QVariant>> values) {
-        queries << movementList()
-                       .where(fragment, std::move(values))
-                       .order(u"newest"_s)
-                       .value(u":limit"_s, kMostHits)
-                       .build();
-        by << name;
-    };
-    if (Uuid::fromText(wanted.toStdString()))
-        search(tr("ID"), u"operation"_s, {{u":operation_id"_s, wanted}});
-    search(tr("idempotency key"), u"key"_s, {{u":key"_s, wanted}});
-    search(tr("reference"), u"reference"_s, {{u":reference"_s, wanted}});
-    search(tr("reference"), u"word"_s,
-           {{u":word_prefix"_s, QString(likeEscaped(wanted) + u'%')}, {u":word"_s, wanted}});
-    search(tr("metadata"), u"metadata"_s, metadataSearch(wanted));
-    search(tr("already used this key's reference"), u"refused_key"_s, {{u":key"_s, wanted}});
-    m_find = m_session->ask(Lane::Inspector, queries, this, [by, then = std::move(then)](const Answer& got) {
+    auto values = metadataSearch(wanted);
+    values += {{u":word"_s, wanted}, {u":prefix"_s, QString(likeEscaped(wanted) + u'%')}};
+    m_find = m_session->ask(Lane::Inspector, kept({statement(sql::console::transfers::find, values)}), this,
+                            [this, then = std::move(then)](const Answer& got) {
+                                if (got.failed())
+                                    return then({.hits = {}, .problem = problemOf(*got.error).what});
+                                if (got.rows.front().isEmpty())
+                                    return then({});
+                                describe(got.rows.front(), then);
+                            });
+}
+
+void TransfersPage::describe(const Rows& matches, std::function<void(const FindAnswer&)> then)
+{
+    QStringList ids;
+    for (const Row& match : matches)
+        ids << match.text(0);
+    const Query list = movementList()
+                           .where(u"ids"_s, {{u":ids"_s, QString(u'{' + ids.join(u',') + u'}')}})
+                           .value(u":limit"_s, ids.size())
+                           .build();
+    m_find = m_session->ask(Lane::Inspector, {list}, this, [matches, then = std::move(then)](const Answer& got) {
         FindAnswer answer;
-        if (got.failed()) {
+        if (got.failed())
             answer.problem = problemOf(*got.error).what;
-            return then(answer);
-        }
-        for (int query = 0; query < by.size(); ++query)
-            for (const Row& row : got.rows.at(query))
-                if (const FindHit hit = hitOf(movementOf(row), by.at(query));
-                    std::ranges::count(answer.hits, hit.id, &FindHit::id) == 0)
-                    answer.hits << hit;
+        for (const Row& match : matches)
+            for (const Row& row : got.rows.value(0))
+                if (row.text(0) == match.text(0))
+                    answer.hits << hitOf(movementOf(row), foundBy(match.text(1)));
         then(answer);
     });
 }

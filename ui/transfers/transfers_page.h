@@ -24,6 +24,8 @@ public:
 
 private:
     static FindHit hitOf(const Movement& movement, const QString& by);
+    static QString foundBy(const QString& code);
+    void describe(const Rows& matches, std::function<void(const FindAnswer&)> then);
 
     Session* m_session;
     MovementPanel *m_withdrawals, *m_transfers;

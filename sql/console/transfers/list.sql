@@ -26,8 +26,8 @@ select p.movement_id::text, p.kind, p.status, p.amount_minor, p.currency, p.expo
 --@ where word
    and (p.reference like :word_prefix or p.idempotency_key = :word
         or p.movement_id = any (array(select x.movement_id from console.movement x where x.provider_reference = :word)))
---@ where refused_key
-   and p.movement_id = any (array(select k.operation_id from console.payments_known_as(:key) k where k.known_as = 'refused_key'))
+--@ where ids
+   and p.movement_id = any (:ids::uuid[])
 --@ where reference
    and (p.reference = :reference
         or p.movement_id = any (array(select x.movement_id from console.movement x where x.provider_reference = :reference)))

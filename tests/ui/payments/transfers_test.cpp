@@ -171,6 +171,21 @@ private Q_SLOTS:
         QCOMPARE(m_window->page()->id(), u"transfers"_s);
     }
 
+    void aSearchListsEachMatchOnceWithTheExactOneFirst()
+    {
+        withdraw("R", 10'000);
+        const std::string first = transfer("R1", 5'000);
+        withdraw("R2", 10'000);
+        sql("insert into tekil.key_event (merchant_id, idempotency_key, kind, facts) values "
+            "(1, 'second', 'refused', jsonb_build_object('firstOperationId', '"
+            + first + "'))");
+        transfers::TransfersPage* page = openTransfers(u"support1"_s);
+        QCOMPARE(found(page, u"R"_s),
+                 u"Withdrawal R by reference|Withdrawal R2 by reference|Transfer R1 by reference"_s);
+        QCOMPARE(found(page, u"second"_s), u"Transfer R1 by already used this key's reference"_s);
+        QCOMPARE(found(page, u"R_"_s), QString());
+    }
+
     void supportFindsThemButSeesNoCustomerData()
     {
         const std::string paid = withdraw("W1", 10'000, "captured");

@@ -17,10 +17,13 @@ declare
     payments uuid[];
     accounts bigint[];
 begin
-    payments := array[id, case_subject]
+    payments := array(select p.operation_id from tekil.payment p where p.operation_id = id)
         || array(select p.operation_id from tekil.payment_by_key p where p.idempotency_key = wanted limit 20)
-        || array(select p.operation_id from tekil.payment p where p.invoice_id = wanted limit 20)
-        || array(select k.operation_id from console.payments_known_as(wanted) k limit 20)
+        || array(select p.operation_id from tekil.payment p where p.invoice_id = wanted limit 20);
+    if cardinality(payments) = 0 then -- as on the Payments page, because it takes longer than everything else
+        payments := array(select k.operation_id from console.payments_known_as(wanted) k limit 20);
+    end if;
+    payments := payments || case_subject
         || array(select f.operation_id from tekil.merchant m
                   cross join lateral (select x.operation_id from tekil.refund x
                                        where x.merchant_id = m.merchant_id and x.merchant_key = wanted and not x.key_reused offset 0) f)

@@ -1,10 +1,12 @@
--- needs: console/version people/uuid_of compact/payment_reference storage/key_record
+-- needs: console/version people/uuid_of compact/payment_reference storage/key_record operations/refused_for
 -- The payments that others know by this name, and what the name is: a provider's reference of it (reference) or of a refund
 -- of it, a refund's id (refund), the id or key of a capture or cancellation (step),
 -- or a key that was refused because this payment had paid the invoice (refused_key).
 create function console.payments_known_as(name text) returns table (operation_id uuid, known_as text)
     language sql stable security definer rows 2
     set search_path = pg_catalog
+    set enable_seqscan = off
+    set jit = off
 as $$
     select c.operation_id, 'reference' from tekil.payment_reference c where c.provider_reference = payments_known_as.name
     union
@@ -27,13 +29,7 @@ as $$
     select r.payment_id, 'step' from tekil.merchant m, tekil.key_record(m.merchant_id, payments_known_as.name) r
      where r.kind in ('capture', 'cancellation')
     union
-    select k.first, 'refused_key'
-      from tekil.merchant m
-     cross join lateral (select (e.facts ->> 'firstOperationId')::uuid as first from tekil.key_event e
-                          where e.merchant_id = m.merchant_id and e.idempotency_key = payments_known_as.name
-                            and e.kind = 'refused'
-                          order by e.event_id desc limit 1) k
-     where k.first is not null
+    select k, 'refused_key' from tekil.refused_for(payments_known_as.name) k
 $$;
 revoke all on function console.payments_known_as(text) from public;
 grant execute on function console.payments_known_as(text) to tekil_support, tekil_auditor, tekil_admin;
