@@ -114,24 +114,24 @@ void ApprovalsPage::find(const QString& text, std::function<void(const FindAnswe
     const QString wanted = text.trimmed();
     if (!Uuid::fromText(wanted.toStdString()))
         return then({});
-    m_find = session()->ask(Lane::Inspector, {statement(sql::console::actions::find, {{u":request_id"_s, wanted}})},
-                            this, [then](const Answer& got) {
-                                FindAnswer answer;
-                                if (!got.failed())
-                                    for (const Row& row : got.rows.front()) {
-                                        FindHit hit;
-                                        hit.id = row.text(0);
-                                        hit.icon = Icon::Approvals;
-                                        hit.title = kindWord(row.text(1));
-                                        if (!row.isNull(3) && !row.isNull(5))
-                                            hit.amount = formatter().money(row.int64(3), static_cast<int>(row.int64(5)),
-                                                                           row.text(4));
-                                        hit.detail = row.text(6) + u" · "_s + formatter().full(row.int64(7));
-                                        hit.by = tr("request");
-                                        answer.hits << hit;
-                                    }
-                                then(answer);
-                            });
+    m_find = session()->ask(
+        Lane::Inspector, kept({statement(sql::console::actions::find, {{u":request_id"_s, wanted}})}), this,
+        [then](const Answer& got) {
+            FindAnswer answer;
+            if (!got.failed())
+                for (const Row& row : got.rows.front()) {
+                    FindHit hit;
+                    hit.id = row.text(0);
+                    hit.icon = Icon::Approvals;
+                    hit.title = kindWord(row.text(1));
+                    if (!row.isNull(3) && !row.isNull(5))
+                        hit.amount = formatter().money(row.int64(3), static_cast<int>(row.int64(5)), row.text(4));
+                    hit.detail = row.text(6) + u" · "_s + formatter().full(row.int64(7));
+                    hit.by = tr("request");
+                    answer.hits << hit;
+                }
+            then(answer);
+        });
 }
 
 void ApprovalsPage::takeCounts(const Answer& answer)

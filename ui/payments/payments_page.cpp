@@ -166,7 +166,7 @@ void PaymentsPage::find(const QString& text, std::function<void(const FindAnswer
     queries += kept({statement(sql::console::payments::findKey, {{u":key"_s, wanted}})});
     queries << statement(sql::console::payments::findInvoice,
                          {{u":prefix"_s, likeEscaped(wanted) + u'%'}, {u":exact"_s, wanted}});
-    queries << statement(sql::console::payments::findMetadata, metadataSearch(wanted));
+    queries += kept({statement(sql::console::payments::findMetadata, metadataSearch(wanted))});
     queries += kept({statement(sql::console::payments::findRefused, {{u":key"_s, wanted}})});
     by << tr("idempotency key") << tr("invoice") << tr("metadata");
     m_find = session()->ask(Lane::Inspector, queries, this, [this, wanted, by, then](const Answer& got) {

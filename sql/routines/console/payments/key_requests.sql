@@ -6,6 +6,8 @@ create function console.key_requests(merchant bigint, key text)
                    merchant_name text)
     language plpgsql stable security definer
     set search_path = pg_catalog
+    set plan_cache_mode = force_generic_plan
+    set enable_seqscan = off
     set jit = off
 as $$
 #variable_conflict use_column
