@@ -43,6 +43,8 @@ CasesPanel::CasesPanel(Session* session)
     addKey(u"T"_s, u"take"_s);
     addKey(u"O"_s, u"note"_s);
     connect(detail(), &CaseDetail::endWanted, this, &CasesPanel::askForEnd);
+    m_countsLater.setSingleShot(true);
+    connect(&m_countsLater, &QTimer::timeout, this, &CasesPanel::readCounts);
     start();
 }
 
@@ -66,9 +68,12 @@ void CasesPanel::showFiltered(const QString& filter)
 // When a case is due is computed for each: with thousands of open ones that takes long, and is done seldom.
 void CasesPanel::readCounts()
 {
-    const auto since = bootTime() - m_countsAt;
-    if (!session()->state().reads() || (m_countsRequest != 0 && since < m_countsTook * kCountsPause))
+    if (!session()->state().reads())
         return;
+    const auto pause = m_countsTook * kCountsPause - (bootTime() - m_countsAt);
+    if (m_countsRequest != 0 && pause.count() > 0) // no later change may come to ask again
+        return m_countsLater.start(std::chrono::ceil<std::chrono::milliseconds>(pause));
+    m_countsLater.stop();
     session()->cancel(m_countsRequest);
     m_countsAt = bootTime();
     m_countsRequest = session()->ask(Lane::Inspector,

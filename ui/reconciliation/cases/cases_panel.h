@@ -5,6 +5,8 @@
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/reconciliation/cases/case_source.h"
 
+#include <QTimer>
+
 namespace tekil::ui::reconciliation {
 
 class CasesPanel : public ListPage {
@@ -38,6 +40,7 @@ private:
     bool m_hasFiles = false;
     quint64 m_countsRequest = 0;
     std::chrono::nanoseconds m_countsAt{0}, m_countsTook{0};
+    QTimer m_countsLater;
 };
 
 } // namespace tekil::ui::reconciliation
