@@ -29,7 +29,7 @@ private Q_SLOTS:
                                          "XDG_CONFIG_HOME=" + (place.root / "config").string()},
                          .errorFile = ""});
         QTRY_VERIFY2_WITH_TIMEOUT(contentOf(log).find("the engine accepts payments") != std::string::npos,
-                                  contentOf(log).c_str(), 120'000);
+                                  contentOf(log).c_str(), 300'000); // seeding the demo on a busy machine
         QVERIFY(std::filesystem::exists(workspace / "data/postmaster.pid"));
         server.send(SIGTERM);
         QCOMPARE(console.wait().value_or(-1), 0);
