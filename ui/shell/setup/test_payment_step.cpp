@@ -2,6 +2,7 @@
 
 #include "ui/shell/setup/secrets.h"
 #include "ui/shell/setup/try_payment.h"
+#include "ui/widgets/theme/theme.h"
 
 #include <QBoxLayout>
 
