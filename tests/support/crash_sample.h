@@ -9,8 +9,8 @@
 
 namespace tekil::test {
 
-// Those whose name matches the regular expression TEKIL_CRASH_ONLY; all with TEKIL_CRASH_ALL; otherwise one in
-// `stride`, starting at TEKIL_CRASH_SAMPLE, which packaging/test derives from the commit id.
+// Those whose name matches the regular expression TEKIL_CRASH_ONLY; otherwise one in `stride`, starting at
+// TEKIL_CRASH_SAMPLE, which packaging/test derives from the commit id.
 template <class Scenario>
 std::vector<Scenario> crashSample(const std::vector<Scenario>& all, std::size_t stride)
 {
@@ -19,8 +19,7 @@ std::vector<Scenario> crashSample(const std::vector<Scenario>& all, std::size_t 
     const QRegularExpression pattern(QString::fromUtf8(only));
     std::vector<Scenario> chosen;
     for (std::size_t i = 0; i < all.size(); ++i)
-        if (only ? QString::fromStdString(all[i].name()).contains(pattern)
-                 : qEnvironmentVariableIsSet("TEKIL_CRASH_ALL") || i % stride == offset)
+        if (only ? QString::fromStdString(all[i].name()).contains(pattern) : i % stride == offset)
             chosen.push_back(all[i]);
     return chosen;
 }
