@@ -243,17 +243,25 @@ struct Outcome {
     bool beginsWithItsClaim = false;
 };
 
+// A function, so that its plan is cached: every scenario polls it, and the views are slow to plan.
+constexpr const char* kOutcomeFunction = R"(
+    create function public.outcome_of(wanted text) returns text
+        language plpgsql stable set plan_cache_mode = force_generic_plan
+    as $$ begin return (
+        select concat_ws(' ', r.operation_id, r.status,
+                   (select count(*) from tekil.provider_attempt a
+                     where a.operation_id = r.operation_id and a.state <> 'not_sent'),
+                   count(*) filter (where e.kind = 'takeover'), count(*) filter (where e.kind = 'claimed'),
+                   count(*) filter (where e.kind = 'inquiry'),
+                   (select count(*) from tekil.reevaluation v where v.operation_id = r.operation_id),
+                   (array_agg(e.kind order by e.at))[1] = 'claimed')
+          from tekil.idempotency_record r join tekil.key_history e using (merchant_id, idempotency_key)
+         where r.idempotency_key = wanted group by r.operation_id, r.status);
+    end $$)";
+
 Outcome outcomeOf(const Site& site, const std::string& key)
 {
-    const std::string row = site.sql(
-        "select concat_ws(' ', r.operation_id, r.status, (select count(*) from tekil.provider_attempt a where "
-        "a.operation_id = r.operation_id and a.state <> 'not_sent'), count(*) filter (where e.kind = 'takeover'), "
-        "count(*) filter (where e.kind = 'claimed'), count(*) filter (where e.kind = 'inquiry'), "
-        "(select count(*) from tekil.reevaluation v where v.operation_id = r.operation_id), "
-        "(array_agg(e.kind order by e.at))[1] = 'claimed') from tekil.idempotency_record r join tekil.key_history e "
-        "using "
-        "(merchant_id, idempotency_key) where r.idempotency_key = '"
-        + key + "' group by r.operation_id, r.status");
+    const std::string row = site.sql("select public.outcome_of('" + key + "')");
     Outcome outcome;
     char operation[64] = {}, status[32] = {}, begins = 'f';
     if (std::sscanf(row.c_str(), "%63s %31s %d %d %d %d %d %c", operation, status, &outcome.sent, &outcome.takeovers,
@@ -272,6 +280,7 @@ std::unique_ptr<Site> makeSite(const Banks& banks, const std::string& timeout = 
     auto site = std::make_unique<Site>(banks, SiteOptions{.timeout = timeout, .hasAdapters = true});
     site->sql("update tekil.merchant set refunds_allowed = true, withdrawals_allowed = true");
     site->sql("update tekil.provider set breaker_open = '100 ms', definite_refusals = '{400}'");
+    site->sql(kOutcomeFunction);
     return site;
 }
 
