@@ -152,11 +152,10 @@ Result<void> seedWorkspace(const Options& options, Report& report)
                                           .provider = (*site)->parties().directProvider});
         !seeded)
         return seeded;
-    for (const auto* statement : {&sql::bench::seed::insights, &sql::bench::seed::segments})
-        if (const auto counted = runLong((*site)->owner(), *statement); !counted)
-            return counted.error();
-    if (const auto history = runLong((*site)->owner(), sql::bench::seed::metricHistory); !history)
-        return history.error();
+    for (const auto* statement : {&sql::bench::seed::insights, &sql::bench::seed::segments,
+                                  &sql::bench::seed::metricHistory, &sql::bench::site::vacuum})
+        if (const auto done = runLong((*site)->owner(), *statement); !done)
+            return done.error();
     const auto seeding = std::chrono::steady_clock::now() - start;
     const auto problems = runLong((*site)->owner(), sql::ledger::verify);
     if (!problems)
