@@ -486,6 +486,15 @@ CREATE TABLE books_turn (
     touched_from timestamp with time zone NOT NULL DEFAULT '1970-01-01 00:00:00+00'::timestamp with time zone,
     cursor_account bigint NOT NULL DEFAULT 0,
     pass_ended_at timestamp with time zone,
+    started_at timestamp with time zone,
+    -- The accounts of the check that is running, of which the first `done` are checked. Null between checks.
+    due bigint[],
+    -- Those of them that must still be summed from their first entry.
+    whole bigint[],
+    done integer NOT NULL DEFAULT 0,
+    entries bigint NOT NULL DEFAULT 0,
+    transactions bigint NOT NULL DEFAULT 0,
+    worked interval NOT NULL DEFAULT '00:00:00'::interval,
     CONSTRAINT books_turn_pkey PRIMARY KEY (only_row),
     CONSTRAINT books_turn_only_row_check CHECK (only_row)
 );

@@ -14,15 +14,15 @@ using namespace std::chrono_literals;
 
 constexpr auto kLook = 2s;
 constexpr int kFoldLooks = 5; // counters are folded at every fifth look
-// Books that are checked for the first time, or a large account once an hour, are millions of entries.
-constexpr auto kLongestCheck = 60s;
+// An account that differs is summed in one step, and may have millions of entries.
+constexpr auto kLongestStep = 60s;
 // The overview draws a minute; what is older is in the totals.
 constexpr char kDrawn[] = "2 minutes";
 constexpr char kCadence[] = "10 seconds";
 
 db::ConnectionSettings checkSettings()
 {
-    db::ConnectionSettings settings = jobs::batchSettings("books", kLongestCheck);
+    db::ConnectionSettings settings = jobs::batchSettings("books", kLongestStep);
     settings.extra.emplace_back("max_parallel_workers_per_gather", "0"); // the other cores are for payments
     settings.preflight = [check = settings.preflight](db::Connection& connection) {
         const auto checked = check(connection);
@@ -73,7 +73,9 @@ Result<jobs::NextRun> LedgerCheck::check(db::Connection& connection)
 {
     const auto began = std::chrono::steady_clock::now();
     const auto rows = connection.run(sql::ledger::checkBooks, db::Params().add(m_instance).add(kCadence));
-    if (!rows && rows.error().code == ErrorCode::SerializationFailed) // a check takes a tenth of the time at most
+    if (!rows
+        && rows.error().code
+               == ErrorCode::SerializationFailed) // a step that times out takes a tenth of the time at most
         runIn(kLook + 10 * (std::chrono::steady_clock::now() - began));
     if (!rows)
         return rows.error();
@@ -85,7 +87,7 @@ Result<jobs::NextRun> LedgerCheck::check(db::Connection& connection)
     else if (problems == 0 && m_problems > 0)
         spdlog::info("ledger integrity check passes again");
     m_problems = problems;
-    return jobs::NextRun();
+    return jobs::NextRun(0s); // the check may have more steps
 }
 
 } // namespace tekil::engine

@@ -7198,6 +7198,10 @@
         <translation>motorlar 10 saniyede bir kontrol eder; henüz kontrol yapılmadı</translation>
     </message>
     <message>
+        <source>%1: the next check is running</source>
+        <translation>%1: sonraki kontrol sürüyor</translation>
+    </message>
+    <message>
         <source>%1: no engine is checking</source>
         <translation>%1: kontrol yapan motor yok</translation>
     </message>

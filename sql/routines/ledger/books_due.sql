@@ -19,7 +19,7 @@ as $$
           from next n),
     recent as (
         select p.account_id, p.collection_account_id from tekil.payment p
-         where p.created_at >= turn.touched_from order by p.created_at desc limit 200000),
+         where p.created_at >= turn.touched_from order by p.created_at desc limit 20000),
     touched as (
         select r.account_id from recent r union select r.collection_account_id from recent r
          union

@@ -1,11 +1,14 @@
 -- needs: ledger/account_measure ledger/unbalanced_transactions
 -- What does not hold in what was measured. looked_at, of the row without a kind, is how many transactions were summed.
-create or replace function tekil.books_findings(measures tekil.account_measure[], horizon timestamptz, totals jsonb)
+create or replace function tekil.books_findings(measures tekil.account_measure[], horizon timestamptz, totals jsonb, at_most int)
     returns table (kind text, subject text, problem text, looked_at bigint)
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
-    with unbalanced as materialized (select * from tekil.unbalanced_transactions(measures, horizon, 200000))
+#variable_conflict use_column
+begin
+    return query
+    with unbalanced as materialized (select * from tekil.unbalanced_transactions(measures, horizon, at_most))
     select 'account', m.account_id::text, 'balance ' || m.balance || ', entries say ' || m.posted, 0::bigint
       from unnest(measures) m where m.balance <> m.posted
      union all
@@ -17,7 +20,8 @@ as $$
     select 'currency', t.currency, 'credits ' || t.credit || ', debits ' || t.debit, 0
       from jsonb_to_recordset(totals) as t (currency text, credit numeric, debit numeric) where t.credit <> t.debit
      union all
-    select null, null, null, max(u.looked_at) from unbalanced u
+    select null, null, null, max(u.looked_at) from unbalanced u;
+end
 $$;
-revoke all on function tekil.books_findings(tekil.account_measure[], timestamptz, jsonb) from public;
-grant execute on function tekil.books_findings(tekil.account_measure[], timestamptz, jsonb) to tekil_engine;
+revoke all on function tekil.books_findings(tekil.account_measure[], timestamptz, jsonb, int) from public;
+grant execute on function tekil.books_findings(tekil.account_measure[], timestamptz, jsonb, int) to tekil_engine;

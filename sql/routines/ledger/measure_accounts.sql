@@ -1,12 +1,15 @@
 -- needs: ledger/active_reservation ledger/account_measure ledger/account_balance
 -- What accounts say (balance, reserved) beside what their entries and active reservations say, all of one snapshot.
 -- Entries are added to the account's checkpoint; for `whole` ones all of them are added up anew. `settled` is the sum up
--- to the horizon, from which the next check may go on.
-create or replace function tekil.measure_accounts(accounts bigint[], whole bigint[], horizon timestamptz)
+-- to the horizon, from which the next check may go on. Entries from `up_to` on are left out.
+create or replace function tekil.measure_accounts(accounts bigint[], whole bigint[], horizon timestamptz, up_to timestamptz)
     returns setof tekil.account_measure
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+#variable_conflict use_column
+begin
+    return query
     with held as materialized (
         select jsonb_object_agg(h.account_id, h.amount) as of_account
           from (select b.account_id, sum(b.amount_minor) as amount from tekil.active_reservation b
@@ -24,8 +27,9 @@ as $$
            select coalesce(sum(x.amount_minor), 0) as fresh, count(*) as fresh_entries,
                   coalesce(sum(x.amount_minor) filter (where x.posted_at < horizon), 0) as settled,
                   count(*) filter (where x.posted_at < horizon) as settled_entries
-             from tekil.ledger_entry x where x.account_id = a.account_id and x.posted_at >= c.since) e
-     where a.account_id = any (accounts)
+             from tekil.ledger_entry x where x.account_id = a.account_id and x.posted_at >= c.since and x.posted_at < up_to) e
+     where a.account_id = any (accounts);
+end
 $$;
-revoke all on function tekil.measure_accounts(bigint[], bigint[], timestamptz) from public;
-grant execute on function tekil.measure_accounts(bigint[], bigint[], timestamptz) to tekil_engine;
+revoke all on function tekil.measure_accounts(bigint[], bigint[], timestamptz, timestamptz) from public;
+grant execute on function tekil.measure_accounts(bigint[], bigint[], timestamptz, timestamptz) to tekil_engine;

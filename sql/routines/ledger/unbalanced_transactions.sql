@@ -3,9 +3,12 @@
 -- and among those known to be wrong. `looked_at` comes with each row; a row without a transaction carries it alone.
 create or replace function tekil.unbalanced_transactions(measures tekil.account_measure[], horizon timestamptz, at_most int)
     returns table (transaction_id uuid, problem text, looked_at bigint)
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+#variable_conflict use_column
+begin
+    return query
     with wanted as (
         select x.transaction_id
           from unnest(measures) m
@@ -22,7 +25,8 @@ as $$
                  group by x.transaction_id, x.currency having sum(x.amount_minor) <> 0) e
          group by e.transaction_id)
     select b.transaction_id, b.problem, n.looked_at
-      from (select count(*) as looked_at from known) n left join bad b on true
+      from (select count(*) as looked_at from known) n left join bad b on true;
+end
 $$;
 revoke all on function tekil.unbalanced_transactions(tekil.account_measure[], timestamptz, int) from public;
 grant execute on function tekil.unbalanced_transactions(tekil.account_measure[], timestamptz, int) to tekil_engine;

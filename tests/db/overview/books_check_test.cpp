@@ -11,17 +11,37 @@ namespace tekil::test {
 
 namespace {
 
+bool step(Books& books)
+{
+    return must(books.engine.run(sql::ledger::checkBooks, db::Params().add(books.instance).add("1 hour"))).count() > 0;
+}
+
+std::string problems(Books& books)
+{
+    return books.sql(
+        "select coalesce(string_agg(kind || ' ' || subject || ': ' || problem, '; ' order by kind, subject), "
+        "'') from console.books_problem");
+}
+
 // The problems after one check that is due now; "none due" where nothing was checked.
 std::string check(Books& books)
 {
     books.sql("update tekil.books_turn set next_at = 'epoch'");
-    const db::Rows rows = must(
-        books.engine.run(sql::ledger::checkBooks, db::Params().add(books.instance).add("10 seconds")));
-    if (rows.count() == 0)
+    if (!step(books))
         return "none due";
-    return books.sql(
-        "select coalesce(string_agg(kind || ' ' || subject || ': ' || problem, '; ' order by kind, subject), "
-        "'') from console.books_problem");
+    while (step(books)) {}
+    return problems(books);
+}
+
+// Funds the account that many times, with entries that are an hour old and a millisecond apart.
+void addHistory(Books& books, int transactions)
+{
+    books.sql("select tekil.fund_account(gen_random_uuid(), " + std::to_string(books.account)
+              + ", 1, 'test') from generate_series(1, " + std::to_string(transactions) + ")");
+    books.sql(
+        "begin; set local session_replication_role = replica; update tekil.ledger_entry e set posted_at = now() - "
+        "interval '1 hour' + n.place * interval '1 ms' from (select transaction_id, row_number() over (order by "
+        "transaction_id) as place from tekil.ledger_transaction) n where n.transaction_id = e.transaction_id; commit");
 }
 
 void pass(Books& books, const std::string& invoice, const std::string& proof)
@@ -153,6 +173,58 @@ private Q_SLOTS:
         pass(books, "new", "captured");
         QCOMPARE(check(books), std::string());
         QCOMPARE(books.sql("select entries from console.books_check order by ended_at desc limit 1"), std::string("2"));
+    }
+
+    void aLongHistoryIsSummedInShortSteps()
+    {
+        Books books(100'000);
+        addHistory(books, 2'500);
+        std::int64_t read = 0;
+        while (step(books)) {
+            const std::int64_t now = std::stoll(books.sql("select entries from tekil.books_turn"));
+            QVERIFY2(now - read <= 2'001, std::to_string(now - read).c_str());
+            read = now;
+            QCOMPARE(problems(books), std::string()); // a partial sum is not compared with the balance
+        }
+        QCOMPARE(books.sql("select string_agg(entries || ' ' || problems, ', ') from console.books_check"),
+                 std::string("5002 0"));
+        QCOMPARE(books.sql("select posted_minor || ' ' || entries from tekil.account_checkpoint where account_id = "
+                           + std::to_string(books.account)),
+                 std::string("102500 2501"));
+    }
+
+    void aProblemInALongHistoryStaysOpenBetweenSteps()
+    {
+        Books books(100'000);
+        addHistory(books, 2'500);
+        QCOMPARE(check(books), std::string());
+        const std::string account = std::to_string(books.account);
+        const std::string id = books.sql("select transaction_id from tekil.ledger_entry order by posted_at limit 1");
+        books.sql(
+            "set session_replication_role = replica; update tekil.ledger_entry set amount_minor = amount_minor + 7"
+            " where transaction_id = '"
+            + id + "' and account_id = " + account
+            + "; update tekil.account set available_minor = available_minor + 3 where account_id = " + account);
+        const std::string found = check(books);
+        QCOMPARE(found, "account " + account
+                            + ": balance 102503, entries say 102507; currency TRY: credits 102503, "
+                              "debits 102500; transaction "
+                            + id + ": sums to 7 TRY");
+        books.sql("update tekil.books_turn set next_at = 'epoch'");
+        while (step(books))
+            QCOMPARE(problems(books), found);
+    }
+
+    void everyAccountOfACheckIsReached()
+    {
+        Books books(100'000);
+        books.sql("select tekil.open_account('TRY', 'A payer', 'customer') from generate_series(1, 400)");
+        const std::string last = books.sql("select max(account_id) from tekil.account");
+        books.sql("update tekil.account set reserved_minor = 7 where account_id = " + last);
+        const std::string found = check(books);
+        QVERIFY2(found.find("reserved " + last + ": reserved 7") != std::string::npos, found.c_str());
+        QCOMPARE(books.sql("select accounts from console.books_check"),
+                 books.sql("select count(*) from tekil.account"));
     }
 };
 

@@ -163,6 +163,18 @@ private Q_SLOTS:
         QVERIFY(page()->books()->detail().contains(u"no engine is checking"_s));
     }
 
+    void aLongCheckIsShownAsRunning()
+    {
+        checkBooks();
+        m_console->sql("update tekil.books_check set ended_at = ended_at - interval '12 minutes';"
+                       "select tekil.open_account('TRY', 'A payer', 'customer') from generate_series(1, 400)");
+        checkBooks(); // only the first step
+        signIn();
+        QCOMPARE(page()->books()->state(), BooksState::Stale);
+        QVERIFY2(page()->books()->detail().endsWith(u"the next check is running"_s),
+                 qPrintable(page()->books()->detail()));
+    }
+
     void eachTileOpensTheListThatItCounts()
     {
         seedSome();

@@ -61,8 +61,8 @@ void readBooks(const Rows& rows, Reading& reading)
 {
     for (const Row& row : rows) {
         if (!reading.books)
-            reading.books = BooksCheck{row.int64(0), row.int64(1), row.int64(2),      row.int64(3),
-                                       row.int64(4), row.int64(5), row.int64Or(6, 0), {}};
+            reading.books = BooksCheck{row.int64(0), row.int64(1),      row.int64(2), row.int64(3),   row.int64(4),
+                                       row.int64(5), row.int64Or(6, 0), {},           row.boolean(11)};
         if (!row.isNull(7))
             reading.books->totals.append({row.text(7), static_cast<int>(row.int64(8)), row.text(9), row.text(10)});
     }

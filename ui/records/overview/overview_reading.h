@@ -53,6 +53,7 @@ struct BooksCheck {
     std::int64_t endedUs = 0, tookUs = 0, accounts = 0, entries = 0, transactions = 0, problems = 0;
     std::int64_t passEndedUs = 0; // 0: no pass over all accounts has ended yet
     QVector<BooksTotal> totals;
+    bool isNextRunning = false;
 };
 
 struct BooksProblem {

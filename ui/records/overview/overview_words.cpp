@@ -245,7 +245,9 @@ QString booksDetail(const Reading& reading, std::int64_t nowUs)
     const QString checked = OverviewWords::tr("checked %1, %2 ago")
                                 .arg(words.shortTime(check.endedUs), words.age(since(check.endedUs, nowUs)));
     if (booksStateOf(reading, nowUs) == BooksState::Stale)
-        return OverviewWords::tr("%1: no engine is checking").arg(checked);
+        return (check.isNextRunning ? OverviewWords::tr("%1: the next check is running")
+                                    : OverviewWords::tr("%1: no engine is checking"))
+            .arg(checked);
     return checked + u" · "_s
            + OverviewWords::tr("%1 accounts, %2 entries in %3")
                  .arg(words.count(check.accounts), words.count(check.entries), words.duration(check.tookUs));
