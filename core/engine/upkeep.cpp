@@ -73,9 +73,7 @@ Result<jobs::NextRun> LedgerCheck::check(db::Connection& connection)
 {
     const auto began = std::chrono::steady_clock::now();
     const auto rows = connection.run(sql::ledger::checkBooks, db::Params().add(m_instance).add(kCadence));
-    if (!rows
-        && rows.error().code
-               == ErrorCode::SerializationFailed) // a step that times out takes a tenth of the time at most
+    if (!rows && rows.error().code == ErrorCode::SerializationFailed) // back off after a timeout
         runIn(kLook + 10 * (std::chrono::steady_clock::now() - began));
     if (!rows)
         return rows.error();
