@@ -3,10 +3,21 @@
 
 #include "core/db/connection.h"
 
+#include <sys/types.h>
+
+#include <chrono>
+#include <optional>
+
 namespace tekil::jobs {
 
-// Lowers the CPU priority of the connection's backend for as long as it lives, if it runs on this machine and this
-// account may. A pooler's backend is left alone, because others use it later. Only a failed statement is an error.
+// The connection's backend, if it runs on this machine. A pooler's backend does not count, because others use it too.
+Result<std::optional<pid_t>> localBackend(db::Connection& connection);
+
+// Lowers the CPU priority of the connection's local backend for as long as it lives, if this account may. Only a failed
+// statement is an error.
 Result<void> lowerBackendPriority(db::Connection& connection);
+
+// How long a thread has been ready to run without getting a CPU, since it began. Zero if the kernel does not report it.
+std::chrono::nanoseconds timeQueuedForCpu(pid_t thread);
 
 } // namespace tekil::jobs

@@ -48,11 +48,14 @@ Result<void> ImportTransaction::begin(bool isStatement, bool lowersPriority, con
         if (const auto gone = discardAll(sql::settlement::discardStatement, {}, goesOn); !gone)
             return gone;
     }
+    const auto backend = jobs::localBackend(m_connection);
+    if (!backend)
+        return backend.error();
     auto transaction = db::Transaction::begin(m_connection);
     if (!transaction)
         return transaction.error();
     m_transaction.emplace(*std::move(transaction));
-    m_pace = {};
+    m_pace = ImportPace(*backend);
     const auto turn = current().run(sql::settlement::takeTurn, db::Params().add(m_providerId));
     if (!turn)
         return turn.error();
