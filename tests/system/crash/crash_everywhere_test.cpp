@@ -606,13 +606,15 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shar
     const bool withSurvivor = shared != nullptr;
     scenarios = crashSample(ofEveryKind(scenarios), kStride);
     m_played += scenarios.size();
+    // Without a survivor, a scenario starts three engines. Too many starve PostgreSQL until new connections time out.
+    const std::size_t workerCount = std::min(withSurvivor ? kWorkers : kWorkers / 2, scenarios.size());
     const auto began = std::chrono::steady_clock::now();
     const std::unique_ptr<Engine> survivor = withSurvivor ? shared->start() : nullptr;
     const std::unique_ptr<Engine> shop = withSurvivor ? shared->startWithLongLease("api") : nullptr;
     QVERIFY((survivor && shop) || !withSurvivor);
     // Where the one that takes over is killed, it must find its own payment only: a database for each worker.
     std::vector<std::unique_ptr<Site>> sites;
-    for (std::size_t i = 0; i < (withSurvivor ? 0 : std::min(kWorkers, scenarios.size())); ++i)
+    for (std::size_t i = 0; i < (withSurvivor ? 0 : workerCount); ++i)
         sites.push_back(makeSite(*m_banks));
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
@@ -640,7 +642,7 @@ void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shar
         }
     };
     std::vector<std::thread> workers;
-    for (std::size_t i = 0; i < std::min(kWorkers, scenarios.size()); ++i)
+    for (std::size_t i = 0; i < workerCount; ++i)
         workers.emplace_back(work, i);
     for (std::thread& worker : workers)
         worker.join();
