@@ -14,6 +14,7 @@ install(FILES sql/bootstrap/roles.sql resources/openapi.json packaging/prometheu
 install(PROGRAMS packaging/install-postgres DESTINATION "${tekil_data}")
 # An error message names this script by its place relative to the programs, also in a build that is not installed.
 configure_file(packaging/install-postgres share/tekil-server/install-postgres COPYONLY)
+install(DIRECTORY packaging/backup DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS)
 install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMISSIONS OPTIONAL PATTERN __pycache__ EXCLUDE)
 
 # The documents keep their places in the source tree, so that their links work.

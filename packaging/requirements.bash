@@ -44,6 +44,7 @@ cluster|etcd-server|etcd|has_program etcd
 cluster|haproxy|HAProxy|has_program haproxy
 cluster|rabbitmq-server|RabbitMQ, in /usr/lib/rabbitmq|has_program /usr/lib/rabbitmq/bin/rabbitmq-server
 cluster|xvfb xdotool|Xvfb and xdotool|has_program Xvfb xdotool
+backup|pgbackrest|pgBackRest|has_program pgbackrest
 peers|wrk nodejs npm|wrk, and Node.js 18.18 or later with npm|has_program wrk node npm
 ci|clang-19 libclang-rt-19-dev|Clang 19, with libFuzzer|has_program clang++-19
 ci|clang-format-19 clang-tidy-19|clang-format 19 and clang-tidy 19|has_program clang-format-19 clang-tidy-19

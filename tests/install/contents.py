@@ -73,9 +73,10 @@ class Packages(unittest.TestCase):
                               "qt6-translations-l10n", "ca-certificates", "tzdata"}, relation(CONSOLE, "Depends"))
 
     def test_the_server_ships_its_data_files_and_documents(self):
-        cluster = {f"cluster/{name}" for name in files(ROOT / "packaging/cluster")}
+        folders = {f"{folder}/{name}" for folder in ("backup", "cluster")
+                   for name in files(ROOT / "packaging" / folder)}
         self.assertEqual(files(SERVER / "usr/share/tekil-server"),
-                         {"roles.sql", "openapi.json", "tekil.rules.yml", "install-postgres"} | cluster)
+                         {"roles.sql", "openapi.json", "tekil.rules.yml", "install-postgres"} | folders)
         for package in SERVER, CONSOLE:
             self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))
