@@ -3,7 +3,7 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -40,17 +40,6 @@ class Service:
         return "\n".join(self.folder.with_suffix(".log").read_text(errors="replace").splitlines()[-15:])
 
 
-def wait_until(is_ready: Callable[[], bool], goal: str, services: list[Service]) -> None:
-    deadline = time.monotonic() + START_SECONDS
-    while not is_ready():
-        for service in services:
-            if not service.is_running():
-                raise Failure(f"{service.folder.name} ended while starting:\n{service.last_lines()}")
-        if time.monotonic() > deadline:
-            raise Failure(f"waited {START_SECONDS} s for {goal}; run again with --keep and read the logs")
-        time.sleep(0.5)
-
-
 def stop(services: list[Service]) -> None:
     running = [service.process for service in services if service.process and service.is_running()]
     for process in running:
@@ -61,6 +50,39 @@ def stop(services: list[Service]) -> None:
         except subprocess.TimeoutExpired:
             os.killpg(process.pid, signal.SIGKILL)
             process.wait()
+
+
+class Services:
+    """Every process under one folder, in starting order. They stop in reverse, one tier at a time."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.tiers: list[list[Service]] = []
+
+    def __iter__(self) -> Iterator[Service]:
+        return (service for tier in self.tiers for service in tier)
+
+    def name_of(self, service: Service) -> str:
+        return str(service.folder.relative_to(self.folder))
+
+    def start_tier(self, services: Iterable[Service]) -> None:
+        self.tiers.append(list(services))
+        for service in self.tiers[-1]:
+            service.start()
+
+    def wait_until(self, is_ready: Callable[[], bool], goal: str) -> None:
+        deadline = time.monotonic() + START_SECONDS
+        while not is_ready():
+            for service in self:
+                if not service.is_running():
+                    raise Failure(f"{self.name_of(service)} ended while starting:\n{service.last_lines()}")
+            if time.monotonic() > deadline:
+                raise Failure(f"waited {START_SECONDS} s for {goal}; run again with --keep and read the logs")
+            time.sleep(0.5)
+
+    def stop(self) -> None:
+        for tier in reversed(self.tiers):
+            stop(tier)
 
 
 def stop_orphaned_postgres(data: Path) -> None:

@@ -1,16 +1,18 @@
 """The values of the variables in the configuration files: programs, free loopback ports and new passwords."""
+import itertools
 import os
 import random
 import secrets
 import shutil
 import socket
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from processes import Failure
 
 HERE = Path(__file__).resolve().parent
 HOST = "127.0.0.1"
+CELLS = ("a", "b")  # The first is the default cell.
 NODES = (1, 2, 3)
 ENGINES = (1, 2)
 PACKAGES = "postgresql python3-etcd patroni etcd-server haproxy rabbitmq-server"
@@ -48,18 +50,30 @@ def free_ports() -> Iterator[int]:
         yield port
 
 
-def choose_values(programs: dict[str, str]) -> dict[str, str]:
-    values = {"network": f"{HOST}/32", "postgres_programs": os.path.dirname(programs["initdb"])}
-    ports = free_ports()
-    single = ("api", "haproxy_status", "bank", "rabbitmq", "rabbitmq_management", "epmd", "erlang")
-    addresses = [(name, "") for name in single]
-    addresses += [(name, str(n)) for name in ("postgres", "patroni", "etcd", "etcd_peer") for n in NODES]
-    addresses += [(name, str(n)) for name in ("engine", "engine_admin") for n in ENGINES]
-    for (name, number), port in zip(addresses, ports):
+def addresses(ports: Iterator[int], names: Iterable[str], numbers: Iterable[int | str] = ("",)) -> dict[str, str]:
+    values: dict[str, str] = {}
+    for (name, number), port in zip(itertools.product(names, numbers), ports):
         values |= {f"{name}{number}": f"{HOST}:{port}", f"{name}_host{number}": HOST, f"{name}_port{number}": str(port)}
-    for login in ("postgres", "replicator", "patroni", "owner", "engine", "rabbitmq", "subscriber"):
-        values[f"{login}_password"] = secrets.token_hex(16)
     return values
+
+
+def passwords(*logins: str) -> dict[str, str]:
+    return {f"{login}_password": secrets.token_hex(16) for login in logins}
+
+
+def shared_values(programs: dict[str, str], ports: Iterator[int]) -> dict[str, str]:
+    return ({"network": f"{HOST}/32", "postgres_programs": os.path.dirname(programs["initdb"]),
+             "default_cell": CELLS[0]}
+            | addresses(ports, ("api", "haproxy_status", "rabbitmq", "rabbitmq_management", "epmd", "erlang"))
+            | passwords("subscriber"))
+
+
+def cell_values(cell: str, ports: Iterator[int]) -> dict[str, str]:
+    return ({"cell": cell, "vhost": "tekil" if cell == CELLS[0] else f"tekil-{cell}"}
+            | addresses(ports, ("bank",))
+            | addresses(ports, ("postgres", "patroni", "etcd", "etcd_peer"), NODES)
+            | addresses(ports, ("engine", "engine_admin"), ENGINES)
+            | passwords("postgres", "replicator", "patroni", "owner", "engine", "rabbitmq"))
 
 
 def of_member(values: dict[str, str], number: int) -> dict[str, str]:

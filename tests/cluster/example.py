@@ -1,34 +1,21 @@
-"""The running cluster example, and the faults that the test causes in it."""
-import base64
+"""The running cluster example."""
 import contextlib
 import json
-import os
 import signal
 import subprocess
 from pathlib import Path
 
-from web import request, wait_for
+from cell import Cell
 
-COMMAND = Path(__file__).resolve().parents[2] / "packaging/cluster/run"
-
-
-def basic(login, password):
-    return {"Authorization": "Basic " + base64.b64encode(f"{login}:{password}".encode()).decode()}
-
-
-def children_of(pid):
-    return [int(child) for child in subprocess.run(["pgrep", "-P", str(pid)], capture_output=True).stdout.split()]
-
-
-def kill(*pids):
-    for pid in pids:
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(pid, signal.SIGKILL)
+SCRIPTS = Path(__file__).resolve().parents[2] / "packaging/cluster"
 
 
 class Example:
+    def __init__(self, *options):
+        self.command = [SCRIPTS / "run", "--json", "--keep", *options]
+
     def __enter__(self):
-        self.process = subprocess.Popen([COMMAND, "--json", "--keep"], stdout=subprocess.PIPE, start_new_session=True)
+        self.process = subprocess.Popen(self.command, stdout=subprocess.PIPE, start_new_session=True)
         try:
             self.facts = json.loads(self.process.stdout.readline() or "null")
             assert self.facts, "the example did not start"
@@ -36,79 +23,13 @@ class Example:
             self.__exit__()
             raise
         self.folder = Path(self.facts["folder"])
+        self.cells = {name: Cell(name, self.facts) for name in self.facts["cells"]}
+        self.default_cell = self.cells[self.facts["defaultCell"]]
         return self
 
     def __exit__(self, *_):
         self.process.send_signal(signal.SIGINT)
         self.process.wait()
-
-    def nodes(self, role):
-        """The nodes that Patroni reports as primary, synchronous or replica."""
-        return [name for name, node in self.facts["nodes"].items()
-                if request("GET", f"{node['patroni']}/{role}")[0] == 200]
-
-    def primary(self):
-        return wait_for("a primary", lambda: self.nodes("primary"))[0]
-
-    def is_whole(self):
-        return (len(self.nodes("replica")) == 2 and len(self.nodes("synchronous")) == 1
-                and all(request("GET", f"{engine}/readyz")[0] == 200 for engine in self.facts["engines"].values()))
-
-    def sql(self, text):
-        """Runs on the primary, as the superuser."""
-        address = self.facts["nodes"][self.primary()]["postgres"]
-        dsn = f"postgresql://postgres@{address}/tekil?passfile={self.folder}/pgpass"
-        return subprocess.run([f"{self.facts['postgresPrograms']}/psql", "-XAtq", "-d", dsn, "-c", text],
-                              stdout=subprocess.PIPE, text=True, check=True, timeout=60).stdout.splitlines()
-
-    def pid_of(self, name):
-        return int((self.folder / f"{name}.pid").read_text())
-
-    def postgres_pids(self, node):
-        postmaster = int((self.folder / node / "data/postmaster.pid").read_text().split()[0])
-        return postmaster, *children_of(postmaster)
-
-    def kill_machine(self, node):
-        """SIGKILL for the node's Patroni, its etcd member and every PostgreSQL process."""
-        kill(self.pid_of(node), self.pid_of(node.replace("node", "etcd")), *self.postgres_pids(node))
-
-    @contextlib.contextmanager
-    def stalled_recovery(self, node):
-        """A start of the node's PostgreSQL waits to read a pipe, which looks like a long crash recovery."""
-        label = self.folder / node / "data/backup_label"
-        os.mkfifo(label, 0o644)
-        try:
-            yield
-        finally:
-            pipe = os.open(label, os.O_RDWR)
-            label.unlink()
-            os.close(pipe)
-
-    def crash_postgres(self, node):
-        """SIGKILL for the node's PostgreSQL alone. Patroni keeps the leader lock until it gives up on a restart."""
-        with self.stalled_recovery(node):
-            kill(*self.postgres_pids(node))
-            wait_for("a failover", lambda: set(self.nodes("primary")) - {node})
-
-    def kill_engine(self, engine):
-        os.kill(self.pid_of(engine), signal.SIGKILL)
-
-    def switch_over(self):
-        leader = self.primary()
-        candidate = wait_for("a synchronous standby", lambda: self.nodes("synchronous"))[0]
-        subprocess.run(["patronictl", "-c", self.folder / leader / "patroni.yml", "switchover", "--force",
-                        "--candidate", candidate], stdout=subprocess.DEVNULL, check=True, timeout=180)
-
-    def restart_ended(self):
-        self.process.send_signal(signal.SIGUSR1)
-        wait_for("every node and engine", self.is_whole)
-
-    def take_messages(self):
-        status, body = request("POST", f"{self.facts['rabbitmq']}/api/queues/tekil/subscriber.events/get",
-                               {"count": 1000, "ackmode": "ack_requeue_false", "encoding": "auto"},
-                               basic("subscriber", self.facts["subscriberPassword"]))
-        assert status == 200, (status, body)
-        return [json.loads(message["payload"]) for message in json.loads(body)]
 
     def remaining_processes(self):
         """Those that work in the example's folder."""

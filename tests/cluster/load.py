@@ -4,7 +4,7 @@ import threading
 import time
 from dataclasses import dataclass, field
 
-from web import request
+from web import request, wait_for
 
 RATE = 20
 MOST_PAYMENTS = 12000
@@ -27,8 +27,12 @@ class Payment:
 
 
 class Load:
-    def __init__(self, api, api_key):
-        self.api, self.api_key = api, api_key
+    def __init__(self, cell, is_patient=False):
+        """A patient merchant waits as long as the engine allows, so that a busy machine causes no 202."""
+        self.api = cell.facts["api"]
+        self.headers = {"Authorization": f"Bearer {cell.facts['apiKey']}"}
+        if is_patient:
+            self.headers["Prefer"] = "wait=30"
         self.payments = []
         self.is_stopped = threading.Event()
         self.is_abandoned = threading.Event()
@@ -46,6 +50,10 @@ class Load:
         self.is_stopped.set()
         self.starter.join()
 
+    def finish(self):
+        self.stop()
+        wait_for("every payment to end", lambda: all(payment.ended_at for payment in self.payments))
+
     def start_payments(self):
         begin = time.monotonic()
         for number in range(MOST_PAYMENTS):
@@ -57,8 +65,7 @@ class Load:
 
     def send(self, payment):
         body = {"invoiceId": payment.key, "amount": AMOUNT_MINOR // 100, "currency": "TRY"}
-        return request("POST", f"{self.api}/payments", body,
-                       {"Authorization": f"Bearer {self.api_key}", "Idempotency-Key": payment.key})
+        return request("POST", f"{self.api}/payments", body, self.headers | {"Idempotency-Key": payment.key})
 
     def pay(self, payment):
         for _ in range(MOST_REQUESTS_PER_PAYMENT):
@@ -84,6 +91,9 @@ class Load:
             if run == 2 * RATE:
                 return True
         return False
+
+    def wait_until_steady(self):
+        wait_for("steady traffic", lambda since=time.monotonic(): self.is_steady_since(since))
 
     def longest_gap(self, begin, end):
         """The longest time without a completed payment."""
