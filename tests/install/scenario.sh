@@ -2,6 +2,9 @@
 # The phases that tests/install/run runs inside the clean root: scenario.sh PHASE.
 set -euxo pipefail
 cd ~
+# shellcheck source=tests/install/follow.bash
+source /opt/follow.bash
+page=/opt/deployment.md
 workspace=/home/user/.local/share/tekil
 major=$(dpkg-query -W -f='${Version}' postgresql 2>/dev/null | grep -oE '^[0-9]+' || true)
 
@@ -14,17 +17,6 @@ eventually() {
     [ $SECONDS -lt $end ] || return 1
     sleep 1
   done
-}
-
-# follow HEADING: runs the sh blocks of that section of the installed deployment page, as they stand.
-follow() {
-  local commands
-  commands=$(awk -v wanted="$1" '
-    /^```/ { fenced = !fenced; shell = $0 == "```sh"; next }
-    !fenced && sub(/^#+ /, "") { heading = $0 }
-    fenced && shell && heading == wanted' /opt/deployment.md)
-  [ -n "$commands" ]
-  eval "$commands"
 }
 
 # pay URL KEY INVOICE: the payment completes, and its retry is a replay.
@@ -42,7 +34,6 @@ pay_in_demo() {
 sql() { runuser -u postgres -- psql -XAt -d tekil -c "$1"; }
 
 install_server() {
-  printf '#!/bin/sh\nexit 101\n' | install /dev/stdin /usr/sbin/policy-rc.d
   useradd --create-home user
   apt-get update
   apt-get install -y --no-install-recommends ./tekil-server_*.deb
@@ -50,9 +41,10 @@ install_server() {
   [[ $(dpkg-query -W) != *@(libqt6gui|libx11|postgresql-[0-9])* ]]
   [ "$(systemctl is-enabled tekild)" = disabled ]
   [[ $(as_user tekild run --demo 2>&1) = *'install the package postgresql'* ]]
-  cp /usr/share/doc/tekil-server/docs/deployment.md /opt
+  cp /usr/share/doc/tekil-server/docs/{deployment,backups}.md /opt
   apt-get purge -y tekil-server
   follow Install
+  page=/opt/backups.md follow 'One server'
 }
 
 engine_demo() {
@@ -172,6 +164,38 @@ deployment() {
   eventually pay https://localhost:8443 "$KEY" 4
   [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
   [ "$(curl -s http://127.0.0.1:8090/ledger/counts | jq .booked)" = 4 ]
+  # For the payments of the next phase.
+  # shellcheck disable=SC2153 # the page sets it
+  admin account credit --account "$ACCOUNT" --amount 1000.00 --id "$(cat /proc/sys/kernel/random/uuid)"
+  echo "$KEY" >api-key
+  systemctl stop tekild
+  pg_ctlcluster "$major" main stop
+}
+
+# The drill leaves a later payment in place, and the restore removes it.
+backups() {
+  local page=/opt/backups.md ended
+  trap 'tail -n 15 /var/log/tekild.log /var/log/postgresql/*.log' EXIT
+  export CURL_CA_BUNDLE=/etc/tekil/db-ca.crt
+  pg_ctlcluster "$major" main start
+  tekil-bank --listen 127.0.0.1:8090 &
+  systemctl start tekild
+  follow 'Configure archiving'
+  ended=$(date +%s)
+  follow Schedule
+  systemd-analyze verify --recursive-errors=no tekil-backup-{full,diff}.timer tekil-backup@full.service tekil-drill.{timer,service}
+  eventually pay https://localhost:8443 "$(cat api-key)" 5
+  # pgBackRest compares a target with the end of a backup in whole seconds.
+  eventually eval "[ \$(date +%s) -gt $ended ]"
+  # shellcheck disable=SC2034 # the page's commands read it
+  TARGET=$(sql 'select now()')
+  pay https://localhost:8443 "$(cat api-key)" 6
+  runuser -u postgres -- pgbackrest --stanza=tekil check
+  follow 'The drill'
+  [ "$(sql 'select count(*) from tekil.payment')" = 6 ]
+  follow 'Restore to a point in time'
+  [ "$(sql 'select count(*) from tekil.payment')" = 5 ]
+  eventually pay https://localhost:8443 "$(cat api-key)" 5
   systemctl stop tekild
   pg_ctlcluster "$major" main stop
 }
@@ -184,7 +208,7 @@ purge() {
   md5sum --check --quiet sums
   [ "$(stat -c %U /var/lib/tekil-server/audit.key)" = tekil ]
   pg_ctlcluster "$major" main start
-  [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
+  [ "$(sql 'select count(*) from tekil.payment')" = 5 ]
 }
 
 mount -t tmpfs tmpfs /dev/shm
