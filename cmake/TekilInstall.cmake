@@ -1,4 +1,4 @@
-# What cmake --install copies. The components server and console become the packages tekil-server and tekil.
+# What cmake --install copies. The components server, console and remote become the packages tekil-server, tekil and tekil-remote.
 include(GNUInstallDirs)
 if("$CACHE{CMAKE_INSTALL_DOCDIR}" STREQUAL "")
   set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/tekil-server")
@@ -37,3 +37,16 @@ if(TEKIL_UI)
   install(FILES packaging/desktop/tekil.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
   install(FILES packaging/desktop/local.tekil.console.metainfo.xml DESTINATION "${CMAKE_INSTALL_DATADIR}/metainfo")
 endif()
+
+# The package tekil-remote. Its files name Debian's paths, so a plain cmake --install leaves them out.
+set(remote COMPONENT remote EXCLUDE_FROM_ALL)
+install(PROGRAMS packaging/remote/session DESTINATION share/tekil-remote ${remote})
+install(FILES packaging/remote/openbox.xml packaging/remote/options DESTINATION share/tekil-remote ${remote})
+install(FILES packaging/remote/sysusers.conf DESTINATION lib/sysusers.d RENAME tekil-remote.conf ${remote})
+foreach(unit xrdp.service xrdp-sesman.service)
+  install(FILES packaging/remote/${unit}.conf DESTINATION lib/systemd/system/${unit}.d RENAME tekil-remote.conf ${remote})
+endforeach()
+install(FILES packaging/remote/console.conf packaging/remote/sesman.ini packaging/remote/xrdp.ini
+  packaging/remote/keyboard/xrdp_keyboard.ini DESTINATION /etc/tekil/remote ${remote})
+install(FILES packaging/remote/keyboard/km-0000041f.ini packaging/remote/keyboard/km-0001041f.ini DESTINATION /etc/xrdp ${remote})
+install(FILES docs/remote-desktop.md DESTINATION share/doc/tekil-remote ${remote})

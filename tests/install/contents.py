@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 VERSION = re.findall(r"project\(Tekil VERSION (\S+)", (ROOT / "CMakeLists.txt").read_text())[0]
 PACKAGES = ROOT / "build/packages"
 SCRATCH = tempfile.TemporaryDirectory()
-SERVER, CONSOLE = Path(SCRATCH.name, "tekil-server"), Path(SCRATCH.name, "tekil")
+SERVER, CONSOLE, REMOTE = (Path(SCRATCH.name, name) for name in ("tekil-server", "tekil", "tekil-remote"))
 BOOKWORM = platform.freedesktop_os_release().get("VERSION_CODENAME") == "bookworm"
 POSTGRES, QT_CORE = ("postgresql-15", "libqt6core6") if BOOKWORM else ("postgresql-17", "libqt6core6t64")
 UNIT = SERVER / ("lib" if BOOKWORM else "usr/lib") / "systemd/system/tekild.service"
@@ -27,7 +27,8 @@ def run(*command) -> str:
 
 
 def deb(package: Path) -> Path:
-    return PACKAGES / f"{package.name}_{VERSION}_{run('dpkg', '--print-architecture').strip()}.deb"
+    architecture = "all" if package == REMOTE else run("dpkg", "--print-architecture").strip()
+    return PACKAGES / f"{package.name}_{VERSION}_{architecture}.deb"
 
 
 def relation(package: Path, field: str) -> set:
@@ -46,14 +47,21 @@ def setting(name: str) -> str:
 
 def setUpModule():
     unittest.addModuleCleanup(SCRATCH.cleanup)
-    for package in SERVER, CONSOLE:
+    for package in SERVER, CONSOLE, REMOTE:
         run("dpkg-deb", "--raw-extract", deb(package), package)
 
 
 class Packages(unittest.TestCase):
-    def test_there_are_two_packages_with_no_file_in_common(self):
-        self.assertEqual(set(PACKAGES.iterdir()), {deb(SERVER), deb(CONSOLE)})
-        self.assertEqual(files(SERVER) & files(CONSOLE), set())
+    def test_there_are_three_packages_with_no_file_in_common(self):
+        self.assertEqual(set(PACKAGES.iterdir()), {deb(SERVER), deb(CONSOLE), deb(REMOTE)})
+        self.assertEqual(files(SERVER) & files(CONSOLE) | files(REMOTE) & (files(SERVER) | files(CONSOLE)), set())
+
+    def test_the_remote_desktop_keeps_its_settings_in_conffiles_and_creates_its_group(self):
+        self.assertEqual(set((REMOTE / "DEBIAN/conffiles").read_text().split()),
+                         {f"/etc/{name}" for name in files(REMOTE / "etc")})
+        self.assertLessEqual({"tekil", "xrdp", "xorgxrdp", "fuse3", "openbox", "xauth", "x11-utils"},
+                             relation(REMOTE, "Depends"))
+        self.assertIn("systemd-sysusers", (REMOTE / "DEBIAN/postinst").read_text())
 
     def test_the_programs_report_the_version_of_the_packages(self):
         self.assertEqual(files(SERVER / "usr/bin"), {"tekild", "tekil-bank"})
