@@ -455,6 +455,16 @@ CREATE TABLE audit_unsealed (
     CONSTRAINT audit_unsealed_entry_id_fkey FOREIGN KEY (entry_id) REFERENCES audit_log(entry_id)
 ) WITH (fillfactor=50);
 
+-- The progress of each backfill migration. position is where its next batch starts.
+CREATE TABLE backfill (
+    version integer NOT NULL,
+    "position" text,
+    rows_done bigint NOT NULL DEFAULT 0,
+    finished_at timestamp with time zone,
+    CONSTRAINT backfill_pkey PRIMARY KEY (version),
+    CONSTRAINT backfill_version_fkey FOREIGN KEY (version) REFERENCES schema_version(version)
+);
+
 CREATE TABLE books_check (
     check_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     instance_id uuid NOT NULL,
@@ -553,6 +563,15 @@ CREATE TABLE case_kind (
     CONSTRAINT case_kind_pkey PRIMARY KEY (kind),
     CONSTRAINT case_kind_due_days_check CHECK (due_days >= 1 AND due_days <= 100),
     CONSTRAINT case_kind_severity_check CHECK (severity = ANY (ARRAY['warning'::text, 'critical'::text]))
+);
+
+-- The name by which a load balancer routes to this database. No row if it has none.
+CREATE TABLE cell (
+    one_row boolean NOT NULL DEFAULT true,
+    name text NOT NULL,
+    CONSTRAINT cell_pkey PRIMARY KEY (one_row),
+    CONSTRAINT cell_name CHECK (name ~ '^[a-z][a-z0-9]{0,15}$'::text),
+    CONSTRAINT cell_one_row_check CHECK (one_row)
 );
 
 CREATE TABLE charge_alias (
@@ -995,6 +1014,8 @@ CREATE TABLE engine_instance (
     clock_wrong_since timestamp with time zone,
     -- The ids of the secrets keys that the engine holds, the current one first. Null for an earlier release.
     secrets_keys text[],
+    -- The schema that the engine was built for. Null before schema 82.
+    schema_version integer,
     CONSTRAINT engine_instance_pkey PRIMARY KEY (instance_id),
     CONSTRAINT engine_instance_broker_check CHECK (broker = ANY (ARRAY['postgres'::text, 'amqp'::text]))
 ) WITH (fillfactor=50);
@@ -2276,11 +2297,20 @@ CREATE TABLE routine_digest (
     CONSTRAINT routine_digest_one_row_check CHECK (one_row)
 );
 
+-- The files that the views and functions were last built from, so that an upgrade replaces only the changed ones.
+CREATE TABLE routine_source (
+    name text NOT NULL,
+    checksum text NOT NULL,
+    CONSTRAINT routine_source_pkey PRIMARY KEY (name)
+);
+
 CREATE TABLE schema_version (
     version integer NOT NULL,
     name text NOT NULL,
     checksum text NOT NULL,
     applied_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    -- Set by a contract migration: programs built for an older schema cannot run from here on.
+    oldest_program integer,
     CONSTRAINT schema_version_pkey PRIMARY KEY (version),
     CONSTRAINT schema_version_version_check CHECK (version >= 0)
 );

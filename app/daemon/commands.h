@@ -62,6 +62,7 @@ struct ServerInitOptions {
     std::string ownerPasswordFile, enginePasswordFile;
 };
 int serverInit(const TargetOptions& target, const ServerInitOptions& options, bool json);
+int serverCell(const TargetOptions& options, const std::optional<std::string>& name, bool json);
 int serverRestored(const TargetOptions& target, bool json);
 
 struct WebhookOptions {

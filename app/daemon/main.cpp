@@ -161,6 +161,15 @@ void addServer(CLI::App& app, Options& options, Command& chosen)
                     "count as possibly sent, and operators are bound to their logins again. Safe to repeat.");
     restored->callback(
         [&options, &chosen] { chosen = [&options] { return serverRestored(options.target, options.json); }; });
+    CLI::App* cell = server->add_subcommand(
+        "cell", "Names this database's cell, or prints its name. New API keys and customers' return addresses\n"
+                "contain the name, so that a load balancer can route by it.");
+    const CLI::Option* name = cell->add_option("name",
+                                               "A lower-case letter, then up to 15 lower-case letters or digits");
+    cell->callback([&options, &chosen, name] {
+        const auto given = name->count() > 0 ? std::optional(name->as<std::string>()) : std::nullopt;
+        chosen = [&options, given] { return serverCell(options.target, given, options.json); };
+    });
 }
 
 void addSettlement(CLI::App& app, Options& options, Command& chosen)

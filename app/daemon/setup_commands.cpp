@@ -6,6 +6,7 @@
 #include "core/base/digest.h"
 #include "core/base/duration.h"
 #include "core/base/password.h"
+#include "core/db/cell.h"
 #include "core/people/operators.h"
 
 #include <CLI/CLI.hpp>
@@ -85,6 +86,19 @@ public:
     // Adds the options of a provider's credentials, proxy and rate limits.
     void addAccess() { m_access.addOptions(*m_command); }
     void sealsEventSecret() { m_complete = sealEventSecret; }
+    // The key names the database's cell, so it is made once the connection is open.
+    void createsApiKey()
+    {
+        m_complete = [this](setup::Change& change, db::Connection& owner, const TargetOptions&) -> Result<void> {
+            const auto cell = db::readCell(owner);
+            if (!cell)
+                return cell.error();
+            m_report = {"apiKey", newApiKey(*cell), "new API key"};
+            const Sha256 hash = sha256(m_report.secret);
+            change.secret.assign(hash.begin(), hash.end());
+            return {};
+        };
+    }
 
     void finish(Prepare prepare = {})
     {
@@ -101,7 +115,7 @@ private:
         CLI::Option* option = nullptr;
     };
 
-    int run() const
+    int run()
     {
         JsonWriter fields;
         fields.member("change", m_change);
@@ -124,18 +138,19 @@ private:
         const auto report = m_prepare ? m_prepare(change) : Report();
         if (!report)
             return fail(report.error());
+        m_report = *report;
         const auto print = [&](std::int64_t id) {
             JsonWriter json;
             json.member(m_noun == "operator" ? "login" : "name", m_name);
             if (id != 0)
                 json.number(m_noun + "Id", id);
-            if (!report->member.empty())
-                json.member(report->member, report->secret);
+            if (!m_report.member.empty())
+                json.member(m_report.member, m_report.secret);
             const std::string updated = m_change.ends_with("fetch")
                                             ? "requested; tekild admin provider fetch-status shows the result"
                                             : "updated " + m_noun + " " + m_name;
             return tell(m_context.json, json.take(),
-                        report->member.empty() ? updated : report->text + ", shown only once: " + report->secret);
+                        m_report.member.empty() ? updated : m_report.text + ", shown only once: " + m_report.secret);
         };
         return applyChange(m_context.target, change, print,
                            m_access.isEmpty() ? m_complete : std::bind_front(&ProviderAccess::addTo, &m_access));
@@ -146,6 +161,7 @@ private:
     std::string m_noun, m_change, m_name;
     std::deque<Field> m_fields; // the parser keeps their addresses
     Prepare m_prepare;
+    Report m_report;
     ProviderAccess m_access;
     CompleteChange m_complete;
 };
@@ -194,12 +210,8 @@ void addMerchantCommands(const Noun& merchant)
     const auto rotate = merchant.add("rotate-key", "rotate_key", "Creates a new API key and shows it once.");
     rotate->field("--overlap", "overlapMs", Type::Duration, "How long earlier keys still work; 0 revokes them now",
                   "24h");
-    rotate->finish([](setup::Change& change) {
-        const std::string key = newApiKey();
-        const Sha256 hash = sha256(key);
-        change.secret.assign(hash.begin(), hash.end());
-        return Report{"apiKey", key, "new API key"};
-    });
+    rotate->createsApiKey();
+    rotate->finish();
     const auto revoke = merchant.add("revoke-key", "revoke_old_keys", "Ends the overlap of earlier API keys now.");
     revoke->command()->add_flag_callback(
         "--all", [command = revoke.get()] { command->setChange("revoke_all_keys"); },

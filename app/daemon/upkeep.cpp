@@ -2,6 +2,7 @@
 
 #include "core/audit/store.h"
 #include "core/base/json.h"
+#include "core/db/compatibility.h"
 #include "core/ledger/accounts.h"
 
 #include <cstdio>
@@ -112,17 +113,21 @@ int migrate(const TargetOptions& options, bool json)
             return fail(migrated.error());
         report = *std::move(migrated);
     }
+    const int oldest = db::oldestProgram(db::embeddedSchema()).value_or(report.to);
     if (json) {
         std::printf("%s\n", JsonWriter()
                                 .number("from", report.from)
                                 .number("to", report.to)
                                 .boolean("routinesRebuilt", report.routinesRebuilt)
+                                .number("oldestProgram", oldest)
                                 .take()
                                 .c_str());
     } else {
         for (const std::string& name : report.applied)
             std::printf("applied %s\n", name.c_str());
         std::printf("schema %d%s\n", report.to, report.routinesRebuilt ? ", routines rebuilt" : "");
+        if (oldest < report.to)
+            std::printf("engines and consoles built for schema %d or later can keep running\n", oldest);
     }
     const auto closed = target->close();
     return closed ? 0 : fail(closed.error());

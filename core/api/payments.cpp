@@ -68,20 +68,18 @@ std::string originOf(const Context& context)
 // The engine's URL is stored with the claim, but is not hashed: a retry may arrive at another address.
 Result<void> submitCheckout(const Context& context, operations::Submission checkout)
 {
-    checkout.request.checkout->engineUrl = originOf(context);
-    return context.onDatabase(
-        [checkout = std::move(checkout)](db::Connection& connection, const Exchange& exchange) -> Result<void> {
-            const auto rows = connection.run(sql::stages::publicUrl,
-                                             db::Params().add(checkout.merchantId).add(checkout.request.provider),
-                                             db::Mode::Reads);
-            if (!rows)
-                return rows.error();
-            operations::Submission submission = checkout;
-            if (rows->count() > 0)
-                submission.request.checkout->engineUrl = rows->text(0, 0);
-            exchange.pipeline.submit(std::move(submission));
-            return {};
-        });
+    return context.onDatabase([checkout = std::move(checkout), origin = originOf(context)](
+                                  db::Connection& connection, const Exchange& exchange) -> Result<void> {
+        const auto rows = connection.run(
+            sql::stages::publicUrl, db::Params().add(checkout.merchantId).add(checkout.request.provider).add(origin),
+            db::Mode::Reads);
+        if (!rows)
+            return rows.error();
+        operations::Submission submission = checkout;
+        submission.request.checkout->engineUrl = rows->text(0, 0);
+        exchange.pipeline.submit(std::move(submission));
+        return {};
+    });
 }
 
 } // namespace

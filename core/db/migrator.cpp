@@ -1,7 +1,9 @@
 #include "core/db/migrator.h"
 
+#include "core/db/compatibility.h"
+#include "core/db/online_steps.h"
+#include "core/db/routines.h"
 #include "sql_queries.h"
-#include "sql_schema.h"
 
 #include <spdlog/spdlog.h>
 
@@ -112,14 +114,21 @@ Result<void> ensureTables(Connection& owner)
     return last;
 }
 
-// Begins a transaction that no other migrator works beside.
-Result<Transaction> beginAlone(Connection& owner)
+// Rolling: engines and consoles of the database's schema keep running. Offline: they cannot serve the new one.
+enum class Upgrade : std::uint8_t { Rolling, Offline };
+
+// Begins a transaction that no other migrator works beside. The wait for that migrator is short too, because a
+// waiting statement would hold up its concurrent index build.
+Result<Transaction> beginAlone(Connection& owner, Upgrade upgrade)
 {
     Result<Transaction> transaction = Transaction::begin(owner);
     if (!transaction)
         return transaction;
-    for (const sql::Statement& statement : {sql::db::noTimeLimits, sql::db::lockRowTake})
+    for (const sql::Statement& statement : {sql::db::shortLocks, sql::db::lockRowTake})
         if (Result<Rows> done = transaction->run(statement); !done)
+            return done.error();
+    if (upgrade == Upgrade::Offline)
+        if (Result<Rows> done = transaction->run(sql::db::noTimeLimits); !done)
             return done.error();
     return transaction;
 }
@@ -132,65 +141,130 @@ Result<void> runAll(Transaction& transaction, std::initializer_list<sql::Stateme
     return {};
 }
 
-// Applies one migration, unless another migrator did meanwhile. The console's views go first, for they hold the tables
-// they read as they are.
-Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const Schema& schema)
+Result<void> record(Transaction& transaction, const sql::Migration& migration)
 {
-    const std::string label = "migration " + std::to_string(migration.version) + " " + std::string(migration.name);
-    Result<Transaction> transaction = beginAlone(owner);
+    const MigrationStep step = stepOf(migration);
+    Result<Rows> done = transaction.run(sql::db::versionInsert,
+                                        Params().add(migration.version).add(migration.name).add(migration.checksum));
+    if (done && step.kind == MigrationStep::Kind::Backfill)
+        done = transaction.run(sql::db::backfillAdd, Params().add(migration.version));
+    if (done && step.kind == MigrationStep::Kind::Contract)
+        done = transaction.run(sql::db::oldestProgramSet, Params().add(migration.version).add(step.oldestProgram));
+    return done ? transaction.commit() : done.error();
+}
+
+Result<void> execute(const Connection& owner, Transaction& transaction, const sql::Migration& migration)
+{
+    switch (stepOf(migration).kind) {
+    case MigrationStep::Kind::Backfill: return {};
+    case MigrationStep::Kind::Index: {
+        // The build waits for every older snapshot, this transaction's too.
+        const Result<Rows> released = transaction.exec(sql::db::releaseSnapshot.text);
+        return released ? buildIndex(owner, migration) : released.error();
+    }
+    case MigrationStep::Kind::Expand:
+    case MigrationStep::Kind::Contract: break;
+    }
+    const Result<Rows> done = transaction.exec(migration.text);
+    return done ? Result<void>() : done.error();
+}
+
+// Applies one migration, unless another migrator did meanwhile. Offline, the console's views go first, for they hold
+// the tables they read as they are.
+Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const Schema& schema, Upgrade upgrade)
+{
+    Result<Transaction> transaction = beginAlone(owner, upgrade);
     if (!transaction)
-        return named(label, transaction.error());
+        return transaction.error();
     Result<std::vector<Applied>> applied = readApplied(*transaction);
     if (!applied)
-        return named(label, applied.error());
+        return applied.error();
     if (isNewer(*applied, schema))
         return newerError(*applied, schema);
     if (Result<void> same = compare(*applied, schema); !same)
         return same.error();
     if (!applied->empty() && applied->back().version >= migration.version)
         return false;
-    if (Result<void> done = runAll(*transaction, {sql::db::consoleDrop, sql::db::digestDelete}); !done)
-        return named(label, done.error());
-    if (Result<Rows> done = transaction->exec(migration.text); !done)
-        return named(label, done.error());
-    const Params row = Params().add(migration.version).add(migration.name).add(migration.checksum);
-    if (Result<Rows> done = transaction->run(sql::db::versionInsert, row); !done)
-        return named(label, done.error());
-    if (Result<void> done = transaction->commit(); !done)
-        return named(label, done.error());
-    spdlog::info("{} applied", label);
-    return true;
+    Result<void> done;
+    if (upgrade == Upgrade::Offline)
+        done = runAll(*transaction, {sql::db::consoleDrop, sql::db::digestDelete});
+    if (done)
+        done = execute(owner, *transaction, migration);
+    if (done)
+        done = record(*transaction, migration);
+    return done ? Result<bool>(true) : done.error();
 }
 
-Result<bool> rebuildRoutines(Connection& owner, const Schema& schema)
+Result<void> applyAll(Connection& owner, const Schema& schema, Upgrade upgrade, MigrationReport& report)
 {
-    Result<Transaction> transaction = beginAlone(owner);
+    bool hasBackfills = false;
+    for (const sql::Migration& migration : schema.migrations) {
+        const MigrationStep::Kind kind = stepOf(migration).kind;
+        hasBackfills = hasBackfills || kind == MigrationStep::Kind::Backfill;
+        if (migration.version <= report.from)
+            continue;
+        // It may drop a backfill's source, or require its result.
+        if (kind == MigrationStep::Kind::Contract && hasBackfills)
+            if (Result<void> filled = runBackfills(owner, schema); !filled)
+                return filled;
+        const std::string label = "migration " + std::to_string(migration.version) + " " + std::string(migration.name);
+        const Result<bool> done = retryOnLocks(label, [&] { return applyOne(owner, migration, schema, upgrade); });
+        if (!done)
+            return named(label, done.error());
+        if (*done) {
+            spdlog::info("{} applied", label);
+            report.applied.emplace_back(migration.name);
+        }
+    }
+    return {};
+}
+
+// After an expanding migration, the routines are built even if their text is the same: views take up new columns.
+Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade upgrade, bool hasMigrated)
+{
+    Result<Transaction> transaction = beginAlone(owner, upgrade);
     if (!transaction)
         return transaction.error();
+    Result<std::vector<Applied>> applied = readApplied(*transaction);
+    if (!applied)
+        return applied.error();
+    if (isNewer(*applied, schema))
+        return newerError(*applied, schema);
     Result<std::string> digest = readDigest(*transaction);
     if (!digest)
         return digest.error();
-    if (*digest == schema.routinesDigest)
+    if (*digest == schema.routinesDigest && (upgrade == Upgrade::Offline || !hasMigrated))
         return false;
-    if (Result<void> done = runAll(*transaction, {sql::db::consoleDrop, sql::db::consoleCreate, sql::db::digestDelete});
-        !done)
-        return named("schema console", done.error());
-    for (const sql::Routine& routine : schema.routines)
-        if (Result<Rows> done = transaction->exec(routine.text); !done)
-            return named("sql/routines/" + std::string(routine.name) + ".sql", done.error());
-    if (Result<Rows> done = transaction->run(sql::db::digestInsert, Params().add(schema.routinesDigest)); !done)
+    Rebuild rebuild = Rebuild::All;
+    if (upgrade == Upgrade::Rolling) {
+        const auto engines = runningEngines(owner);
+        if (!engines)
+            return engines.error();
+        rebuild = engines->empty() ? Rebuild::Changed : Rebuild::ChangedBesideEngines;
+    }
+    if (Result<void> done = buildRoutines(*transaction, schema, rebuild); !done)
         return done.error();
     if (Result<void> done = transaction->commit(); !done)
         return named("views and functions", done.error());
     return true;
 }
 
-} // namespace
-
-Schema embeddedSchema()
+// Refuses before any change if a running engine could not serve the result.
+Result<Upgrade> chooseUpgrade(Connection& owner, const Schema& schema, int from)
 {
-    return {sql::kMigrations, sql::kRoutines, sql::kRoutinesDigest, sql::kBootstrapRoles};
+    const std::optional<int> oldest = oldestProgram(schema);
+    if (!oldest || from == 0)
+        return Upgrade::Offline;
+    if (from < schema.version())
+        if (Result<void> replaced = checkNoEngineBefore(owner, *oldest); !replaced)
+            return replaced.error();
+    const Result<std::string> digest = readDigest(owner);
+    if (!digest)
+        return digest.error();
+    return from >= *oldest && !digest->empty() ? Upgrade::Rolling : Upgrade::Offline;
 }
+
+} // namespace
 
 Result<MigrationReport> migrate(Connection& owner, const Schema& schema)
 {
@@ -206,20 +280,21 @@ Result<MigrationReport> migrate(Connection& owner, const Schema& schema)
 
     MigrationReport report;
     report.from = applied->empty() ? 0 : applied->back().version;
-    for (const sql::Migration& migration : schema.migrations) {
-        if (migration.version <= report.from)
-            continue;
-        Result<bool> done = applyOne(owner, migration, schema);
-        if (!done)
-            return done.error();
-        if (*done)
-            report.applied.emplace_back(migration.name);
-    }
+    const Result<Upgrade> upgrade = chooseUpgrade(owner, schema, report.from);
+    if (!upgrade)
+        return upgrade.error();
+    if (Result<void> done = applyAll(owner, schema, *upgrade, report); !done)
+        return done.error();
     report.to = schema.version();
-    Result<bool> rebuilt = rebuildRoutines(owner, schema);
+    const Result<bool> rebuilt = retryOnLocks("the rebuild of views and functions", [&] {
+        return rebuildRoutines(owner, schema, *upgrade, !report.applied.empty());
+    });
     if (!rebuilt)
         return rebuilt.error();
     report.routinesRebuilt = *rebuilt;
+    if (oldestProgram(schema))
+        if (Result<void> filled = runBackfills(owner, schema); !filled)
+            return filled.error();
     return report;
 }
 

@@ -1,6 +1,6 @@
 #include "core/db/preflight.h"
 
-#include "core/db/migrator.h"
+#include "core/db/compatibility.h"
 #include "sql_queries.h"
 
 namespace tekil::db {
@@ -68,7 +68,7 @@ Result<void> checkDatabase(const Rows& facts)
     return {};
 }
 
-Result<void> checkSchemaIsCurrent(Connection& connection, const Rows& facts)
+Result<void> checkSchemaIsServed(Connection& connection, const Rows& facts)
 {
     const auto state = checkSchema(connection, embeddedSchema());
     if (!state && state.error().code == ErrorCode::PermissionDenied)
@@ -78,14 +78,21 @@ Result<void> checkSchemaIsCurrent(Connection& connection, const Rows& facts)
     if (!state)
         return state.error();
     if (*state == SchemaState::Newer)
-        return Error{ErrorCode::SchemaMismatch, "the database is newer than this program; start the newer program"};
+        return checkNotOutdated(connection, embeddedSchema());
     if (*state == SchemaState::Empty)
         return Error{ErrorCode::SchemaMismatch,
                      "the database " + std::string(facts.text(0, Name))
                          + " has no Tekil schema: check dbname; for a new database, run: tekild migrate"};
-    if (*state != SchemaState::Current)
-        return Error{ErrorCode::SchemaMismatch, "the database is not at this program's schema; run: tekild migrate"};
-    return {};
+    if (*state == SchemaState::Current)
+        return {};
+    const auto found = connection.run(sql::db::servedSchemas, {}, Mode::Reads);
+    if (!found)
+        return found.error();
+    const int own = embeddedSchema().version();
+    const std::string difference = found->int64(0, 0) == own ? "its views and functions differ"
+                                                             : "it has schema " + std::to_string(found->int64(0, 0));
+    return Error{ErrorCode::SchemaMismatch, "the database is not at this program's schema " + std::to_string(own) + ": "
+                                                + difference + "; run: tekild migrate"};
 }
 
 } // namespace
@@ -102,7 +109,7 @@ Result<void> preflight(Connection& connection, Preflight stage)
     if (checked && stage >= Preflight::Database)
         checked = checkDatabase(*facts);
     if (checked && stage >= Preflight::Schema)
-        checked = checkSchemaIsCurrent(connection, *facts);
+        checked = checkSchemaIsServed(connection, *facts);
     return checked;
 }
 

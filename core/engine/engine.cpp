@@ -5,6 +5,7 @@
 #include "core/base/fault.h"
 #include "core/base/json.h"
 #include "core/cache/response_cache.h"
+#include "core/db/compatibility.h"
 #include "core/db/preflight.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
@@ -176,8 +177,10 @@ operations::Options Engine::Impl::pipelineOptions()
     made.stepWorkers = options.stepWorkers;
     made.secretsKey = options.secretsKey;
     made.checkServer = [this](db::Connection& connection) {
-        const auto durable = db::asUnavailable(db::checkDurability(connection));
-        return durable ? restores.check(connection) : durable;
+        auto usable = db::checkDurability(connection);
+        if (usable)
+            usable = db::checkNotOutdated(connection, db::embeddedSchema());
+        return usable ? restores.check(connection) : db::asUnavailable(usable);
     };
     made.admission.maxInFlight = options.maxInFlight;
     made.admission.target = options.queueTarget;
@@ -249,6 +252,7 @@ Result<void> Engine::Impl::registerInstance(db::Connection& connection)
     params.add(merchants ? std::optional(merchants->url()) : std::nullopt).add(admin->url());
     params.add(options.broker == messages::kPostgresBroker ? messages::kPostgresBroker : "amqp");
     params.add(options.secretsKey ? options.secretsKey->ids() : std::vector<std::string>());
+    params.add(db::embeddedSchema().version());
     const auto done = connection.run(sql::engine::registerInstance, params);
     registered = done.ok();
     if (!done)

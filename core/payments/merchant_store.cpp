@@ -3,6 +3,7 @@
 #include "core/base/api_key.h"
 #include "core/base/digest.h"
 #include "core/base/money.h"
+#include "core/db/cell.h"
 #include "sql_queries.h"
 
 namespace tekil::payments {
@@ -25,8 +26,11 @@ Result<AddedMerchant> addMerchant(db::Connection& connection, const NewMerchant&
         if (!limit || *limit <= 0)
             return Error{ErrorCode::InvalidArgument, "the limit must be an amount above zero, such as 5000.00"};
     }
+    const auto cell = db::readCell(connection);
+    if (!cell)
+        return cell.error();
     AddedMerchant added;
-    added.apiKey = merchant.apiKey.empty() ? newApiKey() : merchant.apiKey;
+    added.apiKey = merchant.apiKey.empty() ? newApiKey(*cell) : merchant.apiKey;
     db::Params params;
     params.add(merchant.name).add(std::span<const std::uint8_t>(sha256(added.apiKey))).add(merchant.defaultAccountId);
     params.add(merchant.provider).add(merchant.limit).add(merchant.ratePerSecond);

@@ -59,9 +59,10 @@ std::optional<http::Response> refusalOf(const http::Request& request)
 
 } // namespace
 
-void handleCustomerReturn(jobs::ChoreLane& lane, const http::Request& request, const http::Responder& responder)
+void handleCustomerReturn(jobs::ChoreLane& lane, std::string_view path, const http::Request& request,
+                          const http::Responder& responder)
 {
-    const auto payment = paymentOf(request.path);
+    const auto payment = paymentOf(path);
     if (const auto refusal = payment ? refusalOf(request) : notFound()) {
         responder.answer(*refusal);
         return;

@@ -10,6 +10,7 @@ namespace tekil::recovery {
 inline constexpr std::string_view kCheckoutsPath = "/checkouts/";
 
 // Runs on a loop thread and does not block; responds now or from the lane.
-void handleCustomerReturn(jobs::ChoreLane& lane, const http::Request& request, const http::Responder& responder);
+void handleCustomerReturn(jobs::ChoreLane& lane, std::string_view path, const http::Request& request,
+                          const http::Responder& responder);
 
 } // namespace tekil::recovery

@@ -29,6 +29,14 @@ constexpr auto kPatience = 2s;
 constexpr std::int64_t kAtATime = 50;
 constexpr int kRefusal = 401;
 
+// "/cells/{cell}" is for the load balancer. At the wrong cell, the signature or the payment's id finds nothing.
+std::string_view withoutCell(std::string_view path)
+{
+    constexpr std::string_view kCells = "/cells/";
+    const std::size_t end = path.starts_with(kCells) ? path.find('/', kCells.size()) : std::string_view::npos;
+    return end == std::string_view::npos ? path : path.substr(end);
+}
+
 // "/providers/{name}/events"
 std::optional<std::string> providerOf(std::string_view path)
 {
@@ -126,11 +134,18 @@ ProviderEvents::ProviderEvents(std::string dsn, Uuid instance, int niceness, std
 {
 }
 
+bool ProviderEvents::isFor(std::string_view path)
+{
+    path = withoutCell(path);
+    return path.starts_with("/providers/") || path.starts_with(kCheckoutsPath);
+}
+
 void ProviderEvents::handle(const http::Request& request, const http::Responder& responder)
 {
-    if (request.path.starts_with(kCheckoutsPath))
-        return handleCustomerReturn(m_lane, request, responder);
-    const auto provider = providerOf(request.path);
+    const std::string_view path = withoutCell(request.path);
+    if (path.starts_with(kCheckoutsPath))
+        return handleCustomerReturn(m_lane, path, request, responder);
+    const auto provider = providerOf(path);
     if (!provider) {
         responder.answer(http::problemOf(Error{ErrorCode::NotFound, "providers post to /providers/{name}/events"}));
         return;

@@ -21,10 +21,7 @@ public:
                    providers::ProviderRegistry& providers);
 
     // Returning customers share the lane of events, so that no unauthenticated request delays a merchant's.
-    static bool isFor(std::string_view path)
-    {
-        return path.starts_with("/providers/") || path.starts_with(kCheckoutsPath);
-    }
+    static bool isFor(std::string_view path);
     // Runs on a loop thread and does not block; answers later.
     void handle(const http::Request& request, const http::Responder& responder);
     // Applies stored events. Unless it is started, this engine only stores them.

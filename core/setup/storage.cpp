@@ -32,6 +32,9 @@ Result<Storage> readStorage(db::Connection& connection)
 
 Result<void> changeStorage(db::Connection& owner, const StorageChange& change, const std::string& by)
 {
+    // A new profile rebuilds the routines, which a program of an earlier release cannot do.
+    if (const auto state = db::checkSchema(owner, db::embeddedSchema()); state && *state == db::SchemaState::Newer)
+        return Error{ErrorCode::SchemaMismatch, "the database is newer than this program; use the newer tekild"};
     auto transaction = db::Transaction::begin(owner);
     if (!transaction)
         return transaction.error();

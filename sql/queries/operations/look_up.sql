@@ -37,8 +37,12 @@ select i.ord, p.operation_id,
        null, p.status, p.provider_id, null, 0, false
   from input i
  cross join lateral (
-       select x.* from tekil.payment x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
+       select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference, x.decline_code,
+              x.failure_code, x.created_at, x.completed_at, x.metadata, x.captured_minor, x.refunded_minor, x.provider_id
+         from tekil.payment x where x.operation_id = i.operation_id and x.merchant_id = i.merchant_id
        union all
-       (select x.* from (select * from tekil.payment_by_key k where k.idempotency_key = i.idempotency_key offset 0) x
+       (select x.operation_id, x.stage, x.status, x.invoice_id, x.invoice_is_number, x.amount_minor, x.currency, x.provider_reference, x.decline_code,
+               x.failure_code, x.created_at, x.completed_at, x.metadata, x.captured_minor, x.refunded_minor, x.provider_id
+          from (select * from tekil.payment_by_key k where k.idempotency_key = i.idempotency_key offset 0) x
          where i.operation_id is null and x.merchant_id = i.merchant_id order by x.created_at desc limit 1)) p
  where i.ord not in (select f.ord from found f)

@@ -278,6 +278,11 @@ private Q_SLOTS:
         m_lab->admin({"provider", "set", "--name", "iyzico", "--public-url", "https://pay.example/tekil/"},
                      "providerId");
         QCOMPARE(callbackOf({}), "https://pay.example/tekil"s);
+        QCOMPARE(m_lab->tekild({"server", "cell", "east"}).exitCode, 0);
+        QCOMPARE(callbackOf({}), "https://pay.example/tekil/cells/east"s);
+        const Reply page = checkout("iyzico", "4.00");
+        const Reply back = m_lab->send("GET", "/cells/east/checkouts/" + page.member("operationId") + "/return", {});
+        QCOMPARE(back.header("Location"), std::string(kShop));
     }
 
     // Last, so that the reports have every payment above.

@@ -93,6 +93,18 @@ private Q_SLOTS:
     }
     void cleanup() { m_site.reset(); }
 
+    void aRunningEngineStopsServingASchemaThatExcludesIt()
+    {
+        const auto engine = m_site->start();
+        m_site->sql("insert into tekil.schema_version (version, name, checksum) values (9000, 'later', '')");
+        endConnections("tekil%");
+        recovers(*engine);
+        m_site->sql("update tekil.schema_version set oldest_program = 8999 where version = 9000");
+        QTRY_VERIFY_WITH_TIMEOUT(isUnreadyFor(*engine, "schema 9000, which needs a program built for schema 8999"),
+                                 kWait);
+        QCOMPARE(pay(*engine).status, 503);
+    }
+
     void anUnfitServerTakesNoPaymentUntilItIsRepaired_data()
     {
         QTest::addColumn<QString>("setting");

@@ -1,0 +1,97 @@
+#include "core/db/routines.h"
+
+#include "core/base/digest.h"
+#include "core/db/compatibility.h"
+#include "sql_queries.h"
+
+#include <map>
+#include <set>
+
+namespace tekil::db {
+
+namespace {
+
+using Checksums = std::map<std::string, std::string, std::less<>>;
+
+Result<Checksums> readChecksums(Transaction& transaction)
+{
+    const auto rows = transaction.run(sql::db::routineSources);
+    if (!rows)
+        return rows.error();
+    Checksums checksums;
+    for (int i = 0; i < rows->count(); ++i)
+        checksums.emplace(rows->text(i, 0), rows->text(i, 1));
+    return checksums;
+}
+
+Result<std::set<std::string>> readInterface(Transaction& transaction)
+{
+    const auto rows = transaction.run(sql::db::interface);
+    if (!rows)
+        return rows.error();
+    std::set<std::string> items;
+    for (int i = 0; i < rows->count(); ++i)
+        items.emplace(rows->text(i, 0));
+    return items;
+}
+
+Result<void> checkInterfaceKept(Transaction& transaction, const std::set<std::string>& before)
+{
+    const auto after = readInterface(transaction);
+    if (!after)
+        return after.error();
+    for (const std::string& item : before)
+        if (!after->contains(item))
+            return Error{ErrorCode::Refused, "the upgrade would remove or change " + item
+                                                 + ", which running programs may use: stop every engine, and run "
+                                                   "tekild migrate again"};
+    return {};
+}
+
+// Schema console is always built anew. A view that selects * must take up the new columns of its table.
+bool runsAlways(const sql::Routine& routine)
+{
+    const auto has = [&routine](std::string_view text) { return routine.text.find(text) != std::string_view::npos; };
+    return routine.name.starts_with("console/") || routine.text.starts_with("-- needs: *")
+           || (has(" view tekil.") && (has("* from") || has(".*")));
+}
+
+Result<void> runRoutines(Transaction& transaction, const Schema& schema, const Checksums& built)
+{
+    for (const sql::Statement& statement : {sql::db::consoleDrop, sql::db::consoleCreate, sql::db::digestDelete})
+        if (const auto done = transaction.run(statement); !done)
+            return Error{done.error().code, "schema console: " + done.error().detail, done.error().sqlState};
+    std::vector<std::string> names, checksums;
+    for (const sql::Routine& routine : schema.routines) {
+        names.emplace_back(routine.name);
+        checksums.push_back(hex(sha256(routine.text)));
+        const auto known = built.find(routine.name);
+        if (known != built.end() && known->second == checksums.back() && !runsAlways(routine))
+            continue;
+        if (const auto done = transaction.exec(routine.text); !done)
+            return Error{done.error().code, "sql/routines/" + names.back() + ".sql: " + done.error().detail,
+                         done.error().sqlState};
+    }
+    auto recorded = transaction.run(sql::db::digestInsert, Params().add(schema.routinesDigest));
+    if (recorded && oldestProgram(schema))
+        recorded = transaction.run(sql::db::routineSourcesSet, Params().add(names).add(checksums));
+    return recorded ? Result<void>() : recorded.error();
+}
+
+} // namespace
+
+Result<void> buildRoutines(Transaction& transaction, const Schema& schema, Rebuild rebuild)
+{
+    const auto built = rebuild == Rebuild::All ? Checksums() : readChecksums(transaction);
+    if (!built)
+        return built.error();
+    if (rebuild != Rebuild::ChangedBesideEngines)
+        return runRoutines(transaction, schema, *built);
+    const auto before = readInterface(transaction);
+    if (!before)
+        return before.error();
+    const auto done = runRoutines(transaction, schema, *built);
+    return done ? checkInterfaceKept(transaction, *before) : done;
+}
+
+} // namespace tekil::db
