@@ -78,7 +78,7 @@ function(tekil_tests need noun)
 endfunction()
 
 # The rules of the house, one script each, and the proof that each rule can fail.
-foreach(script layers sources paths wording selftest unity_selftest)
+foreach(script layers sources paths wording migrations selftest unity_selftest)
   add_test(NAME lint.${script} COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/lint/${script}.py")
   set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 600)
 endforeach()
@@ -100,6 +100,9 @@ tekil_tests(unit providers tekil_providers)
 tekil_tests(unit recovery tekil_recovery)
 tekil_tests(unit reconciliation tekil_reconciliation tekil_sandbox)
 tekil_tests(db db tekil_workspace)
+# tekild with the schema of a made-up next release, for the cluster's upgrade test.
+add_executable(tekild-next EXCLUDE_FROM_ALL $<TARGET_OBJECTS:tekild> system/next_release/schema.cpp)
+target_link_libraries(tekild-next PRIVATE $<TARGET_PROPERTY:tekild,LINK_LIBRARIES>)
 tekil_tests(db schema tekil_db)
 add_custom_target(schema
   COMMAND ${CMAKE_COMMAND} -E env TEKIL_WRITE_SCHEMA=1 $<TARGET_FILE:test_db_schema> theSnapshotIsCurrent

@@ -58,6 +58,37 @@ BREACHES = [
     ("wording", "glossary", {TURKISH: MESSAGE % ("Give back", "", "Bırak")}),
     ("wording", "glossary", {TURKISH: MESSAGE % ("Filter", "", "Süzgeç")}),
 ]
+MIGRATION, RELEASED = "sql/migrations/V0090__a.sql", {"sql/released_schemas.txt": "82\n"}
+BREACHES += [("migrations", rule, RELEASED | {MIGRATION: text}) for rule, text in [
+    ("drop", "alter table tekil.payment drop column metadata;"),
+    ("drop", "ALTER TABLE tekil.payment DROP metadata;"),
+    ("drop", "drop function if exists tekil.accept_payments;"),
+    ("rename", "alter table tekil.payment rename column a to b;"),
+    ("revoke", "revoke select on tekil.payment from tekil_engine;"),
+    ("not-null", "alter table tekil.payment alter column a set not null;"),
+    ("not-null", "alter table tekil.payment add column b int default 1, add column a numeric(4, 2) not null;"),
+    ("cascade", "-- rolling: contract 82\ndrop type tekil.a cascade;"),
+    ("rewrite", "-- rolling: contract 82\nalter table tekil.payment alter column a type bigint;"),
+    ("rewrite", "lock table tekil.payment;"),
+    ("volatile-default", "alter table tekil.payment add column a uuid default gen_random_uuid();"),
+    ("index", "create index a on tekil.payment (b);"),
+    ("index", "alter table tekil.payment add constraint a unique (b);"),
+    ("index", "-- rolling: index tekil.a\ncreate index a on tekil.payment (b);"),
+    ("index", "-- rolling: index tekil.other\ncreate index concurrently a on tekil.payment (b);"),
+    ("index", "-- rolling: index tekil.a\ncreate index concurrently a on tekil.idempotency_record (b);"),
+    ("scan", "alter table tekil.payment add constraint a check (b > 0);"),
+    ("scan", "alter table tekil.payment add column a bigint references tekil.account;"),
+    ("scan", "alter table tekil.payment add column a int;\nalter table tekil.payment validate constraint b;"),
+    ("bulk-write", "update tekil.payment set a = 1;"),
+    ("bulk-write", "create table tekil.a (b int);\ninsert into tekil.a select b from tekil.payment;"),
+    ("backfill", "-- rolling: backfill tekil.payment\nupdate tekil.payment set a = 1 where b > $1;"),
+    ("contract", "-- rolling: contract 89\nalter table tekil.payment drop column a;"),
+    ("dynamic", "do $$ begin execute 'drop table tekil.payment'; end $$;"),
+    ("routine", "create or replace function tekil.a() returns int language sql as 'select 1';"),
+    ("limits", "set local lock_timeout = 0;"),
+    ("header", "-- rolling: quick\nalter table tekil.payment add column a int;"),
+    ("header", "-- An index.\n-- rolling: index tekil.a\n"),
+]]
 # What looks like a breach and is none.
 INNOCENT = {
     "core/payments/a.cpp": '#include "core/base/b.h"\n#include "sql_queries.h"\n'
@@ -66,6 +97,21 @@ INNOCENT = {
     "ui/shell/a.h": '#include "ui/widgets/b.h"\n#include "core/base/b.h"\n#include <QWidget>\n',
     "ui/shell/a.cpp": "auto a = edit->setPlaceholderText(b.simplified());\n",
     "sql/queries/x/a.sql": "-- A double real thing.\nselect 'real'\n",
+    "sql/released_schemas.txt": "82\n",
+    "sql/migrations/V0050__a.sql": "-- Before the rules.\nalter table tekil.payment drop column a;\n",
+    "sql/migrations/V0083__a.sql": """-- It will not drop or rename anything.
+        alter table tekil.payment add column a int not null default 0, alter column b drop not null,
+            drop constraint c, add constraint c check (b in ('drop table', 'x')) not valid;
+        create table tekil.note (id bigserial primary key, account_id bigint not null references tekil.account);
+        create index note_account on tekil.note (account_id);
+        insert into tekil.alarm_kind values ('a', 'b');
+        update tekil.action_limit set value = 1;
+        create function tekil.a() returns void language sql as $$ update tekil.payment set a = 1; $$;
+        revoke all on function tekil.a from public;""",
+    "sql/migrations/V0084__a.sql": "-- Checks old rows.\nalter table tekil.payment validate constraint c;",
+    "sql/migrations/V0085__a.sql": "-- rolling: index tekil.a\ncreate index concurrently a on tekil.payment (b);",
+    "sql/migrations/V0086__a.sql": "-- rolling: backfill tekil.payment\nselect b from c where b > $1 limit 500",
+    "sql/migrations/V0087__a.sql": "-- rolling: contract 82\nalter table tekil.payment drop column a;",
     "README.md": "`core/payments/a.cpp`, `core/*/a.cpp` and [x](ui/shell/a.h)\n",
 }
 
@@ -86,7 +132,7 @@ for name, rule, breach in BREACHES:
     if "[%s]" % rule not in said:
         failed += 1
         print("%s does not see %s in %s: %r" % (name, rule, breach, said))
-for name in ("layers", "sources", "paths", "wording"):
+for name in ("layers", "sources", "paths", "wording", "migrations"):
     if said := run(name, INNOCENT):
         failed += 1
         print("%s finds what is none: %s" % (name, said))
