@@ -35,6 +35,10 @@ def statements(root: str, kind: str, header: str) -> tuple:
     texts = ["// Made from sql/%s." % kind, "#include \"%s\"" % header]
     base = os.path.join(root, kind)
     scope = "" if kind == "queries" else "::" + kind
+    if kind == "console":
+        version = max(int(file[1:5]) for file in os.listdir(os.path.join(root, "migrations")))
+        names.append("namespace tekil::sql::console { extern const int kSchemaVersion; }")
+        texts.append("constinit const int tekil::sql::console::kSchemaVersion = %d;" % version)
     for noun in sorted(os.listdir(base)) if os.path.isdir(base) else []:
         for out in (names, texts):
             out.append("namespace tekil::sql%s::%s {" % (scope, noun))

@@ -30,7 +30,7 @@ using namespace Qt::Literals::StringLiterals;
 using namespace std::chrono_literals;
 
 struct Options {
-    std::string workspace, connect, login, open, language;
+    std::string workspace, connect, standby, login, open, language;
     bool demo = false;
     console::ListenOverrides listen;
 };
@@ -48,6 +48,9 @@ std::optional<int> readOptions(int argc, char** argv, Options& options)
     auto* connect = app.add_option("--connect", options.connect,
                                    "Connects to a database server: libpq keywords, a URI or service=…")
                         ->type_name("CONNINFO");
+    app.add_option("--standby", options.standby, "Reads lists, charts, reports and exports from this standby")
+        ->type_name("CONNINFO")
+        ->needs(connect);
     app.add_option("--login", options.login, "The login to sign in with")->type_name("NAME");
     auto* demo = app.add_flag("--demo", options.demo, "Adds a simulated bank with faults, operators and live traffic");
     app.add_option("--open", options.open, "Opens this payment after sign-in")->type_name("ID");
@@ -91,6 +94,7 @@ ui::SignInPlace placeOf(const Options& options, const std::filesystem::path& dir
     ui::SignInPlace place;
     if (!options.connect.empty()) {
         place.conninfo = QString::fromStdString(options.connect);
+        place.standby = QString::fromStdString(options.standby);
         place.name = ui::placeOf(ui::Profile{place.conninfo, {}});
         place.environment = ui::Environment::Prod;
         return place;
@@ -141,9 +145,9 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "tekil: %s\n", missing->c_str());
         return 1;
     }
-    if (!options.connect.empty()) {
-        if (const auto readable = ui::driverOptions({QString::fromStdString(options.connect), {}}, {}, {}); !readable) {
-            std::fprintf(stderr, "tekil: --connect cannot be read: %s\n", readable.error().detail.c_str());
+    for (const auto& [option, text] : {std::pair("--connect", options.connect), {"--standby", options.standby}}) {
+        if (const auto readable = ui::driverOptions({QString::fromStdString(text), {}}, {}, {}); !readable) {
+            std::fprintf(stderr, "tekil: %s cannot be read: %s\n", option, readable.error().detail.c_str());
             return 2;
         }
     }

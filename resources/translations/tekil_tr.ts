@@ -2473,6 +2473,14 @@
         <source>Read the channel&apos;s last error in Setup, fix the cause and send a test.</source>
         <translation>Tanımlar&apos;da kanalın son hatasını okuyun, nedenini giderin ve deneme iletisi gönderin.</translation>
     </message>
+    <message>
+        <source>PostgreSQL cannot archive its WAL</source>
+        <translation>PostgreSQL WAL dosyalarını arşivleyemiyor</translation>
+    </message>
+    <message>
+        <source>A restore would lose recent payments. Have the database administrator repair archiving.</source>
+        <translation>Geri yüklemede son ödemeler kaybolur. Veritabanı yöneticisinden arşivlemeyi düzeltmesini isteyin.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>
@@ -12268,6 +12276,38 @@
         <source>Each payment resumes or gets a status inquiry when its lease expires. None is charged twice.</source>
         <translation>Kilit süresi dolan her ödeme sürdürülür veya sağlayıcıdan sorgulanır. Mükerrer tahsilat yapılmaz.</translation>
     </message>
+    <message>
+        <source>Reading from the primary until it recovers. The data is current.</source>
+        <translation>Düzelene kadar birincil sunucudan okunuyor. Veriler güncel.</translation>
+    </message>
+    <message>
+        <source>The standby is at least %1 behind.</source>
+        <translation>Yedek sunucu en az %1 geride.</translation>
+    </message>
+    <message>
+        <source>The standby is unavailable.</source>
+        <translation>Yedek sunucuya ulaşılamıyor.</translation>
+    </message>
+    <message>
+        <source>The standby address does not lead to a standby of this database.</source>
+        <translation>Belirtilen adres bu veritabanının yedek sunucusuna ait değil.</translation>
+    </message>
+    <message>
+        <source>Reading from the primary. Check the standby&apos;s connection string.</source>
+        <translation>Birincil sunucudan okunuyor. Yedek sunucunun bağlantı bilgilerini kontrol edin.</translation>
+    </message>
+    <message>
+        <source>Reading from the primary</source>
+        <translation>Birincil sunucudan okunuyor</translation>
+    </message>
+    <message>
+        <source>Reading from the standby</source>
+        <translation>Yedek sunucudan okunuyor</translation>
+    </message>
+    <message>
+        <source>Reading from the standby, %1 behind</source>
+        <translation>Yedek sunucudan okunuyor, %1 geride</translation>
+    </message>
 </context>
 <context>
     <name>TableExport</name>
@@ -13132,6 +13172,14 @@
         <source>Workspace settings…</source>
         <translation>Çalışma alanı ayarları…</translation>
     </message>
+    <message>
+        <source>Switch connection</source>
+        <translation>Bağlantı değiştir</translation>
+    </message>
+    <message>
+        <source>Another database…</source>
+        <translation>Başka bir veritabanı…</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::MetadataBlock</name>
@@ -13755,6 +13803,21 @@
     <message>
         <source>Leave empty to use ~/.pgpass</source>
         <translation>~/.pgpass için boş bırakın</translation>
+    </message>
+    <message>
+        <source>The standby&apos;s connection string is not valid.</source>
+        <translation>Yedek sunucunun bağlantı bilgileri geçersiz.</translation>
+    </message>
+    <message>
+        <source>Standby (optional)</source>
+        <translation>Yedek sunucu (isteğe bağlı)</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::Standby</name>
+    <message>
+        <source>no response for 8 s</source>
+        <translation>8 saniyedir yanıt yok</translation>
     </message>
 </context>
 <context>

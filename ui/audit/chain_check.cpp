@@ -31,6 +31,7 @@ Result<void> addStoredKeys(TaskContext& context, tekil::audit::PublicKeys& keys,
 
 Result<void> checkChain(TaskContext& context, tekil::audit::PublicKeys keys, ChainCheck& result)
 {
+    result = {};
     Findings& findings = result.findings;
     if (const Result<void> added = keys.isEmpty() ? addStoredKeys(context, keys, findings) : Result<void>(); !added)
         return added;

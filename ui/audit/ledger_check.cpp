@@ -29,6 +29,7 @@ Result<void> runCheck(TaskContext& context, const QString& name, Findings& findi
 
 Result<void> checkLedger(TaskContext& context, LedgerCheck& result)
 {
+    result = {};
     const Result<Rows> checks = context.connection().run(statement(sql::console::audit::checks));
     if (!checks)
         return checks.error();

@@ -107,6 +107,7 @@ void Listener::settle()
     connect(m_connection->driver(), &QSqlDriver::notification, this, &Listener::onNotification, Qt::UniqueConnection);
     m_hears = m_connection->driver()->subscribeToNotification(u"tekil_changed"_s);
     m_role = facts->role;
+    m_cell = facts->cell;
     m_attempt = 0;
     m_wasOpen = true;
     m_heart.start();
@@ -129,9 +130,7 @@ std::optional<SessionFacts> Listener::readFacts()
     }
     const int found = static_cast<int>(version->front().int64(0));
     if (found != kConsoleVersion) {
-        m_connection->close();
-        Q_EMIT wrongSchema(found);
-        m_retry.start(kLongestBackoffMs / 3);
+        refuseSchema(found, kConsoleVersion);
         return std::nullopt;
     }
     const Result<Rows> session = m_connection->run(statement(sql::console::session::facts));
@@ -144,8 +143,25 @@ std::optional<SessionFacts> Listener::readFacts()
         refuse(row.isNull(1) ? Refusal::NotAnOperator : Refusal::Disabled, row.text(0));
         return std::nullopt;
     }
-    return SessionFacts{row.text(0),  row.text(1), row.text(3), row.text(4), static_cast<int>(row.int64(5)),
-                        row.int64(6), row.text(7)};
+    const int schema = static_cast<int>(row.int64(5)), own = sql::console::kSchemaVersion;
+    const Result<Rows> installation = m_connection->run(statement(sql::console::session::installation));
+    if (schema < own || (installation && installation->front().int64Or(0, schema) > own)) {
+        refuseSchema(schema, own);
+        return std::nullopt;
+    }
+    if (!installation) {
+        waitToTry(QString::fromStdString(installation.error().detail));
+        return std::nullopt;
+    }
+    return SessionFacts{row.text(0), row.text(1),  row.text(3), row.text(4),
+                        schema,      row.int64(6), row.text(7), installation->front().text(1)};
+}
+
+void Listener::refuseSchema(int found, int own)
+{
+    m_connection->close();
+    Q_EMIT wrongSchema(found, own);
+    m_retry.start(kLongestBackoffMs / 3);
 }
 
 void Listener::feel()
@@ -169,7 +185,8 @@ void Listener::checkFacts()
     const std::optional<SessionFacts> facts = readFacts();
     if (!facts)
         return m_heart.stop();
-    if (std::exchange(m_role, facts->role) != facts->role)
+    const bool hasOtherCell = std::exchange(m_cell, facts->cell) != facts->cell;
+    if (std::exchange(m_role, facts->role) != facts->role || hasOtherCell)
         Q_EMIT opened(*facts, m_hears); // what may be done here is another thing now
     else
         Q_EMIT alive(facts->serverNowUs);

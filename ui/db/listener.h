@@ -23,6 +23,7 @@ struct SessionFacts {
     int schemaVersion = 0;
     std::int64_t serverNowUs = 0;
     QString wire; // "TLSv1.3, TLS_AES_256_GCM_SHA384"; "local": a socket of this computer; "open": not encrypted
+    QString cell = {}; // the name that new API keys get; empty: none
 };
 
 enum class Refusal : std::uint8_t {
@@ -54,7 +55,7 @@ Q_SIGNALS:
     void connecting();
     void opened(const tekil::ui::SessionFacts& facts, bool hears);
     void refused(tekil::ui::Refusal refusal, const QString& detail);
-    void wrongSchema(int found);
+    void wrongSchema(int found, int own);
     void lost(const QString& why);
     void waiting(int attempt, int delayMs, const QString& why);
     void alive(qint64 serverNowUs);
@@ -68,6 +69,7 @@ private:
     void feel();
     void fail(const QString& why);
     void waitToTry(const QString& why);
+    void refuseSchema(int found, int own);
     void refuse(Refusal refusal, const QString& detail);
 
     std::shared_ptr<Wire> m_wire = std::make_shared<Wire>();
@@ -77,7 +79,7 @@ private:
     QTimer m_heart;
     QTimer m_retry;
     int m_attempt = 0;
-    QString m_role; // as the session knows it
+    QString m_role, m_cell; // as the session knows them
     bool m_hears = false;
     bool m_quiet = false;
     bool m_wasOpen = false; // once signed in, a refusal is a state of the server and is tried again

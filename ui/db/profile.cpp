@@ -41,6 +41,18 @@ QString quoted(QString value)
     return u'\'' + value.replace(u'\\', u"\\\\"_s).replace(u'\'', u"\\'"_s) + u'\'';
 }
 
+QString conninfoOf(const Words& words)
+{
+    QStringList parts;
+    for (auto word = words.cbegin(); word != words.cend(); ++word) {
+        const QString& value = word.value();
+        const bool needsQuotes = value.isEmpty() || value.contains(u' ') || value.contains(u'\'')
+                                 || value.contains(u'\\');
+        parts << word.key() + u'=' + (needsQuotes ? quoted(value) : value);
+    }
+    return parts.join(u' ');
+}
+
 void putUnlessGiven(Words& words, const QString& word, const QString& value)
 {
     if (!words.contains(word))
@@ -107,18 +119,25 @@ QString placeOf(const Profile& profile)
 
 QString withoutPasswords(const QString& conninfo)
 {
-    const Result<Words> words = wordsOf(conninfo);
+    Result<Words> words = wordsOf(conninfo);
     if (!words)
         return {};
-    QStringList kept;
-    for (auto word = words->cbegin(); word != words->cend(); ++word)
-        if (word.key() != u"password"_s && word.key() != u"sslpassword"_s)
-            kept << word.key() + u'='
-                        + (word.value().contains(u' ') || word.value().contains(u'\'') || word.value().contains(u'\\')
-                                   || word.value().isEmpty()
-                               ? quoted(word.value())
-                               : word.value());
-    return kept.join(u' ');
+    words->remove(u"password"_s);
+    words->remove(u"sslpassword"_s);
+    return conninfoOf(*words);
+}
+
+Profile standbyOf(const Profile& profile)
+{
+    const Result<Words> primary = wordsOf(profile.conninfo), standby = wordsOf(profile.standby);
+    if (!primary || !standby)
+        return {profile.standby, profile.login};
+    Words words = standby->contains(u"service"_s) ? Words() : *primary;
+    for (const QString& word : {u"host"_s, u"hostaddr"_s, u"port"_s})
+        words.remove(word);
+    words.insert(u"target_session_attrs"_s, u"prefer-standby"_s);
+    words.insert(*standby);
+    return {conninfoOf(words), profile.login};
 }
 
 QString loginIn(const QString& conninfo)

@@ -12,6 +12,7 @@ namespace tekil::ui {
 struct Profile {
     QString conninfo; // libpq's key words, a URI or service=…
     QString login;    // empty: what the conninfo or libpq's defaults say
+    QString standby = {}; // the conninfo of a standby for lists, reports and exports; empty: none
 };
 
 // The parts as QSqlDatabase wants them. The options are quoted for libpq; the driver quotes the others itself.
@@ -32,6 +33,9 @@ enum class Access : std::uint8_t { Reads, Acts };
 // InvalidArgument, in libpq's words, where the conninfo cannot be read. The password replaces one in the conninfo.
 Result<DriverOptions> driverOptions(const Profile& profile, const QString& password, const QString& purpose,
                                     Access access = Access::Reads);
+
+// The profile of the standby. Except for the address, settings that its conninfo omits are the primary's.
+Profile standbyOf(const Profile& profile);
 
 // The database's name for people, "pay-core@db1": what is connected to, without the login and without secrets.
 QString placeOf(const Profile& profile);

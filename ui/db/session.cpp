@@ -39,6 +39,8 @@ Session::Session(const Profile& profile, const QString& password, QObject* paren
         connect(one, &Worker::answered, this, &Session::onAnswer);
     }
     connectListener();
+    if (!profile.standby.isEmpty())
+        connectStandby();
     connect(m_acts, &Acts::ended, this, [this] { onNotified(u"work"_s); });
     m_feed.setSingleShot(true);
     connect(&m_feed, &QTimer::timeout, this, &Session::ring);
@@ -88,10 +90,11 @@ void Session::connectListener()
         next.detail = detail;
         setState(next);
     });
-    connect(m_listener, &Listener::wrongSchema, this, [this](int found) {
+    connect(m_listener, &Listener::wrongSchema, this, [this](int found, int own) {
         ConnectionState next;
         next.kind = ConnectionState::Kind::WrongSchema;
         next.schemaFound = found;
+        next.schemaOwn = own;
         setState(next);
     });
     connect(m_listener, &Listener::alive, this, [this](qint64 serverNowUs) {
@@ -100,6 +103,57 @@ void Session::connectListener()
         m_clockAheadUs = serverNowUs - m_aliveAtUs;
     });
     connect(m_listener, &Listener::notified, this, &Session::onNotified);
+}
+
+void Session::connectStandby()
+{
+    m_standby = new Standby(m_profile, m_password, this);
+    connect(m_standby, &Standby::answered, this, &Session::onStandbyAnswer);
+    connect(m_standby, &Standby::stateChanged, this, &Session::onStandbyState);
+    connect(m_standby, &Standby::caughtUp, this, [this] {
+        m_workChanged = m_workChanged || std::exchange(m_workIsAhead, false);
+        onDoorbell();
+    });
+    connect(m_listener, &Listener::notified, this, [this](const QString& topic) {
+        m_workIsAhead = m_workIsAhead || topic == u"work"_s;
+        m_standby->noteNotification();
+    });
+    connect(m_acts, &Acts::changed, this, [this] { m_standby->noteOwnChange(!m_acts->isIdle()); });
+    connect(m_files, &FileSender::ended, this, [this] { m_standby->noteOwnChange(!m_acts->isIdle()); });
+}
+
+// Whatever failed there, such as a statement that replay cancelled, the primary can do. A timeout or a stop is final.
+void Session::onStandbyAnswer(const Answer& answer)
+{
+    const auto found = m_waiting.find(answer.id);
+    if (found == m_waiting.end() || !found->onStandby)
+        return;
+    if (answer.failed() && !found->cancelled->load() && answer.error->sqlState != "57014")
+        return repeatOnPrimary(answer.id, *found);
+    onAnswer(answer);
+}
+
+void Session::onStandbyState()
+{
+    if (m_standby->state().kind == StandbyState::Kind::Reading)
+        return;
+    for (auto one = m_waiting.begin(); one != m_waiting.end(); ++one)
+        if (one->onStandby)
+            repeatOnPrimary(one.key(), *one);
+    m_workChanged = true; // what is shown may be old
+    onDoorbell();
+}
+
+void Session::repeatOnPrimary(quint64 id, Waiting& waiting)
+{
+    waiting.cancelled = std::make_shared<std::atomic<bool>>(waiting.cancelled->exchange(true));
+    readFromPrimary(waiting.lane,
+                    {id, std::exchange(waiting.onStandby, {}).value_or(QVector<Query>()), waiting.cancelled});
+}
+
+void Session::readFromPrimary(Lane lane, const Request& request)
+{
+    QMetaObject::invokeMethod(worker(lane), [one = worker(lane), request] { one->run(request); }, Qt::QueuedConnection);
 }
 
 void Session::onNotified(const QString& topic)
@@ -157,6 +211,8 @@ void Session::setState(const ConnectionState& state)
     if (!state.reads())
         m_net.stop();
     m_acts->setConnected(state.reads());
+    if (m_standby)
+        m_standby->setWatching(state.reads() && !m_minimized);
     Q_EMIT stateChanged();
 }
 
@@ -211,8 +267,22 @@ quint64 Session::ask(Lane lane, const QVector<Query>& queries, QObject* context,
         QMetaObject::invokeMethod(this, [this, refused] { onAnswer(refused); }, Qt::QueuedConnection);
         return id;
     }
-    QMetaObject::invokeMethod(worker(lane), [one = worker(lane), request] { one->run(request); }, Qt::QueuedConnection);
+    if (lane == Lane::Read && m_standby && m_standby->mayRead(queries)) {
+        m_waiting[id].onStandby = queries;
+        m_standby->read(request);
+    } else {
+        readFromPrimary(lane, request);
+    }
     return id;
+}
+
+void Session::interrupt(quint64 id, const Waiting& waiting)
+{
+    waiting.cancelled->store(true);
+    if (waiting.onStandby)
+        m_standby->cancel(id);
+    else if (Worker* one = worker(waiting.lane); one->runs(id))
+        one->wire().cancel();
 }
 
 void Session::cancel(quint64 id)
@@ -220,10 +290,7 @@ void Session::cancel(quint64 id)
     const auto found = m_waiting.find(id);
     if (found == m_waiting.end())
         return;
-    found->cancelled->store(true);
-    Worker* one = worker(found->lane);
-    if (one->runs(id))
-        one->wire().cancel();
+    interrupt(id, *found);
     m_waiting.erase(found);
 }
 
@@ -241,10 +308,7 @@ void Session::stop(quint64 id)
     const auto found = m_waiting.constFind(id);
     if (found == m_waiting.cend())
         return;
-    found->cancelled->store(true);
-    Worker* one = worker(found->lane);
-    if (one->runs(id))
-        one->wire().cancel();
+    interrupt(id, *found);
 }
 
 void Session::onAnswer(const Answer& came)
@@ -275,7 +339,11 @@ std::int64_t Session::dataAsOfUs() const
     const bool waits = std::any_of(m_waiting.begin(), m_waiting.end(), [now](const Waiting& one) {
         return one.lane == Lane::Read && now - one.askedAtUs > kSlowUs;
     });
-    return m_readAtUs > 0 && (m_paused || waits) ? std::min(m_readAtUs, m_aliveAtUs) : m_aliveAtUs;
+    const std::int64_t asOf = m_readAtUs > 0 && (m_paused || waits) ? std::min(m_readAtUs, m_aliveAtUs) : m_aliveAtUs;
+    const StandbyState standby = standbyState();
+    return standby.kind == StandbyState::Kind::Reading
+               ? std::min(asOf, now - std::chrono::microseconds(standby.lag).count())
+               : asOf;
 }
 
 void Session::setPaused(bool paused)
@@ -296,6 +364,8 @@ void Session::setMinimized(bool minimized)
     QMetaObject::invokeMethod(
         m_listener, [listener = m_listener, minimized] { listener->setQuiet(minimized); }, Qt::QueuedConnection);
     restartNet();
+    if (m_standby)
+        m_standby->setWatching(m_state.reads() && !minimized);
     if (!minimized)
         ring();
 }

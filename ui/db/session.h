@@ -4,6 +4,7 @@
 #include "ui/db/acts.h"
 #include "ui/db/file_sender.h"
 #include "ui/db/listener.h"
+#include "ui/db/standby.h"
 #include "ui/db/worker.h"
 
 #include <QHash>
@@ -14,7 +15,8 @@
 
 namespace tekil::ui {
 
-// Read: lists. Inspector: the selected record, so that a slow list does not hold it up.
+// Read: lists and charts, from the standby if there is one. Inspector: the selected record and whatever an action
+// depends on, always from the primary; a slow list does not hold it up.
 enum class Lane : std::uint8_t { Read, Inspector };
 
 struct ConnectionState {
@@ -31,7 +33,8 @@ struct ConnectionState {
     std::int64_t nextTryAtUs = 0;  // Reconnecting: when, by this machine's clock; 0 while one runs
     std::int64_t lostAtUs = 0;     // Reconnecting: when the loss was noticed
     Refusal refusal = Refusal::None;
-    int schemaFound = 0;           // WrongSchema
+    int schemaFound = 0;           // WrongSchema: the database's version
+    int schemaOwn = 0;             // WrongSchema: the console's
     QString detail;                // the server's or libpq's own words
     bool reads() const { return kind == Kind::Live || kind == Kind::Polling; }
 };
@@ -52,6 +55,7 @@ public:
     const Profile& profile() const { return m_profile; }
     const ConnectionState& state() const { return m_state; }
     const SessionFacts& facts() const { return m_facts; } // of the last time it was open
+    StandbyState standbyState() const { return m_standby ? m_standby->state() : StandbyState(); }
 
     // Runs the queries, more than one in one snapshot; `then` is called on this thread, unless `context` is gone or the
     // request was cancelled.
@@ -105,9 +109,16 @@ private:
         Then then;
         std::shared_ptr<std::atomic<bool>> cancelled;
         std::int64_t askedAtUs = 0;
+        std::optional<QVector<Query>> onStandby = {}; // kept, to repeat them on the primary
     };
 
     void connectListener();
+    void connectStandby();
+    void readFromPrimary(Lane lane, const Request& request);
+    void repeatOnPrimary(quint64 id, Waiting& waiting);
+    void onStandbyAnswer(const Answer& answer);
+    void onStandbyState();
+    void interrupt(quint64 id, const Waiting& waiting);
     void setState(const ConnectionState& state);
     void onOpened(const SessionFacts& facts, bool hears);
     void onLost(const QString& why);
@@ -128,6 +139,7 @@ private:
     std::array<Worker*, 2> m_workers;
     Acts* m_acts;
     FileSender* m_files;
+    Standby* m_standby = nullptr;
     ConnectionState m_state;
     SessionFacts m_facts;
     QHash<quint64, Waiting> m_waiting;
@@ -135,6 +147,7 @@ private:
     bool m_paused = false;
     bool m_minimized = false, m_unattended = false;
     bool m_workChanged = false, m_alarmsChanged = false, m_throttledChange = false; // since they were last signalled
+    bool m_workIsAhead = false; // a change of work may not have reached the standby yet
     std::int64_t m_clockAheadUs = 0; // the server's clock less ours
     std::int64_t m_aliveAtUs = 0;
     std::int64_t m_readAtUs = 0; // when the last list that has come began to be read

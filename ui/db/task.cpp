@@ -15,7 +15,59 @@ Result<void> open(Connection& connection)
     return {};
 }
 
+Result<WalPosition> positionOf(Connection& connection)
+{
+    const Result<void> opened = connection.isOpen() ? Result<void>() : open(connection);
+    const Result<Rows> rows = opened ? connection.run(WalPosition::query()) : opened.error();
+    return rows ? Result<WalPosition>(WalPosition::of(*rows)) : rows.error();
+}
+
+// An export is dated when it starts, so the standby must have every commit up to then. It gets two seconds.
+bool catchesUp(Connection& standby, Connection& primary)
+{
+    constexpr int kLooks = 40, kPauseMs = 50;
+    const Result<WalPosition> wanted = positionOf(primary);
+    primary.close();
+    for (int look = 0; wanted && look < kLooks; ++look) {
+        const Result<WalPosition> found = positionOf(standby);
+        if (!found || !found->isStandbyOf(*wanted))
+            return false;
+        if (found->bytes >= wanted->bytes)
+            return true;
+        QThread::msleep(kPauseMs);
+    }
+    return false;
+}
+
 } // namespace
+
+Result<void> TaskContext::runOn(Connection& connection, const Task::Work& work)
+{
+    m_connection = &connection;
+    Result<void> result = connection.isOpen() ? Result<void>() : open(connection);
+    if (result)
+        result = reportProgress(0, 0); // a cancellation while connecting found no socket to close
+    if (result)
+        result = connection.beginLongRead();
+    return result ? work(*this) : result;
+}
+
+Result<void> TaskContext::run(const Task::Work& work, bool triesStandby)
+{
+    Connection primary(m_profile, m_password, u"task"_s, m_wire);
+    if (triesStandby) {
+        Connection standby(standbyOf(m_profile), m_password, u"task"_s, m_wire);
+        if (catchesUp(standby, primary)) {
+            const Result<void> result = runOn(standby, work);
+            const bool isServerError = !result
+                                       && (result.error().code == ErrorCode::DatabaseUnavailable
+                                           || !result.error().sqlState.empty());
+            if (!isServerError)
+                return result;
+        }
+    }
+    return runOn(primary, work);
+}
 
 Result<Rows> TaskContext::write(const Query& query) const
 {
@@ -56,22 +108,13 @@ Task::Task(const Session& session, Work work)
     m_context->m_profile = session.profile();
     m_context->m_password = session.m_password;
     m_context->m_task = this;
-    const auto run = [context = m_context, work = std::move(work)]() -> Result<void> {
-        Connection connection(context->m_profile, context->m_password, u"task"_s, context->m_wire);
-        context->m_connection = &connection;
-        Result<void> result = open(connection);
-        if (result)
-            result = context->reportProgress(0, 0); // a cancellation while connecting found no socket to close
-        if (result)
-            result = connection.beginLongRead();
-        return result ? work(*context) : result;
-    };
+    const bool triesStandby = session.standbyState().kind == StandbyState::Kind::Reading;
     auto* worker = new QObject;
     startThread(worker, u"task"_s);
     QMetaObject::invokeMethod(
         worker,
-        [context = m_context, run] {
-            const Result<void> result = run();
+        [context = m_context, work = std::move(work), triesStandby] {
+            const Result<void> result = context->run(work, triesStandby);
             const std::lock_guard lock(context->m_mutex);
             if (Task* task = context->m_task)
                 QMetaObject::invokeMethod(

@@ -1,4 +1,5 @@
 // Long work with its own thread and connection, such as an export. It reads one snapshot without a time limit.
+// With a standby it starts there, and runs again from the beginning on the primary if the standby fails it.
 #pragma once
 
 #include "ui/db/connection.h"
@@ -24,6 +25,9 @@ public:
 
 private:
     friend class Task;
+
+    Result<void> run(const std::function<Result<void>(TaskContext&)>& work, bool triesStandby);
+    Result<void> runOn(Connection& connection, const std::function<Result<void>(TaskContext&)>& work);
 
     Profile m_profile;
     QString m_password;

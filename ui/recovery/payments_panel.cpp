@@ -289,7 +289,7 @@ void PaymentsPanel::forSubjects(std::function<void(const QStringList&)> then)
     const std::optional<Query> query = source()->idsQuery(most);
     if (!query)
         return; // the list says so
-    session()->ask(Lane::Read, {*query}, this, [this, then](const Answer& got) {
+    session()->ask(Lane::Inspector, {*query}, this, [this, then](const Answer& got) {
         if (got.failed()) {
             const Problem problem = problemOf(*got.error);
             return showResult(MessageBand::Kind::Failed, tr("Nothing was changed.") + u' ' + problem.what,

@@ -142,7 +142,7 @@ std::optional<Act> SetupDialog::actOf(QJsonObject values)
         amount = qlonglong(*minor);
     }
     const QString given = m_action.secret == SecretKind::Password ? u"givenPassword"_s : u"givenSecret"_s;
-    NewSecret secret = makeSecret(m_action.secret, values.take(given).toString());
+    NewSecret secret = makeSecret(m_action.secret, values.take(given).toString(), m_session->facts().cell);
     if (!secret.problem.isEmpty()) {
         m_form->markWrong(given, secret.problem);
         return std::nullopt;

@@ -1,5 +1,6 @@
 #include "ui/shell/connections.h"
 
+#include <QCoreApplication>
 #include <QSettings>
 
 #include <algorithm>
@@ -23,11 +24,18 @@ void keep(const QVector<KnownConnection>& all)
         settings.setValue(u"conninfo"_s, all.at(i).conninfo);
         settings.setValue(u"login"_s, all.at(i).login);
         settings.setValue(u"test"_s, all.at(i).isTest);
+        settings.setValue(u"standby"_s, all.at(i).standby);
     }
     settings.endArray();
 }
 
 } // namespace
+
+QString labelOf(const KnownConnection& connection)
+{
+    return connection.isTest ? QCoreApplication::translate("tekil::ui::SignInPage", "%1 (test)").arg(connection.name)
+                             : connection.name;
+}
 
 QVector<KnownConnection> knownConnections()
 {
@@ -37,7 +45,8 @@ QVector<KnownConnection> knownConnections()
     for (int i = 0; i < std::min(count, kKnownConnections); ++i) {
         settings.setArrayIndex(i);
         all << KnownConnection{settings.value(u"name"_s).toString(), settings.value(u"conninfo"_s).toString(),
-                               settings.value(u"login"_s).toString(), settings.value(u"test"_s).toBool()};
+                               settings.value(u"login"_s).toString(), settings.value(u"test"_s).toBool(),
+                               settings.value(u"standby"_s).toString()};
     }
     settings.endArray();
     return all;

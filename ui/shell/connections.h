@@ -11,10 +11,13 @@ struct KnownConnection {
     QString conninfo; // libpq's key words, without passwords
     QString login;
     bool isTest = false; // a test system, and no production
+    QString standby = {}; // its conninfo, without passwords; empty: none
     friend bool operator==(const KnownConnection&, const KnownConnection&) = default;
 };
 
 inline constexpr int kKnownConnections = 20;
+
+QString labelOf(const KnownConnection& connection);
 
 QVector<KnownConnection> knownConnections();
 // Puts it first; the same conninfo is kept once, and the oldest beyond kKnownConnections is forgotten.

@@ -503,7 +503,7 @@ void MainWindow::showStanding()
     for (QWidget* shown : {m_shown.data(), static_cast<QWidget*>(m_alarms)})
         setCurrent(shown, state.reads() || state.kind == ConnectionState::Kind::Connecting);
     const auto connection = connectionNotice(state, m_session->dataAsOfUs(), wallClockUs());
-    m_connectionBand->showNotice(connection);
+    m_connectionBand->showNotice(connection ? connection : standbyNotice(m_session->standbyState()));
     std::optional<EngineStatus> own;
     if (m_engine)
         own = m_engine->status();
@@ -578,6 +578,7 @@ void MainWindow::showPersonMenu(const QPoint& at)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Sign in as another operator…"), this, &MainWindow::anotherWindowWanted);
+    fillConnectionMenu(menu->addMenu(tr("Switch connection")));
     menu->addAction(tr("Lock"), QKeySequence(u"Ctrl+L"_s), this, &MainWindow::lock);
     fillLockMenu(menu->addMenu(tr("Lock when idle")));
     menu->addAction(tr("Change password…"), this, &MainWindow::changePassword);
@@ -595,6 +596,24 @@ void MainWindow::showPersonMenu(const QPoint& at)
     menu->addSeparator();
     menu->addAction(tr("Help"), QKeySequence(u"F1"_s), this, [this] { HelpWindow::open(m_page->id()); });
     menu->popup(at);
+}
+
+// Each database has its own logins, so the operator signs in again.
+void MainWindow::fillConnectionMenu(QMenu* menu)
+{
+    const auto switchTo = [this](const KnownConnection& connection) {
+        leave();
+        m_signIn->goTo(connection);
+    };
+    const QString current = withoutPasswords(m_session->profile().conninfo);
+    for (const KnownConnection& known : knownConnections()) {
+        QAction* action = menu->addAction(labelOf(known).replace(u'&', u"&&"_s), this, [=] { switchTo(known); });
+        action->setCheckable(true);
+        action->setChecked(known.conninfo == current);
+        action->setEnabled(known.conninfo != current);
+    }
+    menu->addSeparator();
+    menu->addAction(tr("Another database…"), this, [=] { switchTo({}); });
 }
 
 void MainWindow::fillLockMenu(QMenu* menu)
@@ -646,6 +665,8 @@ void MainWindow::showStatus()
     m_status->setConnection(m_connectionText, reads);
     showJob();
     QStringList parts = m_page->statusParts();
+    if (const QString source = standbyText(m_session->standbyState()); reads && !source.isEmpty())
+        parts << source;
     const QString& wire = m_session->facts().wire;
     if (wire == u"open"_s)
         parts << tr("Not encrypted");

@@ -82,6 +82,7 @@ private:
     void begin();
     void unlock();
     void leave();
+    void fillConnectionMenu(QMenu* menu);
     void fillLockMenu(QMenu* menu);
     QWidget* buildFrame();
     QWidget* buildMiddle();

@@ -3,7 +3,6 @@
 
 #include "core/base/clock.h"
 #include "ui/shell/appearance.h"
-#include "ui/shell/connections.h"
 #include "ui/shell/setup/workspace_form.h"
 #include "ui/shell/top_bar.h"
 #include "ui/widgets/panels/message_band.h"
@@ -157,15 +156,17 @@ SignInPage::SignInPage(const SignInPlace& place, const QString& login, EmbeddedE
       m_passwordLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_connectionLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_foot(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_tag(new EnvironmentTag(place.environment)),
-      m_login(formField()), m_password(formField()), m_connection(formField()), m_signIn(new Button({})),
-      m_other(new Button({})), m_retry(new Button({})), m_forget(new Button({})), m_known(new QComboBox),
-      m_test(new QCheckBox), m_dot(new StateDot)
+      m_login(formField()), m_password(formField()), m_connection(formField()),
+      m_standbyLabel(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_standby(formField()),
+      m_signIn(new Button({})), m_other(new Button({})), m_retry(new Button({})), m_forget(new Button({})),
+      m_known(new QComboBox), m_test(new QCheckBox), m_dot(new StateDot)
 {
     buildSheet();
     m_connection->setObjectName(u"connection"_s);
+    m_standby->setObjectName(u"standby"_s);
     m_login->setText(login.isEmpty() ? QSettings().value(u"signIn/login"_s).toString() : login);
     m_password->setEchoMode(QLineEdit::Password);
-    for (QLineEdit* field : {m_login, m_password, m_connection})
+    for (QLineEdit* field : {m_login, m_password, m_connection, m_standby})
         connect(field, &QLineEdit::returnPressed, this, &SignInPage::trySignIn);
     connect(m_signIn, &Button::clicked, this, &SignInPage::trySignIn);
     connect(m_other, &Button::clicked, this, [this] {
@@ -270,6 +271,8 @@ QWidget* SignInPage::buildForm()
     column->addLayout(known);
     column->addWidget(m_connectionLabel);
     column->addWidget(m_connection);
+    column->addWidget(m_standbyLabel);
+    column->addWidget(m_standby);
     column->addWidget(m_test);
     column->addSpacing(px(14));
     column->addWidget(m_loginLabel);
@@ -288,10 +291,12 @@ QWidget* SignInPage::buildForm()
     column->addSpacing(px(12));
     column->addWidget(m_other, 0, Qt::AlignLeft);
     column->addStretch(1);
-    for (QWidget* of : std::initializer_list<QWidget*>{m_known, m_forget, m_connectionLabel, m_connection, m_test})
+    for (QWidget* of : std::initializer_list<QWidget*>{m_known, m_forget, m_connectionLabel, m_connection,
+                                                       m_standbyLabel, m_standby, m_test})
         of->hide();
-    for (const auto& [label, field] : {std::pair(m_loginLabel, m_login), std::pair(m_passwordLabel, m_password),
-                                       std::pair(m_connectionLabel, m_connection)})
+    for (const auto& [label, field] :
+         {std::pair(m_loginLabel, m_login), std::pair(m_passwordLabel, m_password),
+          std::pair(m_connectionLabel, m_connection), std::pair(m_standbyLabel, m_standby)})
         label->setBuddy(field);
     return form;
 }
@@ -376,6 +381,7 @@ void SignInPage::setLocked(const QString& login)
     m_locked = login;
     m_login->setReadOnly(!login.isEmpty());
     m_connection->setReadOnly(!login.isEmpty());
+    m_standby->setReadOnly(!login.isEmpty());
     clearPassword();
     if (!login.isEmpty())
         m_login->setText(login);
@@ -416,7 +422,8 @@ void SignInPage::switchPlace()
     m_elsewhere = !m_elsewhere;
     if (!m_elsewhere)
         m_place = m_home;
-    for (QWidget* of : std::initializer_list<QWidget*>{m_connectionLabel, m_connection, m_test})
+    for (QWidget* of :
+         std::initializer_list<QWidget*>{m_connectionLabel, m_connection, m_standbyLabel, m_standby, m_test})
         of->setVisible(m_elsewhere);
     m_tag->setEnvironment(!m_elsewhere          ? m_place.environment
                           : m_test->isChecked() ? Environment::Test
@@ -433,9 +440,22 @@ void SignInPage::goWhere(const SignInPage& other)
         return;
     switchPlace();
     m_connection->setText(other.m_connection->text());
+    m_standby->setText(other.m_standby->text());
     m_test->setChecked(other.m_test->isChecked());
     m_login->clear();
     m_login->setFocus();
+}
+
+void SignInPage::goTo(const KnownConnection& connection)
+{
+    if (m_elsewhere)
+        fillKnown();
+    else
+        switchPlace();
+    const int found = m_known->findData(connection.conninfo);
+    m_known->setCurrentIndex(found < 0 ? m_known->count() - 1 : found);
+    chooseKnown(m_known->currentIndex());
+    (found < 0 ? m_connection : m_password)->setFocus();
 }
 
 // The latest stands first, and is chosen until something else is typed.
@@ -444,7 +464,7 @@ void SignInPage::fillKnown()
     const QVector<KnownConnection> all = knownConnections();
     m_known->clear();
     for (const KnownConnection& one : all)
-        m_known->addItem(one.isTest ? tr("%1 (test)").arg(one.name) : one.name, one.conninfo);
+        m_known->addItem(labelOf(one), one.conninfo);
     m_known->addItem(tr("Other…"));
     m_known->setVisible(m_elsewhere && !all.isEmpty());
     m_forget->setVisible(m_elsewhere && !all.isEmpty());
@@ -457,6 +477,9 @@ void SignInPage::chooseKnown(int row)
     const QVector<KnownConnection> all = knownConnections();
     const KnownConnection chosen = row < all.size() ? all.at(row) : KnownConnection{};
     m_connection->setText(chosen.conninfo);
+    m_connection->setCursorPosition(0);
+    m_standby->setText(chosen.standby);
+    m_standby->setCursorPosition(0);
     if (!chosen.login.isEmpty())
         m_login->setText(chosen.login);
     m_test->setChecked(chosen.isTest);
@@ -480,11 +503,16 @@ void SignInPage::trySignIn()
 void SignInPage::signIn(const QString& login, const QString& password)
 {
     // Who comes back comes back to the same database.
-    const QString conninfo = m_elsewhere && m_locked.isEmpty() ? m_connection->text().trimmed() : m_place.conninfo;
+    const bool isTyped = m_elsewhere && m_locked.isEmpty();
+    const QString conninfo = isTyped ? m_connection->text().trimmed() : m_place.conninfo;
+    const QString standby = isTyped ? m_standby->text().trimmed() : m_place.standby;
+    if (const auto readable = driverOptions({standby, {}}, {}, {}); !readable)
+        return stop(tr("The standby's connection string is not valid."),
+                    QString::fromStdString(readable.error().detail));
     if (conninfo.isEmpty() && m_engine && !m_elsewhere)
         return stop(tr("The workspace is not ready yet."), tr("Wait for the status below to show that it is running."));
     m_band->hide();
-    m_session = std::make_unique<Session>(Profile{conninfo, login}, password);
+    m_session = std::make_unique<Session>(Profile{conninfo, login, standby}, password);
     connect(m_session.get(), &Session::stateChanged, this, &SignInPage::onSessionState);
     m_signIn->setText(tr("Signing in…"));
     m_signIn->setEnabled(false);
@@ -505,6 +533,23 @@ void SignInPage::stop(const QString& sentence, const QString& whatToDo)
     m_band->show();
 }
 
+// A server that was named on the command line is saved too, so that the operator can switch back to it.
+void SignInPage::rememberPlace()
+{
+    if (!m_elsewhere && m_home.name.isEmpty())
+        return;
+    const Profile& profile = m_session->profile();
+    const QString conninfo = withoutPasswords(profile.conninfo);
+    const QString& cell = m_session->facts().cell;
+    const QString name = m_elsewhere ? placeOf(profile) : m_home.name;
+    if (m_elsewhere)
+        m_place = {
+            profile.conninfo, {}, m_test->isChecked() ? Environment::Test : Environment::Prod, {}, profile.standby};
+    m_place.name = cell.isEmpty() ? name : u"%1 · %2"_s.arg(cell, name);
+    rememberConnection({m_place.name, conninfo, m_session->facts().login, m_place.environment != Environment::Prod,
+                        withoutPasswords(profile.standby)});
+}
+
 void SignInPage::onSessionState()
 {
     const ConnectionState state = m_session->state();
@@ -512,15 +557,10 @@ void SignInPage::onSessionState()
     case ConnectionState::Kind::Connecting: return;
     case ConnectionState::Kind::Live:
     case ConnectionState::Kind::Polling: {
-        if (m_elsewhere && m_locked.isEmpty()) {
-            const QString place = placeOf(m_session->profile());
-            m_place = {
-                m_session->profile().conninfo, place, m_test->isChecked() ? Environment::Test : Environment::Prod, {}};
-            rememberConnection(
-                {place, withoutPasswords(m_place.conninfo), m_session->facts().login, m_test->isChecked()});
-        }
-        if (m_locked.isEmpty())
+        if (m_locked.isEmpty()) {
+            rememberPlace();
             QSettings().setValue(u"signIn/login"_s, m_session->facts().login);
+        }
         Session* session = m_session.release();
         session->disconnect(this);
         clearPassword();
@@ -543,7 +583,7 @@ void SignInPage::onSessionState()
         return stop(tr("The console and database versions are incompatible."),
                     tr("The database has version %1 and the console has %2. Upgrade the older one.")
                         .arg(state.schemaFound)
-                        .arg(kConsoleVersion));
+                        .arg(state.schemaOwn));
     case ConnectionState::Kind::Refused: break;
     }
     switch (state.refusal) {
@@ -633,6 +673,9 @@ void SignInPage::retranslate()
     m_passwordLabel->setText(tr("Password"));
     m_connectionLabel->setText(tr("Connection"));
     m_connection->setPlaceholderText(tr("host=… dbname=… or service=…"));
+    m_standbyLabel->setText(tr("Standby (optional)"));
+    m_standby->setPlaceholderText(u"host=…"_s);
+    m_standby->setAccessibleName(tr("Standby (optional)"));
     m_login->setAccessibleName(tr("Login"));
     m_password->setAccessibleName(tr("Password"));
     m_connection->setAccessibleName(tr("Connection"));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/db/session.h"
+#include "ui/shell/connections.h"
 #include "ui/shell/embedded_engine.h"
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/theme/environment.h"
@@ -25,6 +26,7 @@ struct SignInPlace {
     QString name;                     // "pay-core@db1"; empty: the workspace on this computer
     Environment environment = Environment::Prod;
     QString demoLogins;               // a file, offered where it can be read
+    QString standby = {};             // its conninfo; empty: none
 };
 
 class SignInPage : public QWidget {
@@ -40,6 +42,7 @@ public:
     void setLocked(const QString& login);
     // To where the other one signs in, for another person.
     void goWhere(const SignInPage& other);
+    void goTo(const KnownConnection& connection); // an empty one is typed in
 
     QLineEdit* loginField() const { return m_login; }
     QLineEdit* passwordField() const { return m_password; }
@@ -77,6 +80,7 @@ private:
     void switchPlace();
     void fillKnown();
     void chooseKnown(int row);
+    void rememberPlace();
     void showLocked();
     QString footText() const;
     void retranslate();
@@ -91,6 +95,8 @@ private:
     Label *m_slogan, *m_workspaceLabel, *m_placeName, *m_loginLabel, *m_passwordLabel, *m_connectionLabel, *m_foot;
     EnvironmentTag* m_tag;
     QLineEdit *m_login, *m_password, *m_connection;
+    Label* m_standbyLabel;
+    QLineEdit* m_standby;
     Button *m_signIn, *m_other, *m_retry, *m_forget;
     QComboBox* m_known; // the connections that were used before
     QCheckBox* m_test;

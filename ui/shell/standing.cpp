@@ -31,6 +31,11 @@ Notice lostNotice(const ConnectionState& state, const QString& asOf, std::int64_
             .act = Notice::Act::TryNow};
 }
 
+QString lagText(const StandbyState& standby)
+{
+    return formatter().age(std::chrono::microseconds(standby.lag).count());
+}
+
 QString refusalSentence(Refusal refusal)
 {
     switch (refusal) {
@@ -97,7 +102,7 @@ std::optional<Notice> connectionNotice(const ConnectionState& state, std::int64_
             .sentence = StandingWords::tr(
                             "The versions are no longer compatible: the database has %1 and the console has %2.")
                             .arg(state.schemaFound)
-                            .arg(kConsoleVersion),
+                            .arg(state.schemaOwn),
             .whatToDo = seen + QChar(u' ') + StandingWords::tr("Upgrade the older one."),
             .detail = {},
             .act = Notice::Act::None};
@@ -108,6 +113,38 @@ std::optional<Notice> connectionNotice(const ConnectionState& state, std::int64_
                   .whatToDo = seen + QChar(u' ') + StandingWords::tr("Sign in again, or contact an admin."),
                   .detail = state.detail,
                   .act = Notice::Act::SignIn};
+}
+
+std::optional<Notice> standbyNotice(const StandbyState& standby)
+{
+    Notice notice{.kind = MessageBand::Kind::Warning,
+                  .sentence = {},
+                  .whatToDo = StandingWords::tr("Reading from the primary until it recovers. The data is current."),
+                  .detail = standby.detail};
+    switch (standby.kind) {
+    case StandbyState::Kind::None:
+    case StandbyState::Kind::Checking:
+    case StandbyState::Kind::Reading: return std::nullopt;
+    case StandbyState::Kind::Lagging:
+        notice.sentence = StandingWords::tr("The standby is at least %1 behind.").arg(lagText(standby));
+        break;
+    case StandbyState::Kind::Lost: notice.sentence = StandingWords::tr("The standby is unavailable."); break;
+    case StandbyState::Kind::Unrelated:
+        notice.sentence = StandingWords::tr("The standby address does not lead to a standby of this database.");
+        notice.whatToDo = StandingWords::tr("Reading from the primary. Check the standby's connection string.");
+        break;
+    }
+    return notice;
+}
+
+QString standbyText(const StandbyState& standby)
+{
+    if (standby.kind == StandbyState::Kind::None)
+        return {};
+    if (standby.kind != StandbyState::Kind::Reading)
+        return StandingWords::tr("Reading from the primary");
+    return standby.lag.count() == 0 ? StandingWords::tr("Reading from the standby")
+                                    : StandingWords::tr("Reading from the standby, %1 behind").arg(lagText(standby));
 }
 
 std::optional<Notice> engineNotice(const EngineStatus* own, const std::optional<PulseFacts>& facts,

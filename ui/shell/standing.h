@@ -23,6 +23,11 @@ struct Notice {
 // Nothing while the connection is live.
 std::optional<Notice> connectionNotice(const ConnectionState& state, std::int64_t dataAsOfUs, std::int64_t nowUs);
 
+// Nothing unless a standby that should be in use is not.
+std::optional<Notice> standbyNotice(const StandbyState& standby);
+// For the status line: where lists are read. Empty without a standby.
+QString standbyText(const StandbyState& standby);
+
 // Of the console's own engine, where there is one, and of all engines as the database knows them. `facts` is absent
 // while nothing current is known; `serverNowUs` is what ages count from.
 std::optional<Notice> engineNotice(const EngineStatus* own, const std::optional<PulseFacts>& facts,

@@ -5,6 +5,7 @@
 #include "ui/shell/appearance.h"
 #include "ui/shell/connections.h"
 #include "ui/shell/sign_in_page.h"
+#include "ui/widgets/panels/message_band.h"
 
 #include <QFile>
 #include <QSettings>
@@ -150,6 +151,29 @@ private Q_SLOTS:
         signIn(u"desk1"_s, u"right"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The console and database versions are incompatible."_s, kWait);
         shoot(*m_page, u"sign-in-wrong-schema"_s);
+    }
+
+    void aLaterSchemaIsServedUntilItExcludesThisConsole()
+    {
+        const std::string own = m_database->sql("select max(version) from tekil.schema_version");
+        m_database->sql("insert into tekil.schema_version (version, name, checksum) values (9000, 'later', '')");
+        show(here());
+        signIn(u"desk1"_s, u"right"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_session, kWait);
+        m_database->sql("update tekil.schema_version set oldest_program = 8999 where version = 9000");
+        QTRY_COMPARE_WITH_TIMEOUT(m_session->state().kind, ConnectionState::Kind::WrongSchema, kWait);
+        QCOMPARE(m_session->state().schemaFound, 9000);
+        QCOMPARE(std::to_string(m_session->state().schemaOwn), own);
+    }
+
+    void anEarlierSchemaIsRefusedWithBothVersions()
+    {
+        const QString own = QString::fromStdString(m_database->sql("select max(version) from tekil.schema_version"));
+        m_database->sql("delete from tekil.schema_version where version > 43; drop function console.installation");
+        show(here());
+        signIn(u"desk1"_s, u"right"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The console and database versions are incompatible."_s, kWait);
+        QVERIFY(m_page->findChild<MessageBand*>()->toolTip().contains(u"has version 43 and the console has "_s + own));
     }
 
     void databaseThatIsNotTekilIsTold()

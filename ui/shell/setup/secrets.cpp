@@ -35,14 +35,14 @@ NewSecret makePassword(const QString& given)
 
 } // namespace
 
-NewSecret makeSecret(SecretKind kind, const QString& given)
+NewSecret makeSecret(SecretKind kind, const QString& given, const QString& cell)
 {
     const QString random = token(kSecretBytes);
     switch (kind) {
     case SecretKind::None: break;
     case SecretKind::Password: return makePassword(given);
     case SecretKind::ApiKey: {
-        const QByteArray key = QByteArray::fromStdString(newApiKey());
+        const QByteArray key = QByteArray::fromStdString(newApiKey(cell.toStdString()));
         return {QString::fromLatin1(key), QCryptographicHash::hash(key, QCryptographicHash::Sha256)};
     }
     case SecretKind::EventSecret:

@@ -14,8 +14,8 @@ struct NewSecret {
     QByteArray stored; // a hash, a verifier or the signing secret
     QString problem = {}; // with what was supplied
 };
-// Generates one, unless `given` holds a password or an event secret.
-NewSecret makeSecret(SecretKind kind, const QString& given = {});
+// Generates one, unless `given` holds a password or an event secret. An API key names the cell.
+NewSecret makeSecret(SecretKind kind, const QString& given = {}, const QString& cell = {});
 
 // A caption over selectable text, with a Copy button.
 class CopyBox : public QWidget {

@@ -1,0 +1,19 @@
+// How far a server has got in the WAL, which shows what a standby has of the primary's commits.
+#pragma once
+
+#include "ui/db/connection.h"
+
+namespace tekil::ui {
+
+struct WalPosition {
+    QString database; // with the identifier of its cluster
+    bool isStandby = false;
+    std::int64_t bytes = 0;
+
+    static Query query();
+    static WalPosition of(const Rows& rows);
+
+    bool isStandbyOf(const WalPosition& primary) const { return isStandby && database == primary.database; }
+};
+
+} // namespace tekil::ui
