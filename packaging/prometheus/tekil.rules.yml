@@ -112,6 +112,12 @@ groups:
         annotations:
           summary: Notifications to a chat or e-mail channel have been failing for more than five minutes.
           next_step: Read the channel's last error in Setup, or with tekild admin notify list.
+      - alert: TekilWalArchiveFailing
+        expr: job:alarm_firing:max{alarm="wal_archive"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: PostgreSQL cannot archive its WAL, so a restore would lose recent payments and the disk is filling.
+          next_step: Read PostgreSQL's log on the primary, and run pgbackrest check.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

@@ -234,6 +234,8 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return Words::tr("Engines use different brokers");
     if (alarm.kind == u"long_transaction"_s)
         return Words::tr("Transaction open for %1", "a duration").arg(age);
+    if (alarm.kind == u"wal_archive"_s)
+        return Words::tr("PostgreSQL cannot archive its WAL");
     if (alarm.kind == u"holidays_ending"_s)
         return Words::tr("The holiday calendar ends with %1", "a year").arg(alarm.subject);
     return alarm.kind + u": "_s + alarm.subject;
@@ -312,6 +314,8 @@ QString alarmNextStep(const Alarm& alarm)
         return Words::tr("RabbitMQ's subscribers miss messages. Start every relay and worker with the same broker.");
     if (alarm.kind == u"long_transaction"_s)
         return Words::tr("It blocks vacuum. Find it on the Engines page and have it ended.");
+    if (alarm.kind == u"wal_archive"_s)
+        return Words::tr("A restore would lose recent payments. Have the database administrator repair archiving.");
     if (alarm.kind == u"holidays_ending"_s)
         return Words::tr("Payout due dates depend on it. Have the next year's holidays added to tekil.holiday.");
     if (isAboutEvaluation(alarm))

@@ -146,6 +146,17 @@ begin
      where t.first_seen_at < t.seen_at - interval '5 minutes' and t.seen_at > moment - interval '1 minute'
     having count(*) > 0
     union all
+    -- PostgreSQL counts no failure if the archive command is missing, killed or hangs. A running engine always writes WAL,
+    -- so archiving that is silent for much longer than archive_timeout has failed too.
+    select 'wal_archive', 'archive', 2, 1, s.since, s.since, null
+      from pg_stat_archiver a
+     cross join lateral (select coalesce(a.last_archived_time, greatest(a.stats_reset, pg_postmaster_start_time())) as since,
+                                nullif(current_setting('archive_timeout')::interval, '0') * 2 + interval '3 minutes' as silence) s
+     where current_setting('archive_mode') <> 'off' and not pg_is_in_recovery()
+       and (a.last_failed_time > s.since and s.since < moment - interval '1 minute'
+            or s.since < moment - s.silence
+               and exists (select from live l join tekil.engine_instance i using (instance_id) where i.started_at < moment - s.silence))
+    union all
     -- The calendar covers whole years. The subject is the last one; an acknowledgement holds until it is over.
     select 'holidays_ending', to_char(h.last_day, 'YYYY'), 3, 1, e.at - interval '90 days',
            case when moment < e.at then e.at - interval '90 days' else e.at end, null

@@ -35,4 +35,5 @@ select * from (values
     ('notification_failing', 'Notifications to %s are failing', null),
     ('mixed_brokers', 'Engines use different brokers', null),
     ('long_transaction', 'A transaction has been open for more than 5 minutes', null),
+    ('wal_archive', 'PostgreSQL cannot archive its WAL', null),
     ('holidays_ending', 'The holiday calendar ends with %s', null)) h (name, headline, value_label);

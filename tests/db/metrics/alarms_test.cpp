@@ -1,5 +1,6 @@
 // Alarms as the engines evaluate them, with no console.
 #include "tests/db/metrics/two_engines.h"
+#include "tests/support/server_copy.h"
 #include "tests/support/test_main.h"
 
 using namespace tekil;
@@ -255,6 +256,37 @@ private Q_SLOTS:
         fleet.books.sql("delete from tekil.holiday where day >= '2025-01-01'");
         fleet.tick(10);
         QCOMPARE(fleet.exported("tekil_alarm_firing{alarm=\"holidays_ending\"}"), "1");
+    }
+
+    void failingOrSilentWalArchivingRaisesAnAlarm()
+    {
+        const TestDatabase database;
+        database.sql("alter system set archive_mode = on"); // only the copy starts with it
+        const ServerCopy server(TestCluster::instance().socketDirectory(), database.name(),
+                                ServerCopy::Method::Snapshot);
+        database.sql("alter system reset archive_mode");
+        const auto alarmIn = [&](const std::string& time) {
+            return server.sql("select count(*) from tekil.alarm_conditions(now() + '" + time
+                              + "') where kind = 'wal_archive'");
+        };
+        const auto archiveWith = [&](const std::string& command) {
+            server.sql("alter system set archive_command = '" + command + "'");
+            server.sql("select pg_reload_conf(), pg_logical_emit_message(false, '', ''), pg_switch_wal()");
+        };
+        QCOMPARE(alarmIn("1 hour"), "0");
+        archiveWith("false");
+        QTRY_COMPARE_WITH_TIMEOUT(alarmIn("61 s"), "1", 60'000);
+        QCOMPARE(alarmIn("-1 hour"), "0");
+        archiveWith("true");
+        QTRY_COMPARE_WITH_TIMEOUT(alarmIn("1 hour"), "0", 120'000);
+
+        server.sql("alter system set archive_timeout = '1h'");
+        server.sql("select pg_reload_conf()");
+        QCOMPARE(alarmIn("3 hours"), "0"); // nothing writes
+        server.sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, heartbeat_at)"
+                   " values (gen_random_uuid(), 'tekild', '1', 'pay1', 7, '{}', now() + '1 day')");
+        QTRY_COMPARE_WITH_TIMEOUT(alarmIn("3 hours"), "1", 60'000);
+        QCOMPARE(alarmIn("1 hour"), "0");
     }
 
     void aTransactionOpenForFiveMinutesRaisesAnAlarm()
