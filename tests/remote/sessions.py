@@ -1,6 +1,8 @@
 """Remote desktop sessions, seen from the clients. tests/remote/run starts this inside its root."""
 import re
 import shutil
+import socket
+import struct
 import time
 import unittest
 from pathlib import Path
@@ -19,6 +21,9 @@ REFUSAL = re.compile("login failed|not authorized|could not be authenticated")
 TURKISH = "ığüşiöçİĞÜŞIÖÇ"
 IMPORT_BUTTON, EXPORT_BUTTON, CLOSE_BUTTON = (222, 817), (792, 93), (SIZE[0] - 11, 10)
 DISMISS_BUTTON = 383, 385  # of xrdp's connection log
+# The first message of RDP, up to the protocols that the client offers, and the values of its negotiation.
+CONNECTION_REQUEST = bytes.fromhex("03000013 0ee00000000000 01000800")
+PROTOCOL_RDP, PROTOCOL_SSL, NEGOTIATION_RESPONSE, NEGOTIATION_FAILURE, SSL_REQUIRED_BY_SERVER = 0, 1, 2, 3, 1
 
 
 def setUpModule():
@@ -197,10 +202,13 @@ class SessionTest(unittest.TestCase):
         self.assert_refused("root")
 
     def test_a_client_without_tls_is_refused(self):
-        client = self.connect("first", "/sec:rdp")
-        wait_for("a verdict", lambda: not client.is_connected() or console_of("first"))
-        self.assertFalse(has_session("first"))
-        self.assertIn("ERRCONNECT", Path(client.log.name).read_text())
+        # FreeRDP's /sec:rdp would prove nothing: it also fails against a server that allows it.
+        def response_to(protocols):
+            with socket.create_connection(("127.0.0.1", 3389), timeout=60) as connection:
+                connection.sendall(CONNECTION_REQUEST + struct.pack("<I", protocols))
+                return struct.unpack("<11xB3xI", connection.recv(19, socket.MSG_WAITALL))
+        self.assertEqual(response_to(PROTOCOL_SSL), (NEGOTIATION_RESPONSE, PROTOCOL_SSL))
+        self.assertEqual(response_to(PROTOCOL_RDP), (NEGOTIATION_FAILURE, SSL_REQUIRED_BY_SERVER))
 
     @unittest.skipIf(IS_OLD_XRDP, "xrdp 0.9.21 has no AllowAlternateShell")
     def test_a_client_cannot_choose_another_program(self):
