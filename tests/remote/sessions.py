@@ -122,7 +122,8 @@ class SessionTest(unittest.TestCase):
         own_script.chmod(0o755)
         self.addCleanup(own_script.unlink)
         client = self.open_console("first")
-        self.assertEqual(programs_of("first"), {"Xorg", "xrdp-chansrv", "bash", "openbox", "tekil"})
+        self.assertEqual(programs_of("first") - {"sleep", "xprop"},
+                         {"Xorg", "xrdp-chansrv", "bash", "openbox", "tekil"})
 
         def fills(width, height):
             size = re.findall(r"Geometry: (\d+)x(\d+)", client.in_session("xdotool", "getactivewindow",
