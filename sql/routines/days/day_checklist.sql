@@ -3,10 +3,15 @@
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
 -- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
-    language sql stable rows 100
+    language plpgsql stable rows 100
     set search_path = pg_catalog
     set jit = off
 as $$
+#variable_conflict use_column
+declare
+    result tekil.closed_day_item; -- a column that a later release adds stays null
+begin
+    for result in
     with days as materialized (select * from tekil.days_to_close(last_day)),
     period as materialized (select min(d.starts_at) as starts_at, max(d.ends_at) as ends_at from days d),
     items (item, kind, object_id, provider_id, detail, amount_minor, currency, since) as (
@@ -47,5 +52,9 @@ as $$
       from items i
       left join lateral (select * from tekil.day_carry x where x.item = i.item and x.day in (select d.day from days d)
                           order by x.carried_at desc limit 1) c on true
+    loop
+        return next result;
+    end loop;
+end
 $$;
 revoke all on function tekil.day_checklist(date) from public;

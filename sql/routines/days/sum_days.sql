@@ -25,7 +25,9 @@ begin
                 return false;
             end if;
             until := tekil.slice_end(reached, period.ends_at, most);
-            insert into tekil.day_close_sum as s select e.*, request from tekil.sum_entries(period.day, reached, until) e
+            insert into tekil.day_close_sum as s (day, kind, account_code, currency, is_credit, entries, amount_minor, checksum, request_id)
+            select e.day, e.kind, e.account_code, e.currency, e.is_credit, e.entries, e.amount_minor, e.checksum, request
+              from tekil.sum_entries(period.day, reached, until) e
             on conflict (request_id, day, kind, account_code, currency, is_credit) do update
                set entries = s.entries + excluded.entries, amount_minor = s.amount_minor + excluded.amount_minor,
                    checksum = s.checksum + excluded.checksum;

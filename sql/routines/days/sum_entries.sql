@@ -8,12 +8,17 @@ create or replace function tekil.sum_entries(of_day date, since timestamptz, unt
     set enable_sort = off
     set jit = off
 as $$
+declare
+    result tekil.day_posting; -- a column that a later release adds stays null
 begin
-    return query
+    for result in
     select of_day, e.kind, e.account_code, e.currency, e.amount_minor > 0, count(*), abs(sum(e.amount_minor)),
            sum(('x' || encode(sha256(uuid_send(e.transaction_id) || int2send(e.line) || int8send(e.account_id) || int8send(e.amount_minor)
                    || timestamptz_send(e.posted_at) || coalesce(uuid_send(e.operation_id), '')), 'hex'))::bit(64)::bigint)
-      from tekil.coded_entry e where e.posted_at >= since and e.posted_at < until group by 2, 3, 4, 5;
+      from tekil.coded_entry e where e.posted_at >= since and e.posted_at < until group by 2, 3, 4, 5
+    loop
+        return next result;
+    end loop;
 end
 $$;
 revoke all on function tekil.sum_entries(date, timestamptz, timestamptz) from public;

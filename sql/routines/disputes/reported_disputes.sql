@@ -3,10 +3,15 @@
 -- status, and a win outranks a loss, because a lost dispute can still be won on appeal.
 create or replace function tekil.reported_disputes(paid tekil.payment, pending tekil.dispute_report default null,
     without_lines bigint[] default '{}') returns setof tekil.dispute
-    language sql stable security definer rows 1
+    language plpgsql stable security definer rows 1
     set search_path = pg_catalog
     set jit = off
 as $$
+#variable_conflict use_column
+declare
+    result tekil.dispute; -- a column that a later release adds stays null
+begin
+    for result in
     with fact as (
         -- The money is counted in the payment's currency if any source has that.
         select f.*, first_value(f.currency) over best as counted_currency, first_value(f.amount_minor) over best as disputed_minor
@@ -46,6 +51,10 @@ as $$
      cross join lateral (select greatest(0, s.withdrawn - case when s.returned = 0 and 'won' = any (s.statuses) then s.amount_minor
                                                                else s.returned end) as taken) t
      order by s.dispute_no
+    loop
+        return next result;
+    end loop;
+end
 $$;
 revoke all on function tekil.reported_disputes(tekil.payment, tekil.dispute_report, bigint[]) from public;
 grant execute on function tekil.reported_disputes(tekil.payment, tekil.dispute_report, bigint[]) to tekil_engine;

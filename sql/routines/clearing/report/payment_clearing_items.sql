@@ -1,11 +1,16 @@
 -- The open clearing items of these payments, from their own records: what Tekil recorded and operators booked, less what reports list.
 -- A payment whose parts add up to zero has none. See tekil.clearing_item for the kinds.
 create or replace function tekil.payment_clearing_items(payment_ids uuid[]) returns setof tekil.clearing_open_item
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
     set enable_seqscan = off
     set jit = off
 as $$
+#variable_conflict use_column
+declare
+    result tekil.clearing_open_item; -- a column that a later release adds stays null
+begin
+    for result in
     with parts as (
         select p.operation_id, p.provider_id, p.invoice_id, m.currency, m.part, m.source, m.amount_minor, m.since,
                bool_or(m.currency <> p.currency and m.source = 'line') over (partition by p.operation_id) as is_converted,
@@ -56,5 +61,9 @@ as $$
     select o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id, sum(o.amount_minor)::bigint,
            coalesce(min(o.since) filter (where o.amount_minor <> 0), now())
       from open o group by o.operation_id, o.provider_id, o.currency, o.kind, o.invoice_id having sum(o.amount_minor) <> 0
+    loop
+        return next result;
+    end loop;
+end
 $$;
 revoke all on function tekil.payment_clearing_items(uuid[]) from public;

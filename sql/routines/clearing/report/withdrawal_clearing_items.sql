@@ -1,9 +1,14 @@
 -- needs: withdrawals/withdrawn_minor
 -- The open clearing items of these withdrawals: what is posted for each, less what reports list.
 create or replace function tekil.withdrawal_clearing_items(ids uuid[]) returns setof tekil.clearing_open_item
-    language sql stable
+    language plpgsql stable
     set search_path = pg_catalog
 as $$
+#variable_conflict use_column
+declare
+    result tekil.clearing_open_item; -- a column that a later release adds stays null
+begin
+    for result in
     select w.withdrawal_id, w.provider_id, m.currency, 'withdrawal', w.reference, sum(m.amount_minor)::bigint, coalesce(w.completed_at, w.created_at)
       from (select distinct x from unnest(ids) x) i (withdrawal_id)
      cross join lateral (select * from tekil.withdrawal x where x.withdrawal_id = i.withdrawal_id offset 0) w
@@ -13,6 +18,10 @@ as $$
          select c.currency, -c.claimed_minor from tekil.settlement_line l join tekil.clearing_line c using (line_id)
           where l.withdrawal_id = w.withdrawal_id) m
      group by w.withdrawal_id, w.provider_id, m.currency, w.reference, w.completed_at, w.created_at having sum(m.amount_minor) <> 0
+    loop
+        return next result;
+    end loop;
+end
 $$;
 revoke all on function tekil.withdrawal_clearing_items from public;
 grant execute on function tekil.withdrawal_clearing_items to tekil_engine;

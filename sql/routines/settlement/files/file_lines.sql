@@ -1,3 +1,4 @@
+-- needs: settlement/staging/visible_rows
 -- These lines of a file, or all of its lines if the ids are null. It has no settings of its own, so that a statement can inline it.
 create or replace function tekil.file_lines(file_id bigint, line_ids bigint[]) returns setof tekil.settlement_line
     language sql stable
