@@ -153,7 +153,8 @@ Result<void> record(Transaction& transaction, const sql::Migration& migration)
     return done ? transaction.commit() : done.error();
 }
 
-Result<void> execute(const Connection& owner, Transaction& transaction, const sql::Migration& migration)
+Result<void> execute(const Connection& owner, Transaction& transaction, const sql::Migration& migration,
+                     const Schema& schema, Upgrade upgrade)
 {
     switch (stepOf(migration).kind) {
     case MigrationStep::Kind::Backfill: return {};
@@ -162,8 +163,11 @@ Result<void> execute(const Connection& owner, Transaction& transaction, const sq
         const Result<Rows> released = transaction.exec(sql::db::releaseSnapshot.text);
         return released ? buildIndex(owner, migration) : released.error();
     }
-    case MigrationStep::Kind::Expand:
-    case MigrationStep::Kind::Contract: break;
+    case MigrationStep::Kind::Contract:
+        if (upgrade == Upgrade::Rolling)
+            return contractAndRebuild(transaction, migration, schema);
+        break;
+    case MigrationStep::Kind::Expand: break;
     }
     const Result<Rows> done = transaction.exec(migration.text);
     return done ? Result<void>() : done.error();
@@ -189,34 +193,10 @@ Result<bool> applyOne(Connection& owner, const sql::Migration& migration, const 
     if (upgrade == Upgrade::Offline)
         done = runAll(*transaction, {sql::db::consoleDrop, sql::db::digestDelete});
     if (done)
-        done = execute(owner, *transaction, migration);
+        done = execute(owner, *transaction, migration, schema, upgrade);
     if (done)
         done = record(*transaction, migration);
     return done ? Result<bool>(true) : done.error();
-}
-
-Result<void> applyAll(Connection& owner, const Schema& schema, Upgrade upgrade, MigrationReport& report)
-{
-    bool hasBackfills = false;
-    for (const sql::Migration& migration : schema.migrations) {
-        const MigrationStep::Kind kind = stepOf(migration).kind;
-        hasBackfills = hasBackfills || kind == MigrationStep::Kind::Backfill;
-        if (migration.version <= report.from)
-            continue;
-        // It may drop a backfill's source, or require its result.
-        if (kind == MigrationStep::Kind::Contract && hasBackfills)
-            if (Result<void> filled = runBackfills(owner, schema); !filled)
-                return filled;
-        const std::string label = "migration " + std::to_string(migration.version) + " " + std::string(migration.name);
-        const Result<bool> done = retryOnLocks(label, [&] { return applyOne(owner, migration, schema, upgrade); });
-        if (!done)
-            return named(label, done.error());
-        if (*done) {
-            spdlog::info("{} applied", label);
-            report.applied.emplace_back(migration.name);
-        }
-    }
-    return {};
 }
 
 // After an expanding migration, the routines are built even if their text is the same: views take up new columns.
@@ -249,19 +229,72 @@ Result<bool> rebuildRoutines(Connection& owner, const Schema& schema, Upgrade up
     return true;
 }
 
+Result<void> buildAndBackfill(Connection& owner, const Schema& schema, Upgrade upgrade, MigrationReport& report)
+{
+    const Result<bool> rebuilt = retryOnLocks("the rebuild of views and functions", [&] {
+        return rebuildRoutines(owner, schema, upgrade, !report.applied.empty());
+    });
+    if (!rebuilt)
+        return rebuilt.error();
+    report.routinesRebuilt = report.routinesRebuilt || *rebuilt;
+    return oldestProgram(schema) ? runBackfills(owner, schema) : Result<void>();
+}
+
+// A rolling upgrade expands, builds the routines, backfills and then contracts.
+Result<void> applyAll(Connection& owner, const Schema& schema, Upgrade upgrade, MigrationReport& report)
+{
+    bool hasBackfills = false, isBuilt = false;
+    for (const sql::Migration& migration : schema.migrations) {
+        const MigrationStep::Kind kind = stepOf(migration).kind;
+        hasBackfills = hasBackfills || kind == MigrationStep::Kind::Backfill;
+        if (migration.version <= report.from)
+            continue;
+        Result<void> ready;
+        if (kind == MigrationStep::Kind::Contract && upgrade == Upgrade::Offline && hasBackfills)
+            ready = runBackfills(owner, schema);
+        if (kind == MigrationStep::Kind::Contract && upgrade == Upgrade::Rolling && !std::exchange(isBuilt, true))
+            ready = buildAndBackfill(owner, schema, upgrade, report);
+        if (!ready)
+            return ready;
+        const std::string label = "migration " + std::to_string(migration.version) + " " + std::string(migration.name);
+        const Result<bool> done = retryOnLocks(label, [&] { return applyOne(owner, migration, schema, upgrade); });
+        if (!done)
+            return named(label, done.error());
+        if (*done) {
+            spdlog::info("{} applied", label);
+            report.applied.emplace_back(migration.name);
+        }
+    }
+    return isBuilt ? Result<void>() : buildAndBackfill(owner, schema, upgrade, report);
+}
+
+// Contracts end a release, so an upgrade that expands after one skips a release.
+bool expandsAfterContract(const Schema& schema, int from)
+{
+    bool hasContracted = false;
+    for (const sql::Migration& migration : schema.migrations) {
+        const bool contracts = stepOf(migration).kind == MigrationStep::Kind::Contract;
+        if (hasContracted && !contracts)
+            return true;
+        hasContracted = contracts && migration.version > from;
+    }
+    return false;
+}
+
 // Refuses before any change if a running engine could not serve the result.
 Result<Upgrade> chooseUpgrade(Connection& owner, const Schema& schema, int from)
 {
     const std::optional<int> oldest = oldestProgram(schema);
     if (!oldest || from == 0)
         return Upgrade::Offline;
+    const bool skipsRelease = expandsAfterContract(schema, from);
     if (from < schema.version())
-        if (Result<void> replaced = checkNoEngineBefore(owner, *oldest); !replaced)
+        if (Result<void> replaced = checkNoEngineBefore(owner, skipsRelease ? schema.version() : *oldest); !replaced)
             return replaced.error();
     const Result<std::string> digest = readDigest(owner);
     if (!digest)
         return digest.error();
-    return from >= *oldest && !digest->empty() ? Upgrade::Rolling : Upgrade::Offline;
+    return from >= *oldest && !skipsRelease && !digest->empty() ? Upgrade::Rolling : Upgrade::Offline;
 }
 
 } // namespace
@@ -286,15 +319,6 @@ Result<MigrationReport> migrate(Connection& owner, const Schema& schema)
     if (Result<void> done = applyAll(owner, schema, *upgrade, report); !done)
         return done.error();
     report.to = schema.version();
-    const Result<bool> rebuilt = retryOnLocks("the rebuild of views and functions", [&] {
-        return rebuildRoutines(owner, schema, *upgrade, !report.applied.empty());
-    });
-    if (!rebuilt)
-        return rebuilt.error();
-    report.routinesRebuilt = *rebuilt;
-    if (oldestProgram(schema))
-        if (Result<void> filled = runBackfills(owner, schema); !filled)
-            return filled.error();
     return report;
 }
 

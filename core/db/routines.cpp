@@ -24,23 +24,26 @@ Result<Checksums> readChecksums(Transaction& transaction)
     return checksums;
 }
 
-Result<std::set<std::string>> readInterface(Transaction& transaction)
+// Each function and each column of a view, with the name of its object.
+using Interface = std::map<std::string, std::string>;
+
+Result<Interface> readInterface(Transaction& transaction)
 {
     const auto rows = transaction.run(sql::db::interface);
     if (!rows)
         return rows.error();
-    std::set<std::string> items;
+    Interface items;
     for (int i = 0; i < rows->count(); ++i)
-        items.emplace(rows->text(i, 0));
+        items.emplace(rows->text(i, 0), rows->text(i, 1));
     return items;
 }
 
-Result<void> checkInterfaceKept(Transaction& transaction, const std::set<std::string>& before)
+Result<void> checkInterfaceKept(Transaction& transaction, const Interface& before)
 {
     const auto after = readInterface(transaction);
     if (!after)
         return after.error();
-    for (const std::string& item : before)
+    for (const auto& [item, object] : before)
         if (!after->contains(item))
             return Error{ErrorCode::Refused, "the upgrade would remove or change " + item
                                                  + ", which running programs may use: stop every engine, and run "
@@ -48,12 +51,12 @@ Result<void> checkInterfaceKept(Transaction& transaction, const std::set<std::st
     return {};
 }
 
-// Schema console is always built anew. A view that selects * must take up the new columns of its table.
+// Schema console is always built anew. A view or a parsed function body with * must take up its table's new columns.
 bool runsAlways(const sql::Routine& routine)
 {
     const auto has = [&routine](std::string_view text) { return routine.text.find(text) != std::string_view::npos; };
     return routine.name.starts_with("console/") || routine.text.starts_with("-- needs: *")
-           || (has(" view tekil.") && (has("* from") || has(".*")));
+           || ((has(" view tekil.") || has("atomic\n")) && (has("* from") || has(".*")));
 }
 
 Result<void> runRoutines(Transaction& transaction, const Schema& schema, const Checksums& built)
@@ -92,6 +95,28 @@ Result<void> buildRoutines(Transaction& transaction, const Schema& schema, Rebui
         return before.error();
     const auto done = runRoutines(transaction, schema, *built);
     return done ? checkInterfaceKept(transaction, *before) : done;
+}
+
+Result<void> contractAndRebuild(Transaction& transaction, const sql::Migration& migration, const Schema& schema)
+{
+    const auto before = readInterface(transaction);
+    if (!before)
+        return before.error();
+    if (const auto done = transaction.exec(migration.text); !done)
+        return done.error();
+    const auto after = readInterface(transaction);
+    auto built = after ? readChecksums(transaction) : after.error();
+    if (!built)
+        return built.error();
+    std::set<std::string> dropped;
+    for (const auto& [item, object] : *before)
+        if (!after->contains(item))
+            dropped.insert(object);
+    for (const sql::Routine& routine : schema.routines)
+        for (const std::string& object : dropped)
+            if (routine.text.find(object) != std::string_view::npos)
+                built->erase(std::string(routine.name));
+    return runRoutines(transaction, schema, *built);
 }
 
 } // namespace tekil::db

@@ -12,4 +12,7 @@ enum class Rebuild : std::uint8_t {
 };
 Result<void> buildRoutines(Transaction& transaction, const Schema& schema, Rebuild rebuild);
 
+// Runs a contract migration, and builds again the views and functions that it dropped along with a column.
+Result<void> contractAndRebuild(Transaction& transaction, const sql::Migration& migration, const Schema& schema);
+
 } // namespace tekil::db

@@ -5,22 +5,27 @@ from tree import exists, files, finish, line_of, read, sql_code_of
 
 FIRST_ROLLING = 82
 RELEASES = "sql/released_schemas.txt"
+RELEASED = [int(n) for n in re.findall(r"^\d+", read(RELEASES), re.M)] if exists(RELEASES) else []
 NAME = r'[\w."]+'
 PARTITIONED = "idempotency_record"  # under some key profiles, and a partitioned table has no concurrent index build
 
 # rule, pattern, advice. The first group is allowed only in a contract migration, and the second in none.
 CONTRACTING = [
-    ("drop", r"^drop\b(?! trigger\b)|\bdrop (?!constraint\b|not null\b)", "drop it in a later release"),
+    ("drop", r"^drop\b|\bdrop (?!constraint\b|not null\b)|\bdrop constraint (if exists )?(?!if )(\w+)\b"
+             r"(?!.*\badd constraint \2\b)", "drop it in a later release"),
+    ("disable", r"\bdisable (trigger|rule)\b", "the previous release relies on it"),
+    ("type", r"^alter type\b(?!.*\badd value\b)", "the previous release builds rows of this type; add a new type"),
     ("rename", r"^alter .*\b(rename|set schema)\b", "add the new name, and drop the old one in a later release"),
     ("revoke", r"^revoke\b(?!.* from public$)", "the previous release may still need the privilege"),
-    ("not-null", r"\bset not null\b", "the previous release does not write the column"),
+    ("not-null", r"\bset not null\b|\bcheck \(\s?\w+ is not null\s?\)",
+     "the previous release does not write the column"),
 ]
 BLOCKING = [
-    ("cascade", r"^drop\b.*\bcascade$|\bdrop (column|constraint) [^,]*\bcascade\b", "name each object"),
+    ("cascade", r"^drop\b.*\bcascade$|\bdrop constraint [^,]*\bcascade\b", "only a column may be dropped with CASCADE"),
     ("rewrite", r"\balter (column )?%s (set data )?type\b|\bset (logged|unlogged|tablespace)\b|^(vacuum|cluster|reindex"
                 r"|truncate|lock|refresh)\b" % NAME, "it blocks the table; add a new column or table, and backfill it"),
-    ("volatile-default", r"\badd (column )?[^,]*\b(serial|bigserial|generated|nextval|clock_timestamp|gen_random_uuid"
-                         r"|random)\b", "it rewrites the table; add the column without it, and backfill"),
+    ("volatile-default", r"\badd (column )?[^,]*\b((small|big)?serial\b|generated\b|default [^,]*?(?<![\w.])(?!now\()"
+                         r"[\w.]+\()", "it may rewrite the table; use a constant default, or backfill"),
     ("index", r"^create (unique )?index\b|\badd [^,]*\b(unique|primary key|exclude)\b(?! using index)",
      "build it in a migration of its own that starts with '-- rolling: index NAME'"),
     ("dynamic", r"^(do|call|select)\b", "its statements cannot be checked; write them out"),
@@ -87,15 +92,25 @@ def check_header(kind, argument, version, found):
         if not ("$1" in only and re.search(r"\blimit \d{1,4}\b", only)):
             yield "backfill", "it must be one statement that continues after $1, with a limit below 10,000"
     elif kind == "contract":
-        released = re.findall(r"^\d+", read(RELEASES), re.M) if exists(RELEASES) else []
-        if argument not in released or not FIRST_ROLLING <= int(argument) < version:
+        if argument not in map(str, RELEASED) or not FIRST_ROLLING <= int(argument) < version:
             yield "contract", "it must name an earlier schema from %s that no longer uses what it removes" % RELEASES
     else:
         yield "header", "the kinds are index, backfill and contract"
 
 
+def version_of(path):
+    return int(re.search(r"/V(\d+)__", path)[1])
+
+
+def check_order(paths):
+    for earlier, later in zip(paths, paths[1:]):
+        contracts = [read(path).startswith("-- rolling: contract") for path in (earlier, later)]
+        if contracts == [True, False] and version_of(earlier) not in RELEASED:
+            yield later, 1, "order", "contract migrations must be the last ones of their release"
+
+
 def check(path):
-    text, version = read(path), int(re.search(r"/V(\d+)__", path)[1])
+    text, version = read(path), version_of(path)
     found = statements(text)
     header = re.match(r"-- rolling: (\S+) ?(.*)", text)
     if version <= FIRST_ROLLING:
@@ -116,4 +131,5 @@ def check(path):
                 yield path, line_of(text, at), *breach
 
 
-finish([problem for path in files(".sql", under=("sql/migrations",)) for problem in check(path)])
+migrations = files(".sql", under=("sql/migrations",))
+finish([*check_order(migrations), *(problem for path in migrations for problem in check(path))])

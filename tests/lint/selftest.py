@@ -63,6 +63,12 @@ BREACHES += [("migrations", rule, RELEASED | {MIGRATION: text}) for rule, text i
     ("drop", "alter table tekil.payment drop column metadata;"),
     ("drop", "ALTER TABLE tekil.payment DROP metadata;"),
     ("drop", "drop function if exists tekil.accept_payments;"),
+    ("drop", "alter table tekil.idempotency_record drop constraint if exists idempotency_record_pkey;"),
+    ("drop", "drop trigger a on tekil.payment;"),
+    ("disable", "alter table tekil.payment disable trigger all;"),
+    ("type", "alter type tekil.claim_row add attribute a int;"),
+    ("not-null", "alter table tekil.payment add column a int, add constraint b check (a is not null) not valid;"),
+    ("volatile-default", "alter table tekil.payment add column a uuid default tekil.new_uuid();"),
     ("rename", "alter table tekil.payment rename column a to b;"),
     ("revoke", "revoke select on tekil.payment from tekil_engine;"),
     ("not-null", "alter table tekil.payment alter column a set not null;"),
@@ -89,6 +95,8 @@ BREACHES += [("migrations", rule, RELEASED | {MIGRATION: text}) for rule, text i
     ("header", "-- rolling: quick\nalter table tekil.payment add column a int;"),
     ("header", "-- An index.\n-- rolling: index tekil.a\n"),
 ]]
+BREACHES += [("migrations", "order", RELEASED | {"sql/migrations/V0089__a.sql": "-- rolling: contract 82\n",
+                                                 MIGRATION: "alter table tekil.payment add column a int;"})]
 # What looks like a breach and is none.
 INNOCENT = {
     "core/payments/a.cpp": '#include "core/base/b.h"\n#include "sql_queries.h"\n'
@@ -101,6 +109,7 @@ INNOCENT = {
     "sql/migrations/V0050__a.sql": "-- Before the rules.\nalter table tekil.payment drop column a;\n",
     "sql/migrations/V0083__a.sql": """-- It will not drop or rename anything.
         alter table tekil.payment add column a int not null default 0, alter column b drop not null,
+            add column d timestamptz default now(), add column e numeric(4, 2),
             drop constraint c, add constraint c check (b in ('drop table', 'x')) not valid;
         create table tekil.note (id bigserial primary key, account_id bigint not null references tekil.account);
         create index note_account on tekil.note (account_id);
@@ -111,7 +120,7 @@ INNOCENT = {
     "sql/migrations/V0084__a.sql": "-- Checks old rows.\nalter table tekil.payment validate constraint c;",
     "sql/migrations/V0085__a.sql": "-- rolling: index tekil.a\ncreate index concurrently a on tekil.payment (b);",
     "sql/migrations/V0086__a.sql": "-- rolling: backfill tekil.payment\nselect b from c where b > $1 limit 500",
-    "sql/migrations/V0087__a.sql": "-- rolling: contract 82\nalter table tekil.payment drop column a;",
+    "sql/migrations/V0087__a.sql": "-- rolling: contract 82\nalter table tekil.payment drop column a cascade;",
     "README.md": "`core/payments/a.cpp`, `core/*/a.cpp` and [x](ui/shell/a.h)\n",
 }
 

@@ -247,17 +247,35 @@ private Q_SLOTS:
         Connection older = connectAs("tekil_owner");
         QVERIFY(older.exec("begin; insert into tekil.item values (5, null)").ok());
         auto upgrade = startUpgradeTo(next.migration(kItemBackfill));
+        std::set<std::string> looks{""};
         const bool waits = QTest::qWaitFor(
-            [this] {
-                return m_database->sql("select count(*) from pg_stat_activity where state = 'idle'"
-                                       " and datname = current_database() and query like '%pg_snapshot_xmin%'")
-                       == "1";
+            [&] {
+                looks.insert(m_database->sql("select query_start from pg_stat_activity where state = 'idle'"
+                                             " and datname = current_database() and query like '%pg_snapshot_xmin%'"));
+                return looks.size() > 2;
             },
             kWait);
         QVERIFY(older.exec("commit").ok());
         QCOMPARE(errorOf(upgrade.get()), ""s);
         QVERIFY(waits);
         QCOMPARE(m_database->sql("select count(*) from tekil.item where twice = 2 * n"), "96"s);
+    }
+
+    void aContractDropsAColumnAndRestoresItsViews()
+    {
+        LaterRelease next;
+        QCOMPARE(errorOf(upgradeTo(next.migration("alter table tekil.payment add column note text"))), ""s);
+        const std::string objects = "select (select count(*) from pg_proc) || ' ' || (select count(*) from pg_class"
+                                    " where relkind = 'v') || ' ' || (select count(*) from pg_trigger)";
+        const std::string before = m_database->sql(objects);
+        Connection engine = startEngine();
+        next.migration("-- rolling: contract " + thisSchema() + "\nalter table tekil.payment drop column note cascade");
+        LaterRelease afterNext = next;
+        QVERIFY(failsWith(upgradeTo(afterNext.migration("select")), "pay1:7"));
+        QCOMPARE(errorOf(upgradeTo(next)), ""s);
+        QCOMPARE(m_database->sql(objects), before);
+        QCOMPARE(errorOf(engine.exec("select from tekil.payment_by_key")), ""s);
+        QCOMPARE(errorOf(checkEngineConnection(engine)), ""s);
     }
 
     void twoUpgradesAtOnceDoEachStepOnce()
@@ -270,7 +288,7 @@ private Q_SLOTS:
     }
 
     // Between a migration and the rebuild of the routines, tables are wider than the views that select * from them.
-    void everyEngineStatementSurvivesANewColumn()
+    void everyStatementAndFunctionSurvivesNewColumns()
     {
         Connection owner = connectAs("tekil_owner");
         const auto preparable = [&owner] {
@@ -293,6 +311,15 @@ private Q_SLOTS:
         for (const QString& name : preparable())
             broken.removeAll(name);
         QCOMPARE(broken, QStringList());
+        const char* validate
+            = "select count(fmgr_sql_validator(p.oid)) from pg_proc p join pg_language l on l.oid = p.prolang"
+              " where l.lanname = 'sql' and p.pronamespace::regnamespace::text in ('tekil', 'console')";
+        Connection superuser = connectAs("postgres");
+        QCOMPARE(errorOf(superuser.exec(validate)), ""s);
+        const Connection engine = startEngine();
+        QCOMPARE(errorOf(upgradeTo(LaterRelease().migration("select"))), ""s);
+        QCOMPARE(errorOf(superuser.exec(validate)), ""s);
+        QCOMPARE(preparable().size(), before.size());
     }
 };
 TEKIL_TEST(RollingUpgradeTest)
