@@ -99,11 +99,12 @@ void Standby::noteNotification()
     m_notifiedAt = bootTime();
 }
 
+// The standby is asked first, so it can be ahead only if it follows a history that the primary has left.
 void Standby::probe()
 {
     if (!m_probeBegan) {
         m_probeBegan = bootTime();
-        return sendProbe(m_primary);
+        return sendProbe(m_standby);
     }
     if (bootTime() - *m_probeBegan < kLongestProbe)
         return;
@@ -112,33 +113,32 @@ void Standby::probe()
     giveUp(StandbyState::Kind::Lost, tr("no response for 8 s"));
 }
 
-void Standby::onPrimary(const Answer& answer)
-{
-    if (answer.failed() || !m_probeBegan) {
-        m_probeBegan.reset();
-        m_ahead.clear(); // after a failover, the new primary may be behind these positions
-        return;
-    }
-    m_primaryPosition = WalPosition::of(answer.rows.front());
-    if (m_ahead.size() == kMostSamples)
-        m_ahead.erase(m_ahead.begin() + 1); // the first one gives the lag
-    m_ahead.push_back({*m_probeBegan, m_primaryPosition.bytes});
-    sendProbe(m_standby);
-}
-
 void Standby::onStandby(const Answer& answer)
 {
     if (answer.id != kProbe) {
         Q_EMIT answered(answer);
         return;
     }
-    m_probeBegan.reset();
-    if (answer.failed())
+    if (answer.failed()) {
+        m_probeBegan.reset();
         return giveUp(StandbyState::Kind::Lost, QString::fromStdString(answer.error->detail));
-    const WalPosition standby = WalPosition::of(answer.rows.front());
-    if (!standby.isStandbyOf(m_primaryPosition))
+    }
+    m_standbyPosition = WalPosition::of(answer.rows.front());
+    sendProbe(m_primary);
+}
+
+void Standby::onPrimary(const Answer& answer)
+{
+    const std::optional<Time> began = std::exchange(m_probeBegan, {});
+    if (answer.failed() || !began)
+        return m_ahead.clear(); // after a failover, the new primary may be behind these positions
+    const WalPosition primary = WalPosition::of(answer.rows.front());
+    if (!m_standbyPosition.follows(primary))
         return giveUp(StandbyState::Kind::Unrelated);
-    compare(standby);
+    if (m_ahead.size() == kMostSamples)
+        m_ahead.erase(m_ahead.begin() + 1); // the first one gives the lag
+    m_ahead.push_back({*began, primary.bytes});
+    compare(m_standbyPosition);
 }
 
 void Standby::compare(const WalPosition& standby)
@@ -146,7 +146,7 @@ void Standby::compare(const WalPosition& standby)
     for (; !m_ahead.empty() && m_ahead.front().bytes <= standby.bytes; m_ahead.pop_front())
         m_hasCommitsUntil = m_ahead.front().at;
     const Time now = bootTime();
-    const auto lag = std::chrono::round<std::chrono::seconds>(m_ahead.empty() ? 0s : now - m_ahead.front().at);
+    const auto lag = std::chrono::round<std::chrono::seconds>(m_ahead.size() < 2 ? 0s : now - m_ahead.front().at);
     StandbyState next{.kind = StandbyState::Kind::Checking, .lag = lag < kNoticeableLag ? 0s : lag};
     if (m_hasCommitsUntil > now - kLongestLag)
         next.kind = StandbyState::Kind::Reading;

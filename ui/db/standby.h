@@ -64,7 +64,7 @@ private:
     Worker* m_standby; // reads and probes share a connection, so that both reach the same one of several hosts
     QTimer m_timer;
     StandbyState m_state{.kind = StandbyState::Kind::Checking};
-    WalPosition m_primaryPosition;
+    WalPosition m_standbyPosition;
     std::deque<Sample> m_ahead; // the primary's positions that the standby has not reached, oldest first
     std::optional<Time> m_probeBegan;
     std::optional<Time> m_hasCommitsUntil;

@@ -23,20 +23,17 @@ Result<WalPosition> positionOf(Connection& connection)
 }
 
 // An export is dated when it starts, so the standby must have every commit up to then. It gets two seconds.
-bool catchesUp(Connection& standby, Connection& primary)
+bool catchesUp(Connection& standby, Connection primary)
 {
     constexpr int kLooks = 40, kPauseMs = 50;
     const Result<WalPosition> wanted = positionOf(primary);
-    primary.close();
-    for (int look = 0; wanted && look < kLooks; ++look) {
-        const Result<WalPosition> found = positionOf(standby);
-        if (!found || !found->isStandbyOf(*wanted))
-            return false;
-        if (found->bytes >= wanted->bytes)
-            return true;
+    Result<WalPosition> found = wanted ? positionOf(standby) : wanted;
+    for (int look = 0; found && found->bytes < wanted->bytes && look < kLooks; ++look) {
         QThread::msleep(kPauseMs);
+        found = positionOf(standby);
     }
-    return false;
+    const Result<WalPosition> latest = found ? positionOf(primary) : found;
+    return latest && found->bytes >= wanted->bytes && found->follows(*latest);
 }
 
 } // namespace
@@ -54,10 +51,9 @@ Result<void> TaskContext::runOn(Connection& connection, const Task::Work& work)
 
 Result<void> TaskContext::run(const Task::Work& work, bool triesStandby)
 {
-    Connection primary(m_profile, m_password, u"task"_s, m_wire);
     if (triesStandby) {
         Connection standby(standbyOf(m_profile), m_password, u"task"_s, m_wire);
-        if (catchesUp(standby, primary)) {
+        if (catchesUp(standby, Connection(m_profile, m_password, u"task"_s, std::make_shared<Wire>()))) {
             const Result<void> result = runOn(standby, work);
             const bool isServerError = !result
                                        && (result.error().code == ErrorCode::DatabaseUnavailable
@@ -66,6 +62,7 @@ Result<void> TaskContext::run(const Task::Work& work, bool triesStandby)
                 return result;
         }
     }
+    Connection primary(m_profile, m_password, u"task"_s, m_wire);
     return runOn(primary, work);
 }
 

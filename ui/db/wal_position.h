@@ -13,7 +13,11 @@ struct WalPosition {
     static Query query();
     static WalPosition of(const Rows& rows);
 
-    bool isStandbyOf(const WalPosition& primary) const { return isStandby && database == primary.database; }
+    // `primary` must have been read later than this position. After a restore, an old standby is ahead of it.
+    bool follows(const WalPosition& primary) const
+    {
+        return isStandby && database == primary.database && bytes <= primary.bytes;
+    }
 };
 
 } // namespace tekil::ui

@@ -184,6 +184,13 @@ private Q_SLOTS:
         QCOMPARE(read(u"select n::text from probe"_s), u"1"_s);
     }
 
+    void aStandbyThatIsAheadOfARestoredPrimaryIsNotRead()
+    {
+        const WalPosition restored{u"1/pay"_s, false, 100};
+        QVERIFY((WalPosition{u"1/pay"_s, true, 100}.follows(restored)));
+        QVERIFY(!(WalPosition{u"1/pay"_s, true, 101}.follows(restored)));
+    }
+
     void theStandbyInheritsAllButTheAddress()
     {
         const auto standby = [](const QString& conninfo) {
