@@ -5313,16 +5313,16 @@
         <translation>Dosya kaydedilemedi: %1</translation>
     </message>
     <message>
-        <source>No application can open this file. It was saved as %1.</source>
-        <translation>Dosyayı açacak uygulama bulunamadı. Kaydedildiği yer: %1.</translation>
-    </message>
-    <message>
         <source>Could not read the file: %1</source>
         <translation>Dosya okunamadı: %1</translation>
     </message>
     <message>
         <source>File not found.</source>
         <translation>Dosya bulunamadı.</translation>
+    </message>
+    <message>
+        <source>No viewer is available: save the file</source>
+        <translation>Görüntüleyici yok: dosyayı kaydedin</translation>
     </message>
 </context>
 <context>
@@ -15370,6 +15370,10 @@
     <message>
         <source>The ledger does not match the provider yet. Post the difference from its case.</source>
         <translation>Defter henüz sağlayıcıyla uyuşmuyor. Farkı vakasından muhasebeleştirin.</translation>
+    </message>
+    <message>
+        <source>No browser is available, so the link was copied.</source>
+        <translation>Tarayıcı olmadığı için bağlantı kopyalandı.</translation>
     </message>
 </context>
 <context>

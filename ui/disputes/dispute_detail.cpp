@@ -9,8 +9,11 @@
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
+#include <QClipboard>
 #include <QDesktopServices>
+#include <QGuiApplication>
 #include <QScrollArea>
+#include <QToolTip>
 #include <QUrl>
 
 namespace tekil::ui::disputes {
@@ -124,7 +127,10 @@ void DisputeDetail::act(const QString& id)
         return;
     const DisputeRecord& dispute = *m_record;
     if (id == u"provider"_s) {
-        QDesktopServices::openUrl(QUrl(dispute.url));
+        if (!QDesktopServices::openUrl(QUrl(dispute.url))) {
+            QGuiApplication::clipboard()->setText(dispute.url);
+            QToolTip::showText(QCursor::pos(), tr("No browser is available, so the link was copied."), this);
+        }
     } else if (id == u"payment"_s) {
         Q_EMIT recordWanted(u"payments"_s, dispute.operationId);
     } else if (id == u"case"_s) {

@@ -22,6 +22,7 @@
 #include <QAbstractItemModelTester>
 #include <QComboBox>
 #include <QDesktopServices>
+#include <QFileDialog>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QSettings>
@@ -428,6 +429,15 @@ private Q_SLOTS:
         QFile back(desktop.opened.toLocalFile());
         QVERIFY(back.open(QIODevice::ReadOnly));
         QVERIFY(back.readAll() == statement);
+
+        QTest::mouseClick(open, Qt::LeftButton); // now without a viewer
+        auto* chooser = openDialog<QFileDialog>();
+        QVERIFY(chooser);
+        QFile saved(path + u".saved"_s);
+        Q_EMIT chooser->fileSelected(saved.fileName());
+        chooser->close();
+        QTRY_VERIFY_WITH_TIMEOUT(saved.exists(), kWait);
+        QVERIFY(saved.open(QIODevice::ReadOnly) && saved.readAll() == statement);
 
         QTest::mouseClick(detail->approveButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(stateOf(id), std::string("approved"), kWait);

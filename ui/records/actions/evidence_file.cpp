@@ -9,7 +9,9 @@
 #include <QDesktopServices>
 #include <QDir>
 #include <QFile>
+#include <QFileDialog>
 #include <QFileInfo>
+#include <QSaveFile>
 #include <QTemporaryDir>
 #include <QUrl>
 
@@ -82,13 +84,37 @@ Kept keep(const EvidenceFile& file, const QByteArray& base64)
     return {path, {}};
 }
 
-void show(const Kept& kept, const std::function<void(const QString&)>& then)
+// The problem, or nothing.
+QString copyNow(const QString& from, const QString& to)
 {
-    if (!kept.problem.isEmpty())
-        return then(kept.problem);
-    if (!QDesktopServices::openUrl(QUrl::fromLocalFile(kept.path)))
-        return then(Words::tr("No application can open this file. It was saved as %1.").arg(kept.path));
-    then({});
+    QFile source(from);
+    if (!source.open(QIODevice::ReadOnly))
+        return Words::tr("Could not save the file: %1").arg(source.errorString());
+    QSaveFile target(to);
+    const bool saved = target.open(QIODevice::WriteOnly) && target.write(source.readAll()) == source.size()
+                       && target.commit();
+    return saved ? QString() : Words::tr("Could not save the file: %1").arg(target.errorString());
+}
+
+// A Remote Desktop session has no viewer, so the operator saves the file to their own computer.
+void offerToSave(const QString& kept, QObject* context, const std::function<void(const QString&)>& then)
+{
+    auto* chooser = new QFileDialog(qobject_cast<QWidget*>(context),
+                                    Words::tr("No viewer is available: save the file"));
+    chooser->setAttribute(Qt::WA_DeleteOnClose);
+    chooser->setAcceptMode(QFileDialog::AcceptSave);
+    chooser->selectFile(QFileInfo(kept).fileName());
+    QObject::connect(chooser, &QFileDialog::fileSelected, context, [kept, context, then](const QString& path) {
+        workAside([kept, path] { return copyNow(kept, path); }, context, then);
+    });
+    chooser->open();
+}
+
+void show(const Kept& kept, QObject* context, const std::function<void(const QString&)>& then)
+{
+    then(kept.problem);
+    if (kept.problem.isEmpty() && !QDesktopServices::openUrl(QUrl::fromLocalFile(kept.path)))
+        offerToSave(kept.path, context, then);
 }
 
 void fetch(const std::shared_ptr<Fetching>& fetching)
@@ -106,8 +132,9 @@ void fetch(const std::shared_ptr<Fetching>& fetching)
             fetching->bytes += piece.int64(1);
             if (piece.int64(1) > 0 && fetching->bytes < piece.int64(2))
                 return fetch(fetching);
-            workAside([file = fetching->file, base64 = fetching->base64] { return keep(file, base64); },
-                      fetching->context, [then = fetching->then](const Kept& kept) { show(kept, then); });
+            workAside(
+                [file = fetching->file, base64 = fetching->base64] { return keep(file, base64); }, fetching->context,
+                [context = fetching->context, then = fetching->then](const Kept& kept) { show(kept, context, then); });
         });
 }
 
