@@ -148,7 +148,8 @@ private Q_SLOTS:
     void theSchemaIsCheckedAgainAfterAReconnect()
     {
         const auto engine = m_site->start();
-        m_site->sql("insert into tekil.schema_version (version, name, checksum) values (9999, 'future', '')");
+        m_site->sql("insert into tekil.schema_version (version, name, checksum, oldest_program) values (9999, "
+                    "'future', '', 9999)");
         endConnections("tekil %");
         QTRY_VERIFY_WITH_TIMEOUT(isUnreadyFor(*engine, "newer than this program"), kWait);
         QCOMPARE(pay(*engine).status, 503);

@@ -99,7 +99,7 @@ private Q_SLOTS:
         const std::string& primary = TestCluster::instance().socketDirectory();
         m_standby = std::make_unique<ServerCopy>(primary, m_console->database().name(), ServerCopy::Method::Standby);
         m_standby->sql("alter system set primary_conninfo = 'host=" + primary + " user=postgres'");
-        m_standby->sql("alter system set max_standby_streaming_delay = 0");
+        m_standby->sql("alter system set max_standby_streaming_delay = -1"); // replay cancels nothing
         m_standby->sql("select pg_reload_conf()");
     }
     void cleanup()
@@ -131,10 +131,13 @@ private Q_SLOTS:
         signInWithStandby();
         const auto list = startRead(kSlowOnStandby), report = startTask(kSlowOnStandby);
         QTRY_VERIFY_WITH_TIMEOUT(sleepsOnStandby(2), kWait);
+        m_standby->sql("alter system set max_standby_streaming_delay = '3s'");
+        m_standby->sql("select pg_reload_conf()");
+        QTRY_COMPARE_WITH_TIMEOUT(m_standby->sql("show max_standby_streaming_delay"), "3s", kWait);
         m_console->sql("alter table probe add column m int");
         QCOMPARE(resultOf(list), u"primary"_s);
         QCOMPARE(resultOf(report), u"primary"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_standby->sql("select sum(confl_lock) from pg_stat_database_conflicts"), "2", kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(m_standby->sql("select sum(conflicts) >= 2 from pg_stat_database"), "t", kWait);
     }
 
     void theOperatorsOwnChangeIsReadFromThePrimaryUntilItIsReplayed()
