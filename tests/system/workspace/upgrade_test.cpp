@@ -85,6 +85,26 @@ private Q_SLOTS:
                                     R"("completedAt":"2026-12-28T04:10:53.385331Z"})");
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
     }
+
+    void aSchema82BackupReplaysItsWalletAndWithdrawalByteForByte()
+    {
+        EngineLab lab({.config = R"(roles = ["api", "recovery"])"});
+        restoreAndReplay(lab, "schema82.backup");
+        if (QTest::currentTestFailed())
+            return;
+        QCOMPARE(post(lab, "/accounts", "wallet-1", R"({"currency":"TRY","customerId":"C-1"})").body,
+                 R"({"accountId":104,"currency":"TRY","available":"0.00","reserved":"0.00","owed":"0.00",)"
+                 R"("status":"open","customerId":"C-1"})");
+        const Reply withdrawal = post(
+            lab, "/withdrawals", "withdrawal-1",
+            R"({"amount":"5.00","currency":"TRY","reference":"w-1","destination":{"token":"ba_1"}})");
+        QCOMPARE(withdrawal.body,
+                 R"({"withdrawalId":"01a2c9fe-d945-70a6-b601-19cb3f7ddee9","reference":"w-1","status":"Completed",)"
+                 R"("accountId":103,"amount":"5.00","currency":"TRY","provider":"bank","destination":{"token":"ba_1"},)"
+                 R"("providerReference":"BNK-0000000003","createdAt":"2026-12-31T02:47:31.910195Z",)"
+                 R"("completedAt":"2026-12-31T02:47:31.955701Z"})");
+        QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
+    }
 };
 
 TEKIL_TEST(UpgradeTest)
