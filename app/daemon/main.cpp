@@ -2,6 +2,7 @@
 #include "app/daemon/commands.h"
 #include "app/daemon/config.h"
 #include "app/daemon/setup_commands.h"
+#include "core/base/conninfo_check.h"
 #include "core/base/json.h"
 #include "core/engine/roles.h"
 #include "core/operations/step_workers.h"
@@ -20,6 +21,7 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -408,6 +410,24 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     choose(role, daemon::setOperatorRole, options, chosen);
 }
 
+// The parser's errors repeat arguments, such as the words of a connection string that was not quoted.
+int reportParseError(const CLI::App& app, const CLI::ParseError& error, std::span<char*> arguments)
+{
+    if (error.get_exit_code() == 0)
+        return app.exit(error);
+    const std::vector<std::string> left = app.remaining(true);
+    std::string text = dynamic_cast<const CLI::RequiredError*>(&error) != nullptr && !left.empty()
+                           ? "unknown command \"" + left.front() + "\"; --help lists the commands\n"
+                           : CLI::FailureMessage::simple(&app, error);
+    for (const std::string argument : arguments) {
+        const std::string value = argument.starts_with("--") ? argument.substr(argument.find('=') + 1) : argument;
+        if (!value.empty() && mayContainPassword(argument))
+            text = CLI::detail::find_and_replace(text, value, "***");
+    }
+    std::fputs(text.c_str(), stderr);
+    return 2;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -466,15 +486,8 @@ int main(int argc, char** argv)
 
     try {
         app.parse(argc, argv);
-    } catch (const CLI::RequiredError& error) {
-        // A word that is no command is told as that, and not as the one that is missing.
-        const std::vector<std::string> left = app.remaining(true);
-        if (left.empty())
-            return app.exit(error) == 0 ? 0 : 2;
-        std::fprintf(stderr, "unknown command \"%s\"; --help lists the commands\n", left.front().c_str());
-        return 2;
     } catch (const CLI::ParseError& error) {
-        return app.exit(error) == 0 ? 0 : 2;
+        return reportParseError(app, error, {argv, argv + argc});
     }
     setUpLog(options.logJson);
     return chosen();

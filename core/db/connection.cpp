@@ -1,5 +1,6 @@
 #include "core/db/connection.h"
 
+#include "core/base/conninfo_check.h"
 #include "core/base/several_hosts.h"
 
 #include <libpq-fe.h>
@@ -294,6 +295,8 @@ void Connection::Wire::dial(const char* wantedServer)
 
 Result<void> Connection::Wire::connect()
 {
+    if (auto checked = checkConninfo(conninfo); !checked)
+        return checked;
     ++session;
     dial("");
     if (isConnected() && tookAnyOfSeveralHosts(conn)

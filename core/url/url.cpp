@@ -2,6 +2,7 @@
 
 #include <curl/curl.h>
 
+#include <algorithm>
 #include <memory>
 
 namespace tekil::url {
@@ -11,7 +12,9 @@ Result<Url> parse(const std::string& text, Mode mode)
     const bool decodes = mode == Mode::Settings;
     const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> parsed(curl_url(), curl_url_cleanup);
     // libcurl would stop at a NUL, and take the first path segment after three slashes as the host.
-    const bool isAmbiguous = text.find(":///") != std::string::npos || text.find('#') != std::string::npos;
+    // After an unencoded @ in a password, it could take the rest of the password as the host, which is logged.
+    const bool isAmbiguous = std::ranges::count(text.substr(0, text.find('?')), '@') > 1
+                             || text.find(":///") != std::string::npos || text.find('#') != std::string::npos;
     CURLUcode code = text.find('\0') != std::string::npos || (decodes && isAmbiguous)
                          ? CURLUE_MALFORMED_INPUT
                          : curl_url_set(parsed.get(), CURLUPART_URL, text.c_str(),
