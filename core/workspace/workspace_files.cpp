@@ -81,8 +81,10 @@ Result<std::string> readAll(const fs::path& file, Part part = Part::Beginning)
     return got < 0 ? Result<std::string>(ioError("cannot read " + file.string(), errno)) : Result(std::move(out));
 }
 
-Result<void> syncDirectory(const fs::path& directory)
+// The parent of a bare file name is empty, and means the working directory.
+Result<void> syncDirectory(const fs::path& path)
 {
+    const fs::path directory = path.empty() ? "." : path;
     const Descriptor fd(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (fd.get() < 0 || fsync(fd.get()) != 0)
         return ioError("cannot write " + directory.string(), errno);
@@ -405,7 +407,7 @@ Result<void> renameToNew(const fs::path& from, const fs::path& to)
     if (failed != 0)
         return errno == EEXIST ? refused(to.string() + " exists already: name a new file")
                                : ioError("cannot create " + to.string(), errno);
-    return syncDirectory(to.has_parent_path() ? to.parent_path() : fs::path("."));
+    return syncDirectory(to.parent_path());
 }
 
 std::uintmax_t sizeOf(const fs::path& directory)
