@@ -257,8 +257,9 @@ int import(db::Connection& connection, int fd, const Profile* profile, const Set
 // An account that has no workspace yet may still look at a file.
 bool hasTarget(const TargetOptions& target)
 {
+    const std::filesystem::path directory = workspaceDirectory(target);
     return !target.dsn.empty() || !target.workspace.empty()
-           || std::filesystem::exists(std::filesystem::path(workspaceDirectory(target)) / "data");
+           || (!directory.empty() && std::filesystem::exists(directory / "data"));
 }
 
 // Runs `run` with the profile that was asked for, or with none.

@@ -36,10 +36,8 @@ bool isThere(const Files& files, const fs::path& file)
 
 Result<std::string> contentOf(const Files& files, const fs::path& file)
 {
-    const auto account = files.account ? Result<process::Account>(*files.account) : process::accountOf(geteuid());
-    if (!account)
-        return account.error();
-    return workspace::readFile(file, *account);
+    // A container's user id may have no account to look up.
+    return workspace::readFile(file, files.account.value_or(process::Account{geteuid(), getegid(), {}}));
 }
 
 Result<void> write(const Files& files, const fs::path& file, std::string_view text)

@@ -29,6 +29,8 @@ constexpr seconds kStopAtLeaving{6};
 constexpr milliseconds kReadyLimit{600'000};
 constexpr milliseconds kSocketLimit{10'000};
 constexpr int kClearAttempts = 100;
+constexpr const char* kNoHome
+    = "HOME is not set, so there is no default workspace: name a database server, or a directory with --workspace";
 
 Error refused(std::string detail)
 {
@@ -48,6 +50,8 @@ fs::path fullPath(const fs::path& directory)
 
 Result<void> checkPath(const fs::path& directory)
 {
+    if (directory.empty())
+        return refused(kNoHome);
     // PostgreSQL's own programs put the path into shell commands and settings.
     const std::string path = directory.string();
     if (std::any_of(path.begin(), path.end(), [](unsigned char c) { return c < 0x20 || std::strchr("\"`$\\", c); }))
@@ -393,7 +397,7 @@ fs::path Workspace::defaultDirectory()
     if (const char* const set = std::getenv("XDG_DATA_HOME"); set != nullptr && *set == '/')
         return fs::path(set) / "tekil";
     const char* const home = std::getenv("HOME");
-    return fs::path(home != nullptr && *home == '/' ? home : "/tmp") / ".local" / "share" / "tekil";
+    return home != nullptr && *home == '/' ? fs::path(home) / ".local" / "share" / "tekil" : fs::path();
 }
 
 Result<Workspace> Workspace::open(const fs::path& directory, const WorkspaceOptions& options)
@@ -442,6 +446,8 @@ Result<Workspace> Workspace::open(const fs::path& directory, const WorkspaceOpti
 
 Error notThere(const fs::path& directory, DirectoryKind kind)
 {
+    if (directory.empty())
+        return {ErrorCode::NotFound, kNoHome};
     const std::string what = kind == DirectoryKind::Missing      ? " does not exist"
                              : kind == DirectoryKind::Unfinished ? " holds a workspace whose creation was interrupted"
                                                                  : " is not a Tekil workspace";

@@ -90,7 +90,8 @@ using BeforeUpgradedUse = std::function<Result<void>(const std::string& superuse
 
 class Workspace {
 public:
-    // $XDG_DATA_HOME/tekil, ~/.local/share/tekil; for root /var/lib/tekil.
+    // $XDG_DATA_HOME/tekil, ~/.local/share/tekil; for root /var/lib/tekil. Without a home it is empty, which the
+    // functions below refuse.
     static std::filesystem::path defaultDirectory();
 
     // Creates the workspace or joins it, with its server running and its schema current. Refused, with the directory

@@ -256,8 +256,12 @@ Result<process::Account> ownerOf(const fs::path& directory, DirectoryKind kind)
         return refused(directory.string() + " belongs to " + (owner ? owner->name : std::to_string(about.st_uid))
                        + ": run this as that account, or name another directory with --workspace");
     }
-    if (geteuid() != 0)
-        return process::accountOf(geteuid());
+    if (geteuid() != 0) {
+        Result<process::Account> own = process::accountOf(geteuid());
+        if (!own)
+            return refused(own.error().detail + ", and a workspace's PostgreSQL needs one: name a server with --dsn");
+        return own;
+    }
     if (exists && about.st_uid != 0)
         return process::accountOf(about.st_uid);
     if (kind == DirectoryKind::Ours || kind == DirectoryKind::Unfinished)
