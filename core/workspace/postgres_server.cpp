@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <cstdlib>
 #include <fstream>
@@ -360,6 +361,17 @@ bool PostgresServer::isAlive() const
     std::error_code ignored;
     const fs::path workingDirectory = fs::read_symlink("/proc/" + std::to_string(file->pid) + "/cwd", ignored);
     return !workingDirectory.empty() && fs::equivalent(workingDirectory, m_cluster, ignored);
+}
+
+bool PostgresServer::hasLostSocket() const
+{
+    const std::optional<PostmasterFile> file = postmasterFile();
+    if (!file)
+        return false;
+    const auto isMissing = [](const std::string& path) { return access(path.c_str(), F_OK) != 0 && errno == ENOENT; };
+    const std::string socket = file->socketDirectory / ".s.PGSQL.5432";
+    // A server with a private /tmp still has the socket that this process cannot see.
+    return isMissing(socket) && isMissing("/proc/" + std::to_string(file->pid) + "/root" + socket) && isAlive();
 }
 
 bool PostgresServer::isReady(std::chrono::milliseconds limit) const

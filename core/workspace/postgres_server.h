@@ -32,6 +32,8 @@ public:
     std::optional<PostmasterFile> postmasterFile() const;
     // Whether a process is this cluster's server, be it starting, working or stopping.
     bool isAlive() const;
+    // Whether it runs although its socket was removed. Only a restart creates the socket again.
+    bool hasLostSocket() const;
     // Waits until it takes connections; false when it has ended, or does not within the limit.
     bool isReady(std::chrono::milliseconds limit) const;
     // Where its socket was put at the last start; empty where that is not known.

@@ -29,13 +29,13 @@ Result<void> ServerKeeper::check()
 {
     const std::string directory = m_workspace.directory().string();
     const bool hasPaused = std::exchange(m_hasPaused, false);
-    if (m_workspace.isServerAlive()) {
+    if (m_workspace.isServerReachable()) {
         if (std::exchange(m_isDown, false))
             spdlog::info("PostgreSQL of {} is running again", directory);
         return {};
     }
     if (!std::exchange(m_isDown, true))
-        spdlog::warn("PostgreSQL of {} stopped while in use; restarting it", directory);
+        spdlog::warn("PostgreSQL of {} stopped or lost its socket while in use; restarting it", directory);
     if (std::chrono::steady_clock::now() - m_startedAt >= kSound) {
         m_pause = kFirstPause;
     } else if (!hasPaused) {

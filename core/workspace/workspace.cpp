@@ -203,8 +203,7 @@ Result<void> Workspace::State::startServer()
 {
     // Those who use it already go on looking for the socket where it was.
     const fs::path last = server->lastSocketDirectory();
-    std::error_code ignored;
-    if (!alone && !last.empty() && fs::is_directory(last, ignored)) {
+    if (!alone && !last.empty() && restoreSocketDirectory(last, account)) {
         socketDirectory = last;
     } else {
         Result<fs::path> place = makeSocketDirectory(directory, account, options.runtimeDirectory);
@@ -225,8 +224,20 @@ void Workspace::State::noteUncleanEnd(const std::string& what)
     recordUncleanEnd(directory, what);
 }
 
+// The directory comes first: if it cannot be restored, the open connections are all that still works.
+Result<void> Workspace::State::stopToRestoreSocket() const
+{
+    if (Result<void> restored = restoreSocketDirectory(server->lastSocketDirectory(), account); !restored)
+        return restored;
+    const Result<void> stopped = server->stop(kStopLimit);
+    return server->isAlive() ? stopped : Result<void>();
+}
+
 Result<void> Workspace::State::ensureServer()
 {
+    if (!alone && server->hasLostSocket())
+        if (Result<void> stopped = stopToRestoreSocket(); !stopped)
+            return stopped;
     if (server->isAlive()) {
         tell(WorkspacePhase::Starting);
         const std::optional<PostmasterFile> file = server->postmasterFile();
@@ -554,34 +565,34 @@ Result<void> Workspace::backup(const fs::path& file) const
 Result<bool> Workspace::revive()
 {
     State& state = *m_state;
-    if (!state.isOpen || state.server->isAlive())
+    if (!state.isOpen || isServerReachable())
         return false;
     Result<FileLock> lock = openAs(state.account, state.directory / kLockFile);
     if (!lock)
         return lock.error();
-    if (!lock->tryExclusive() || state.server->isAlive())
+    if (!lock->tryExclusive() || isServerReachable())
         return false; // another of its users is at it, or has done it
-    Result<bool> inOrder = state.server->wasStoppedInOrder();
-    if (!inOrder)
-        return inOrder.error();
-    {
+    if (state.server->isAlive()) {
+        if (Result<void> stopped = state.stopToRestoreSocket(); !stopped)
+            return stopped.error();
+    } else {
+        Result<bool> inOrder = state.server->wasStoppedInOrder();
+        if (!inOrder)
+            return inOrder.error();
         const process::FilesAs as(state.account);
         recordUncleanEnd(state.directory,
                          *inOrder ? "PostgreSQL was stopped while in use" : "PostgreSQL was killed while in use");
     }
-    std::error_code ignored;
-    if (!fs::is_directory(state.socketDirectory, ignored))
-        if (Result<fs::path> made = makeSocketDirectory(state.directory, state.account, state.options.runtimeDirectory);
-            !made)
-            return made.error();
+    if (Result<void> restored = restoreSocketDirectory(state.socketDirectory, state.account); !restored)
+        return restored.error();
     if (Result<void> started = state.server->start(state.socketDirectory); !started)
         return started.error();
     return true;
 }
 
-bool Workspace::isServerAlive() const
+bool Workspace::isServerReachable() const
 {
-    return m_state->server->isAlive();
+    return !m_state->server->hasLostSocket() && m_state->server->isAlive();
 }
 
 Result<void> Workspace::close()

@@ -127,10 +127,10 @@ public:
     // Writes the database into a file (pg_dump's custom format), readable by the directory's owner only. The file must
     // not exist.
     Result<void> backup(const std::filesystem::path& file) const;
-    // Starts the server again where it has ended under its users. True: it was this call that started it. False:
+    // Starts the server again if it has ended or lost its socket. True: it was this call that started it. False:
     // there is nothing to do, or another of its users is at it. From one thread at a time, ended before close().
     Result<bool> revive();
-    bool isServerAlive() const;
+    bool isServerReachable() const;
     // Leaves. The last user stops the server.
     Result<void> close();
 

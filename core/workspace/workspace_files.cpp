@@ -123,18 +123,47 @@ std::string programOf(int pid)
     return name.empty() ? "another program" : name;
 }
 
-fs::path runtimeBase()
+// Holds the socket's directory, and gives its mode.
+struct RuntimeBase {
+    fs::path directory;
+    mode_t mode = 0755;
+};
+
+RuntimeBase runtimeBase()
 {
-    if (geteuid() == 0) {
-        if (mkdir("/run/tekil", 0755) == 0 || errno == EEXIST)
-            return "/run/tekil";
-        return "/tmp";
-    }
+    if (geteuid() == 0)
+        return {mkdir("/run/tekil", 0755) == 0 || errno == EEXIST ? "/run/tekil" : "/tmp"};
     const char* const set = std::getenv("XDG_RUNTIME_DIR");
     struct stat about{};
-    if (set != nullptr && *set == '/' && stat(set, &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == geteuid())
-        return set;
-    return "/tmp";
+    if (set == nullptr || *set != '/' || stat(set, &about) != 0 || !S_ISDIR(about.st_mode) || about.st_uid != geteuid())
+        return {"/tmp"};
+    // Logging out removes /run/user/UID. Only root could create it again, and running programs cannot follow the
+    // socket to another path. Its substitute is just as private.
+    if (access((fs::path(set) / "..").c_str(), W_OK) != 0)
+        return {"/tmp", 0700};
+    return {set};
+}
+
+Result<void> claimSocketDirectory(const fs::path& place, const process::Account& account, mode_t mode)
+{
+    if (mkdir(place.c_str(), mode) == 0) {
+        if (geteuid() == 0 && lchown(place.c_str(), account.uid, account.gid) != 0)
+            return ioError("cannot give " + place.string() + " to " + account.name, errno);
+    } else if (errno != EEXIST) {
+        return refused("cannot create " + place.string() + " for the database's socket: " + errorText(errno));
+    }
+    struct stat about{};
+    if (lstat(place.c_str(), &about) != 0 || !S_ISDIR(about.st_mode) || about.st_uid != account.uid
+        || (about.st_mode & 022) != 0)
+        return refused(place.string() + " is not " + account.name
+                       + "'s own directory, so the database's socket would not be safe there: remove it");
+    const process::FilesAs as(account);
+    if (chmod(place.c_str(), mode) != 0) // whatever the umask was
+        return ioError("cannot use " + place.string(), errno);
+    if (const auto closed = process::firstUnreachable(account, place))
+        return refused("the account " + account.name + " cannot enter " + closed->string()
+                       + ", where the database's socket would be: allow it, or set XDG_RUNTIME_DIR");
+    return {};
 }
 
 } // namespace
@@ -431,30 +460,29 @@ std::uintmax_t sizeOf(const fs::path& directory)
 Result<fs::path> makeSocketDirectory(const fs::path& directory, const process::Account& account,
                                      const fs::path& runtimeDirectory)
 {
-    const fs::path base = runtimeDirectory.empty() ? runtimeBase() : runtimeDirectory;
-    const fs::path place = base / ("tekil-" + hex(sha256(directory.string())).substr(0, 12));
+    const RuntimeBase base = runtimeDirectory.empty() ? runtimeBase() : RuntimeBase{runtimeDirectory};
+    const fs::path place = base.directory / ("tekil-" + hex(sha256(directory.string())).substr(0, 12));
     if (place.string().size() > kLongestSocketPath)
         return refused("the socket's path " + place.string()
                        + " is too long: set XDG_RUNTIME_DIR to a shorter "
                          "directory");
-    if (mkdir(place.c_str(), 0755) == 0) {
-        if (geteuid() == 0 && lchown(place.c_str(), account.uid, account.gid) != 0)
-            return ioError("cannot give " + place.string() + " to " + account.name, errno);
-    } else if (errno != EEXIST) {
-        return refused("cannot create " + place.string() + " for the database's socket: " + errorText(errno));
+    if (const auto claimed = claimSocketDirectory(place, account, base.mode); !claimed)
+        return claimed.error();
+    return place;
+}
+
+Result<void> restoreSocketDirectory(const fs::path& place, const process::Account& account)
+{
+    fs::path parent;
+    for (const fs::path& part : place.parent_path()) {
+        parent /= part;
+        const mode_t mode = geteuid() == 0 ? 0755 : 0700;
+        if (mkdir(parent.c_str(), mode) == 0 && chmod(parent.c_str(), mode) != 0) // whatever the umask was
+            return ioError("cannot use " + parent.string(), errno);
     }
     struct stat about{};
-    if (lstat(place.c_str(), &about) != 0 || !S_ISDIR(about.st_mode) || about.st_uid != account.uid
-        || (about.st_mode & 022) != 0)
-        return refused(place.string() + " is not " + account.name
-                       + "'s own directory, so the database's socket would not be safe there: remove it");
-    const process::FilesAs as(account);
-    if (chmod(place.c_str(), 0755) != 0) // whatever the umask was
-        return ioError("cannot use " + place.string(), errno);
-    if (const auto closed = process::firstUnreachable(account, place))
-        return refused("the account " + account.name + " cannot enter " + closed->string()
-                       + ", where the database's socket would be: allow it, or set XDG_RUNTIME_DIR");
-    return place;
+    const mode_t mode = lstat(place.c_str(), &about) == 0 ? about.st_mode & 0755 : runtimeBase().mode;
+    return claimSocketDirectory(place, account, mode);
 }
 
 Result<std::string> readFile(const fs::path& file, const process::Account& account, Part part)

@@ -75,10 +75,12 @@ Result<void> exchange(const std::filesystem::path& one, const std::filesystem::p
 Result<void> renameToNew(const std::filesystem::path& from, const std::filesystem::path& to);
 std::uintmax_t sizeOf(const std::filesystem::path& directory);
 
-// A directory for the socket, 0755 and the account's, named after a hash of the workspace's path.
+// A directory for the socket that only the account can write to, named after a hash of the workspace's path.
 Result<std::filesystem::path> makeSocketDirectory(const std::filesystem::path& directory,
                                                   const process::Account& account,
                                                   const std::filesystem::path& runtimeDirectory);
+// Creates that directory and its parents again if they were removed.
+Result<void> restoreSocketDirectory(const std::filesystem::path& place, const process::Account& account);
 
 // The whole of a small file, read as the account; of a large one, its beginning or its end.
 enum class Part : std::uint8_t { Beginning, End };

@@ -41,6 +41,7 @@ struct Workspace::State {
     Result<void> fill();
     Result<void> ensureServer();
     Result<void> startServer();
+    Result<void> stopToRestoreSocket() const;
     Result<void> runRoles();
     Result<void> makeCurrent();
     Result<void> keepSchema() const;
