@@ -1,11 +1,9 @@
 // tekild: the engine without a window, and the commands of whoever runs it.
 #include "app/daemon/commands.h"
-#include "app/daemon/config.h"
+#include "app/daemon/settings_reader.h"
 #include "app/daemon/setup_commands.h"
 #include "core/base/conninfo_check.h"
 #include "core/base/json.h"
-#include "core/engine/roles.h"
-#include "core/operations/step_workers.h"
 #include "core/providers/adapters.h"
 #include "tekil_version.h"
 
@@ -30,18 +28,14 @@ namespace {
 using namespace tekil;
 using namespace tekil::daemon;
 
-struct Options {
-    TargetOptions target;
-    RunOptions run;
+struct Options : Settings {
     AdminOptions admin;
     SealOptions seals;
     AuditOptions audit;
     SettlementOptions settlement;
     ServerInitOptions serverInit;
-    std::string configFile, file;
+    std::string file;
     bool replace = false;
-    bool json = false;
-    bool logJson = false;
 };
 using Command = std::function<int()>;
 
@@ -66,47 +60,12 @@ void setUpLog(bool json)
     spdlog::set_default_logger(std::move(logger));
 }
 
-void addRun(CLI::App& app, Options& options, Command& chosen)
+void addRun(CLI::App& app, SettingsReader& settings, Options& options, Command& chosen)
 {
     CLI::App* run = app.add_subcommand(
         "run", "Processes payments until SIGTERM or SIGINT. Creates the workspace if it does not exist.");
-    run->add_option("--listen", options.run.listen, "Address of the merchant API; port 0 picks a free one")
-        ->capture_default_str();
-    run->add_option("--admin-listen", options.run.adminListen, "Address of /healthz, /readyz and /metrics")
-        ->capture_default_str();
-    run->add_option("--roles", options.run.roles, "This engine's roles, separated by commas; all by default")
-        ->delimiter(',')
-        ->check(CLI::IsMember(engine::roleNames()));
-    run->add_option("--config", options.configFile,
-                    "A TOML file with the same options; command-line options override it")
-        ->check(CLI::ExistingFile);
-    run->add_option("--tls-certificate", options.run.tlsCertificate,
-                    "Serves merchants over HTTPS: a PEM file with the certificate and its chain; SIGHUP reloads it");
-    run->add_option("--tls-key", options.run.tlsKey, "The certificate's key, a PEM file");
-    run->add_option("--broker", options.run.broker, "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL")
-        ->capture_default_str();
-    run->add_option("--cache", options.run.cache,
-                    "Caches final responses in Redis: redis://[user:password@]host:port[/db]");
-    run->add_option("--dispatch", options.run.dispatch,
-                    "inline: this engine sends the payments that it accepts; queue: a worker sends them")
-        ->check(CLI::IsMember({"inline", "queue"}))
-        ->capture_default_str();
-    run->add_option("--step-workers", options.run.stepWorkers,
-                    "Database connections for each of the four payment steps; raise it for a server with many cores")
-        ->check(CLI::Range(std::size_t{1}, operations::kMostStepWorkers))
-        ->capture_default_str();
-    run->add_flag("--demo", options.run.demo,
-                  "Adds a simulated bank with faults, merchants, operators and live traffic");
-    run->callback([run, &options, &chosen] {
-        chosen = [run, &options] {
-            if (!options.configFile.empty()) {
-                const auto given = [run](const char* name) { return run->count(name) > 0; };
-                if (const auto read = readConfig(options.configFile, given, options.target, options.run); !read)
-                    return usage(read.error().detail);
-            }
-            return daemon::run(options.target, options.run);
-        };
-    });
+    settings.addFlags(*run, Setting::Scope::Run);
+    run->callback([&options, &chosen] { chosen = [&options] { return daemon::run(options.target, options.run); }; });
 }
 
 void addWorkspace(CLI::App& app, Options& options, Command& chosen)
@@ -410,6 +369,21 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     choose(role, daemon::setOperatorRole, options, chosen);
 }
 
+std::string globalOptionsHelp(const CLI::App& app)
+{
+    const auto isGlobal = [&app](const CLI::Option* option) {
+        return option != app.get_help_ptr() && option != app.get_version_ptr();
+    };
+    return CLI::detail::trim_copy(CLI::Formatter().make_group("Global options", false, app.get_options(isGlobal)));
+}
+
+// Every command accepts the global options, and lists them in its help.
+void shareGlobalOptions(CLI::App& parent, const std::string& help)
+{
+    for (CLI::App* command : parent.get_subcommands({}))
+        shareGlobalOptions(*command->fallthrough()->footer(help), help);
+}
+
 // The parser's errors repeat arguments, such as the words of a connection string that was not quoted.
 int reportParseError(const CLI::App& app, const CLI::ParseError& error, std::span<char*> arguments)
 {
@@ -441,22 +415,8 @@ int main(int argc, char** argv)
     app.set_version_flag("--version", TEKIL_VERSION);
     app.require_subcommand(1);
     app.fallthrough();
-    CLI::Option* workspace
-        = app.add_option("--workspace", options.target.workspace,
-                         "The local workspace's directory. Only run, workspace restore and the console create one")
-              ->type_name("DIR");
-    app.add_option("--dsn", options.target.dsn, "A database server instead: a libpq connection string or service=NAME")
-        ->type_name("CONNINFO")
-        ->excludes(workspace);
-    app.add_option("--secrets-key-file", options.target.secretsKeyFile,
-                   "The key that secrets and card tokens are encrypted with; a workspace has its own")
-        ->type_name("FILE");
-    app.add_option("--old-secrets-key-file", options.target.oldSecretsKeyFile,
-                   "During a rotation: the previous key, which only decrypts")
-        ->type_name("FILE");
-    app.add_flag("--json", options.json, "Prints results as JSON");
-    app.add_flag("--log-json", options.logJson, "Logs JSON lines");
-    addRun(app, options, chosen);
+    SettingsReader settings(app, options);
+    addRun(app, settings, options, chosen);
     app.add_subcommand("migrate", "Upgrades the database to this program's schema.")->callback([&] {
         chosen = [&] { return migrate(options.target, options.json); };
     });
@@ -477,18 +437,18 @@ int main(int argc, char** argv)
     addCustomerCommands(*admin, {options.target, options.json, chosen});
     addNotifyCommands(*admin, {options.target, options.json, chosen});
     addSecretsKeyCommands(*admin, {options.target, options.json, chosen});
-    const std::function<void(CLI::App*)> fallThrough = [&fallThrough](CLI::App* command) {
-        command->fallthrough();
-        for (CLI::App* child : command->get_subcommands({}))
-            fallThrough(child);
-    };
-    fallThrough(&app);
+    shareGlobalOptions(app, globalOptionsHelp(app));
 
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
         return reportParseError(app, error, {argv, argv + argc});
     }
+    if (const auto read = settings.read(); !read)
+        return usage(read.error().detail);
     setUpLog(options.logJson);
+    if (app.count("--dsn") > 0 && db::withoutPassword(options.target.dsn).hadPassword)
+        spdlog::warn(
+            "a password in --dsn can be seen by others on this machine; use TEKIL_DSN, a service file or PGPASSFILE");
     return chosen();
 }

@@ -8,6 +8,7 @@
 #include "core/sandbox/demo.h"
 #include "core/workspace/engine_lock.h"
 #include "core/workspace/server_keeper.h"
+#include "tekil_version.h"
 
 #include <fcntl.h>
 #include <spdlog/spdlog.h>
@@ -65,6 +66,8 @@ Result<void> findAudit(const Target& target, const RunOptions& options, engine::
 {
     if (!options.auditKey.empty()) {
         starting.audit = audit::filesBeside(options.auditKey);
+        if (!options.auditHead.empty())
+            starting.audit->head = options.auditHead;
     } else if (target.workspace()) {
         auto files = audit::filesIn(target.workspace()->directory());
         if (!files)
@@ -127,16 +130,26 @@ void tellLeftBehind(const Target& target)
         spdlog::warn("recovering after an unclean shutdown: {}", left->text());
 }
 
+Result<void> checkCombination(const TargetOptions& target, const RunOptions& options)
+{
+    const auto invalid = [](const char* why) { return Error{ErrorCode::InvalidArgument, why}; };
+    if (options.tlsCertificate.empty() != options.tlsKey.empty())
+        return invalid("--tls-certificate and --tls-key (tls_certificate and tls_key) must be given together");
+    if (!options.auditHead.empty() && options.auditKey.empty())
+        return invalid("--audit-head needs --audit-key");
+    if (options.demo && !options.tlsCertificate.empty())
+        return invalid("--demo cannot be combined with TLS, because its traffic uses plain HTTP");
+    if (options.demo && !target.dsn.empty())
+        return invalid("--demo needs a local workspace; omit --dsn and TEKIL_DSN");
+    return options.demo ? Result<void>() : checkNoServerIsMeant(target);
+}
+
 } // namespace
 
 int run(const TargetOptions& targetOptions, const RunOptions& options)
 {
-    if (options.tlsCertificate.empty() != options.tlsKey.empty())
-        return usage("--tls-certificate and --tls-key must be given together");
-    if (options.demo && !options.tlsCertificate.empty())
-        return usage("--demo cannot be combined with TLS, because its traffic uses plain HTTP");
-    if (options.demo && !targetOptions.dsn.empty())
-        return usage("--demo needs a local workspace; omit --dsn");
+    if (const auto checked = checkCombination(targetOptions, options); !checked)
+        return usage(checked.error().detail);
     if (const auto broker = messages::openBroker(options.broker); !broker)
         return usage(broker.error().detail);
     const auto redis = cache::RedisAddress::fromUrl(options.cache);
@@ -182,6 +195,7 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
     auto engine = engine::Engine::start(std::move(starting));
     if (!engine)
         return engine.error().code == ErrorCode::InvalidArgument ? usage(engine.error().detail) : fail(engine.error());
+    spdlog::info("tekild {} started on the {}", TEKIL_VERSION, target->description());
     if (demo) {
         if (const auto started = demo->startTraffic((*engine)->httpUrl()); !started)
             return fail(started.error());

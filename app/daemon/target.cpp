@@ -4,11 +4,33 @@
 
 #include <spdlog/spdlog.h>
 
+#include <cstdlib>
+
 namespace tekil::daemon {
 
 std::string workspaceDirectory(const TargetOptions& options)
 {
     return options.workspace.empty() ? workspace::Workspace::defaultDirectory().string() : options.workspace;
+}
+
+Result<void> checkNoServerIsMeant(const TargetOptions& options)
+{
+    if (!options.dsn.empty() || !options.workspace.empty())
+        return {};
+    for (const std::string name : {"PGHOST", "PGHOSTADDR", "PGPORT", "PGSERVICE", "PGSERVICEFILE", "PGDATABASE",
+                                   "PGUSER", "PGPASSWORD", "PGPASSFILE", "DATABASE_URL"}) {
+        if (std::getenv(name.c_str()) == nullptr)
+            continue;
+        const auto existing = workspace::Workspace::status(workspaceDirectory(options));
+        if (!existing && existing.error().code == ErrorCode::NotFound)
+            return Error{ErrorCode::InvalidArgument,
+                         name
+                             + " is set, so no workspace is created: name the server with --dsn or TEKIL_DSN "
+                               "(postgresql:// alone uses the PG variables), or a directory with --workspace"};
+        spdlog::warn("{} is set, but without --dsn or TEKIL_DSN the default workspace is used", name);
+        break;
+    }
+    return {};
 }
 
 Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options)
@@ -33,8 +55,6 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
 {
     Target target;
     if (!options.dsn.empty()) {
-        if (db::withoutPassword(options.dsn).hadPassword)
-            spdlog::warn("a password in --dsn can be seen by others on this machine; use a service file or PGPASSFILE");
         target.m_dsn = options.dsn;
         return target;
     }
@@ -56,6 +76,27 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
 std::string Target::dsn(std::string_view user) const
 {
     return m_workspace ? m_workspace->dsn(user) : m_dsn;
+}
+
+std::string Target::description() const
+{
+    if (m_workspace)
+        return "workspace " + m_workspace->directory().string();
+    const bool isBareName = m_dsn.find_first_of("=:") == std::string::npos;
+    const std::string given = isBareName ? "dbname=" + m_dsn : db::withoutPassword(m_dsn).text;
+    std::string text = given.empty() ? "database" : "database " + given;
+    for (const auto& [keyword, variable] : {std::pair(" service=", "PGSERVICE"),
+                                            {" host=", "PGHOST"},
+                                            {" hostaddr=", "PGHOSTADDR"},
+                                            {" port=", "PGPORT"},
+                                            {" dbname=", "PGDATABASE"},
+                                            {" user=", "PGUSER"}}) {
+        const char* const value = std::getenv(variable);
+        // A service's settings override the variables.
+        if (value != nullptr && text.find(keyword) == std::string::npos && text.find(" service=") == std::string::npos)
+            text += keyword + std::string(value);
+    }
+    return text;
 }
 
 Result<db::Connection> Target::connectAsOwner(Use use) const

@@ -24,6 +24,7 @@ public:
 
     // The conninfo for a service's login; a --dsn is used as it was given.
     std::string dsn(std::string_view user) const;
+    std::string description() const; // for the log, without a password
     // Reading needs no preflight, so it works on a standby too.
     enum class Use : std::uint8_t { Reads, Changes, Migrates };
     Result<db::Connection> connectAsOwner(Use use) const;
@@ -38,6 +39,8 @@ private:
 };
 
 std::string workspaceDirectory(const TargetOptions& options);
+// InvalidArgument if the default workspace would be created although the environment describes a server.
+Result<void> checkNoServerIsMeant(const TargetOptions& options);
 // The named key, else the open workspace's own, with the old one. Nothing for a server without one.
 Result<std::optional<SecretsKey>> secretsKeyOf(const TargetOptions& options);
 
