@@ -55,6 +55,47 @@ Result<std::string> jsonOf(Type type, const std::string& text)
     return "[" + list + "]";
 }
 
+// The items of a list setting, which is an array or a text with commas.
+std::vector<std::string> itemsOf(const JsonValue& list)
+{
+    auto items = list.isString() ? CLI::detail::split(list.text, ',') : std::vector<std::string>();
+    for (const JsonValue& item : list.items)
+        items.push_back(item.text);
+    return items;
+}
+
+struct RemovedItems {
+    std::string member, label;
+    std::vector<std::string> items;
+};
+
+// A provider's list is replaced as a whole, which surprises an administrator who meant to add to it.
+Result<std::vector<RemovedItems>> findRemovedItems(db::Connection& owner, const setup::Change& change)
+{
+    std::vector<RemovedItems> removed;
+    const auto fields = parseJson(change.fields);
+    if (change.kind != "change_provider" || !fields)
+        return removed;
+    const auto entries = setup::listEntries(owner, "provider");
+    if (!entries)
+        return entries.error();
+    for (const std::string& entry : *entries) {
+        const auto before = parseJson(entry);
+        if (!before || before->textOf("name") != change.name)
+            continue;
+        for (const auto& [field, member, label] :
+             {std::tuple("features", "removedFeatures", "features"),
+              {"definiteRefusals", "removedDefiniteRefusals", "definite refusals"}}) {
+            std::vector<std::string> items = itemsOf(before->at(field));
+            for (const std::string& kept : itemsOf(fields->at(field)))
+                std::erase(items, kept);
+            if (fields->find(field) != nullptr && !items.empty())
+                removed.push_back({member, label, items});
+        }
+    }
+    return removed;
+}
+
 // One command: its options become the fields of a setup change.
 class ChangeCommand : public std::enable_shared_from_this<ChangeCommand> {
 public:
@@ -139,21 +180,38 @@ private:
         if (!report)
             return fail(report.error());
         m_report = *report;
-        const auto print = [&](std::int64_t id) {
-            JsonWriter json;
-            json.member(m_noun == "operator" ? "login" : "name", m_name);
-            if (id != 0)
-                json.number(m_noun + "Id", id);
-            if (!m_report.member.empty())
-                json.member(m_report.member, m_report.secret);
-            const std::string updated = m_change.ends_with("fetch")
-                                            ? "requested; tekild admin provider fetch-status shows the result"
-                                            : "updated " + m_noun + " " + m_name;
-            return tell(m_context.json, json.take(),
-                        m_report.member.empty() ? updated : m_report.text + ", shown only once: " + m_report.secret);
-        };
-        return applyChange(m_context.target, change, print,
-                           m_access.isEmpty() ? m_complete : std::bind_front(&ProviderAccess::addTo, &m_access));
+        return applyChange(m_context.target, change, std::bind_front(&ChangeCommand::print, this),
+                           std::bind_front(&ChangeCommand::complete, this));
+    }
+
+    Result<void> complete(setup::Change& change, db::Connection& owner, const TargetOptions& target)
+    {
+        auto removed = findRemovedItems(owner, change);
+        if (!removed)
+            return removed.error();
+        m_removed = *std::move(removed);
+        if (!m_access.isEmpty())
+            return m_access.addTo(change, owner, target);
+        return m_complete ? m_complete(change, owner, target) : Result<void>();
+    }
+
+    int print(std::int64_t id) const
+    {
+        JsonWriter json;
+        json.member(m_noun == "operator" ? "login" : "name", m_name);
+        if (id != 0)
+            json.number(m_noun + "Id", id);
+        if (!m_report.member.empty())
+            json.member(m_report.member, m_report.secret);
+        std::string updated = m_change.ends_with("fetch")
+                                  ? "requested; tekild admin provider fetch-status shows the result"
+                                  : "updated " + m_noun + " " + m_name;
+        for (const auto& [member, label, items] : m_removed) {
+            json.member(member, CLI::detail::join(items));
+            updated += "; removed the " + label + " " + CLI::detail::join(items);
+        }
+        return tell(m_context.json, json.take(),
+                    m_report.member.empty() ? updated : m_report.text + ", shown only once: " + m_report.secret);
     }
 
     CLI::App* m_command;
@@ -162,6 +220,7 @@ private:
     std::deque<Field> m_fields; // the parser keeps their addresses
     Prepare m_prepare;
     Report m_report;
+    std::vector<RemovedItems> m_removed;
     ProviderAccess m_access;
     CompleteChange m_complete;
 };
@@ -278,7 +337,7 @@ void addProviderCommands(const Noun& provider)
     set->field("--not-found-final,!--no-not-found-final", "notFoundFinal", Type::Flag,
                "Whether \"not found\" after that time proves that nothing was charged");
     set->field("--features", "features", Type::TextOrNone,
-               "A generic provider's optional calls: authorize,checkout,withdraw; or none");
+               "Replaces a generic provider's optional calls: authorize,checkout,withdraw; or none");
     set->field("--public-url", "publicUrl", Type::TextOrNone,
                "Where customers reach this engine after an iyzico checkout; or none");
     set->field("--max-concurrency", "maxConcurrency", Type::Number, "Simultaneous calls per engine");
