@@ -1519,10 +1519,10 @@ CREATE TABLE notification_channel (
     CONSTRAINT notification_channel_name_key UNIQUE (name),
     CONSTRAINT notification_channel_fields CHECK (
     CASE kind
-        WHEN 'chat'::text THEN secret IS NOT NULL
-        ELSE sender IS NOT NULL AND recipients IS NOT NULL
-    END),
-    CONSTRAINT notification_channel_kind_check CHECK (kind = ANY (ARRAY['chat'::text, 'email'::text])),
+        WHEN 'email'::text THEN sender IS NOT NULL AND recipients IS NOT NULL
+        ELSE secret IS NOT NULL
+    END) NOT VALID,
+    CONSTRAINT notification_channel_kind_check CHECK (kind = ANY (ARRAY['chat'::text, 'teams'::text, 'discord'::text, 'email'::text])) NOT VALID,
     CONSTRAINT notification_channel_test_result_check CHECK (test_result = ANY (ARRAY['passed'::text, 'failed'::text]))
 ) WITH (fillfactor=50);
 

@@ -46,7 +46,7 @@ Result<void> sealChannelSecret(setup::Change& change, db::Connection& owner, con
 
 int addChannel(const CommandContext& context, const NotifyOptions& options)
 {
-    const bool isChat = options.kind == "chat";
+    const bool isChat = options.kind != "email";
     const auto url = splitChannelUrl(options.url);
     if (!url)
         return usage("--url: use at most 2,000 ASCII characters, without spaces or #");
@@ -125,9 +125,11 @@ void addNotifyCommands(CLI::App& admin, const CommandContext& context)
     };
     CLI::App* add = command("add", "Adds a chat webhook or a mail server.", addChannel);
     add->add_option("--name", options->name, "A name of a-z, 0-9, _ and -")->required();
-    add->add_option("--kind", options->kind, R"(chat posts {"text":"…"}; email sends through SMTP)")
+    add->add_option(
+           "--kind", options->kind,
+           "chat is for Slack and Mattermost, teams for a Teams workflow, discord for Discord, and email for SMTP")
         ->required()
-        ->check(CLI::IsMember({"chat", "email"}));
+        ->check(CLI::IsMember({"chat", "teams", "discord", "email"}));
     add->add_option("--url", options->url,
                     "The webhook's https:// URL; or smtp://HOST:PORT (STARTTLS) or smtps://HOST:PORT")
         ->required();

@@ -1,10 +1,10 @@
 #include "core/notifications/channel.h"
 
 #include "core/base/channel_secret.h"
-#include "core/base/json.h"
 #include "core/base/uuid.h"
 #include "core/messages/address_policy.h"
 #include "core/messages/envelope.h"
+#include "core/notifications/chat_body.h"
 #include "core/url/url.h"
 
 #include <spdlog/fmt/fmt.h>
@@ -90,7 +90,7 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
                      "cannot decrypt the channel's secret; check --secrets-key-file, or add the channel again"};
     const bool allowsPlainText = channel.allowPrivate && isOnLoopback(channel.origin);
     messages::WebhookRequest request{.url = channel.origin, .allowPrivate = channel.allowPrivate};
-    if (channel.isMail) {
+    if (channel.kind == "email") {
         const MailLogin login = MailLogin::fromStored(*secret);
         request.body = mailText(channel, message);
         request.mail = {.sender = channel.sender,
@@ -104,8 +104,11 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
         return Error{ErrorCode::InvalidArgument, "plain HTTP is allowed only on loopback, with private addresses"};
     // The slash keeps the secret from changing the host that was approved.
     request.url += secret->starts_with('/') ? *secret : '/' + *secret;
+    // Otherwise Discord responds before it has stored the message.
+    if (channel.kind == "discord" && secret->find("wait=") == std::string::npos)
+        request.url += secret->find('?') == std::string::npos ? "?wait=true" : "&wait=true";
     request.headers = {"Content-Type: application/json", "User-Agent: Tekil"};
-    request.body = JsonWriter().member("text", "[Tekil] " + message.title + '\n' + message.body).take();
+    request.body = chatBody(channel.kind, message);
     return request;
 }
 

@@ -12,7 +12,7 @@ constexpr std::chrono::seconds kTimeout{15};
 
 struct Channel {
     std::string name = {};
-    bool isMail = false;
+    std::string kind = "chat"; // or teams, discord or email
     std::string origin = {}; // scheme, host and port
     bool allowPrivate = false;
     std::string sender = {};

@@ -34,7 +34,7 @@ enum Column : std::uint8_t {
 Channel channelAt(const db::Rows& rows, int row)
 {
     return {.name = std::string(rows.text(row, Name)),
-            .isMail = rows.text(row, Kind) == "email",
+            .kind = std::string(rows.text(row, Kind)),
             .origin = std::string(rows.text(row, Origin)),
             .allowPrivate = rows.boolean(row, AllowPrivate),
             .sender = std::string(rows.optionalText(row, Sender).value_or("")),

@@ -35,7 +35,7 @@ std::optional<QByteArray> takeChannelSecret(SetupForm& form, QJsonObject& values
         form.markWrong(field, problem);
         return std::nullopt;
     };
-    const bool isChat = values.value(u"channelKind"_s) == u"chat"_s;
+    const bool isChat = values.value(u"channelKind"_s) != u"email"_s;
     const auto url = splitChannelUrl(values.value(u"channelUrl"_s).toString().toStdString());
     if (!url || (!isChat && url->path != "/"))
         return wrong(u"channelUrl"_s, setupProblemText({{u"problem"_s, isChat ? u"chat_url"_s : u"smtp_url"_s}}));

@@ -2,4 +2,4 @@
 select (t.channel).channel_id, (t.channel).name, (t.channel).kind, (t.channel).url, (t.channel).allow_private, (t.channel).sender,
        (t.channel).recipients, (t.channel).secret, (t.channel).lease_epoch, t.last_id, t.title, t.body,
        t.last_id || '.' || (extract(epoch from (t.channel).created_at) * 1000000)::bigint, (t.channel).failures
-  from tekil.take_notifications($1::text[], make_interval(secs => $2::int), clock_timestamp()) t
+  from tekil.take_notifications('{chat,teams,discord,email}', $1::text[], make_interval(secs => $2::int), clock_timestamp()) t

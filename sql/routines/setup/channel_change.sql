@@ -7,7 +7,7 @@ create or replace function tekil.channel_change(change text, fields jsonb, known
 as $$
 declare
     url text := fields ->> 'channelUrl';
-    is_chat boolean := fields ->> 'channelKind' = 'chat';
+    is_chat boolean := fields ->> 'channelKind' <> 'email';
 begin
     problem := case
         when change <> 'add' then null

@@ -46,7 +46,7 @@ begin
         when field = 'providerKind' then case when not exists (select from tekil.provider_kind k where k.kind = given) then 'choice' end
         when field = 'webhookUrl' then
             case when given !~ ('^https?://' || host || '([/?][!-~]*)?$') or not has_port or length(given) > 2000 then 'webhook_url' end
-        when field = 'channelKind' then case when given not in ('chat', 'email') then 'choice' end
+        when field = 'channelKind' then case when given not in ('chat', 'teams', 'discord', 'email') then 'choice' end
         when field = 'channelUrl' then
             case when given !~ ('^(https?|smtps?)://' || host || '$') or not has_port or length(given) > 300 then 'channel_url' end
         when field = 'mailFrom' then case when given !~ ('^' || address || '$') or length(given) > 254 then 'mail_address' end

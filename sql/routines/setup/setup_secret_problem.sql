@@ -21,7 +21,7 @@ as $$
                    or c.name <> 'ca' and tekil.sealed_for(c.value) is null)
            when 'webhook_secret' then length(setup_secret_problem.secret)
                - case when tekil.sealed_for(setup_secret_problem.secret) is null then 0 else 88 end between 24 and 64
-           when 'channel_secret' then case when setup_secret_problem.secret is null then change ->> 'channelKind' is distinct from 'chat'
+           when 'channel_secret' then case when setup_secret_problem.secret is null then coalesce(change ->> 'channelKind', 'email') = 'email'
                else tekil.sealed_for(setup_secret_problem.secret) is not null and length(setup_secret_problem.secret) <= 2100 end
            when 'verifier' then encode(setup_secret_problem.secret, 'escape')
                ~ '^SCRAM-SHA-256\$[0-9]{4,7}:[A-Za-z0-9+/]{22}==\$[A-Za-z0-9+/]{43}=:[A-Za-z0-9+/]{43}=$'

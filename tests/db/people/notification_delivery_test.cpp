@@ -19,7 +19,7 @@ class NotificationDeliveryTest : public QObject {
     static notifications::Channel mailAt(const std::string& origin)
     {
         return {.name = "mail",
-                .isMail = true,
+                .kind = "email",
                 .origin = origin,
                 .allowPrivate = true,
                 .sender = "tekil@example.org",
@@ -101,6 +101,41 @@ private Q_SLOTS:
         QCOMPARE(send(mailAt("smtp://127.0.0.1:" + login.port())), "the mail server rejected the login: SMTP 535"s);
         QCOMPARE(send(mailAt("smtp://127.0.0.1:" + recipient.port())),
                  "the mail server refused the message: SMTP 550"s);
+    }
+
+    void teamsGetsAnAdaptiveCard()
+    {
+        const auto request = notifications::requestFor({.kind = "teams", .origin = "https://teams.example"},
+                                                       {"1", "Title", "one\n\"two\""}, {});
+        const JsonValue body = parseJson(request->body).value();
+        QCOMPARE(body.at("type").text, "message"s);
+        const JsonValue& card = body.at("attachments").items.at(0);
+        QCOMPARE(card.at("contentType").text, "application/vnd.microsoft.card.adaptive"s);
+        QCOMPARE(card.at("content").at("type").text, "AdaptiveCard"s);
+        std::string lines;
+        for (const JsonValue& block : card.at("content").at("body").items)
+            lines += block.at("text").text + '|';
+        QCOMPARE(lines, "[Tekil] Title|one|\"two\"|"s);
+    }
+
+    void discordGetsAWholeSummaryWithinItsLimitsAndNoMentions()
+    {
+        const notifications::Channel discord{
+            .kind = "discord", .origin = "https://d.example", .secret = "/h?thread_id=1"};
+        std::string summary = "@everyone", wide = "x";
+        for (int line = 0; line < 25; ++line)
+            summary += '\n' + std::string(210, 'a');
+        const auto request = notifications::requestFor(discord, {"1", "Title", summary}, {});
+        QCOMPARE(request->url, "https://d.example/h?thread_id=1&wait=true"s);
+        QVERIFY(has(request->body, R"("allowed_mentions":{"parse":[]})"));
+        const JsonValue body = parseJson(request->body).value();
+        const std::string rest = body.at("embeds").items.at(0).at("description").text;
+        QVERIFY(body.at("content").text.size() <= 2'000 && rest.size() <= 4'096);
+        QCOMPARE(body.at("content").text + '\n' + rest, "[Tekil] Title\n" + summary);
+
+        while (wide.size() < 9'000)
+            wide += "ş";
+        QVERIFY(parseJson(notifications::requestFor(discord, {"1", wide, ""}, {})->body).ok());
     }
 
     void theSecretCannotChangeTheHost()

@@ -162,6 +162,20 @@ private Q_SLOTS:
         QCOMPARE(alarm(), ""s);
     }
 
+    void anEngineOfSchema82LeavesNewKindsToOthers()
+    {
+        for (const std::string kind : {"teams", "discord"}) {
+            ChannelDesk desk(kind);
+            desk.sql("update tekil.notification_channel set kind = '" + kind + "'");
+            desk.raise("metric", "latency", 2);
+            QCOMPARE(desk.deliverAfter(0), ""s);
+            notifications::Notifier notifier(desk.key);
+            QTRY_VERIFY(notifier.step(desk.engine).ok()
+                        && desk.sql("select count(sent_at) from tekil.notification") == "1");
+            QCOMPARE(desk.chat.accepted().size(), 1U);
+        }
+    }
+
     void anotherEngineTakesOverAfterTheLease()
     {
         ChannelDesk desk("lease");

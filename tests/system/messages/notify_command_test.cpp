@@ -34,6 +34,13 @@ private Q_SLOTS:
         check("add --name c --kind chat --url https://u:hunter2@chat.example/", false, "without credentials");
         check("add --name c --kind chat --url smtp://chat.example", false, "needs an https://");
         check("add --name c --kind chat --url https://chat.example --to a@b", false, "--to: a chat channel");
+        for (const std::string kind : {"teams", "discord"}) {
+            check("add --name k --allow-private --url " + url + " --to a@b --kind " + kind, false,
+                  "--to: a chat channel");
+            check("add --name k --allow-private --url " + url + " --kind " + kind, true, "added");
+            check("list", true, kind);
+            check("remove --name k", true, "removed");
+        }
         check("add --name C! --kind chat --url https://chat.example", false, "a-z");
         check(mail + " --from a@b", false, "--to");
         check(mail + " --from a@b\nBcc:c@d --to a@b", false, "--from: enter one");

@@ -221,6 +221,12 @@ private Q_SLOTS:
         shootScreens(*m_window, u"setup-channels"_s);
         change(u"channel"_s, u"chat"_s, u"remove"_s);
         QCOMPARE(m_console->sql("select string_agg(name, ' ') from tekil.notification_channel"), "mail");
+        for (const QString& kind : {u"teams"_s, u"discord"_s}) {
+            change(u"channel"_s, {}, u"add"_s,
+                   {{u"name"_s, kind}, {u"channelKind"_s, kind}, {u"channelUrl"_s, u"https://c.example/h"_s}});
+            QCOMPARE(setting(kind.toStdString(), "channelKind"), kind.toStdString());
+            QCOMPARE(channelSecret(kind.toStdString()), "https://c.example /h");
+        }
     }
 
     void aProblemIsMarkedAtItsFieldAndNothingIsLost()

@@ -253,7 +253,7 @@ QStringList fixedChoices(const QString& id)
         {u"capability"_s, {u"none"_s, u"inquiry"_s, u"idempotent"_s, u"idempotent,inquiry"_s}},
         {u"accountKind"_s, {u"customer"_s, u"merchant"_s}},
         {u"role"_s, {u"support"_s, u"operations"_s, u"finance"_s, u"auditor"_s, u"admin"_s}},
-        {u"channelKind"_s, {u"chat"_s, u"email"_s}},
+        {u"channelKind"_s, {u"chat"_s, u"teams"_s, u"discord"_s, u"email"_s}},
         {u"bank"_s, {u"simulated"_s, u"own"_s}},
         {u"label"_s, {u"test"_s, u"prod"_s}}};
     return choices.value(id);
@@ -293,6 +293,8 @@ QString choiceText(const QString& id, const QString& code)
                                         {u"rate_limited"_s, Texts::tr("Rate limit reached")},
                                         {u"import_failed"_s, Texts::tr("Import failed")},
                                         {u"chat"_s, Texts::tr("Chat webhook")},
+                                        {u"teams"_s, u"Microsoft Teams"_s},
+                                        {u"discord"_s, u"Discord"_s},
                                         {u"email"_s, Texts::tr("E-mail")},
                                         {u"failed"_s, Texts::tr("Failed")},
                                         {u"passed"_s, Texts::tr("Passed")},
