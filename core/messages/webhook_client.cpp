@@ -20,7 +20,8 @@ namespace {
 constexpr long kConnectTimeoutMs = 5'000;
 constexpr long kKeptConnections = 256;
 constexpr std::size_t kMaxUrl = 2'000;
-constexpr std::size_t kMaxResponseBytes = std::size_t{64} * 1024; // the body is ignored; this much keeps the connection
+constexpr std::size_t kMaxResponseBytes = std::size_t{64} * 1024; // reading this much keeps the connection
+constexpr std::size_t kKeptResponseBytes = 4'096;
 
 template <class T, auto Free>
 struct Freeing {
@@ -34,6 +35,8 @@ struct Transfer {
     WebhookRequest request;
     std::string refusedAddress;
     std::size_t responseBytes = 0;
+    std::string responseStart;
+    SmtpReplies replies;
     std::size_t uploadedBytes = 0;
     std::array<char, CURL_ERROR_SIZE> error{};
     Owned<curl_slist, curl_slist_free_all> headers;
@@ -64,11 +67,21 @@ int beforeRequest(void* transfer, char* remoteAddress, char*, int, int)
     return static_cast<Transfer*>(transfer)->mayReach(remoteAddress) ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
 }
 
-std::size_t discard(char*, std::size_t size, std::size_t count, void* transfer)
+std::size_t download(char* bytes, std::size_t size, std::size_t count, void* pointer)
 {
-    std::size_t& total = static_cast<Transfer*>(transfer)->responseBytes;
-    total += size * count;
-    return total <= kMaxResponseBytes ? size * count : 0;
+    auto* const transfer = static_cast<Transfer*>(pointer);
+    transfer->responseStart.append(bytes, std::min(size * count, kKeptResponseBytes - transfer->responseStart.size()));
+    transfer->responseBytes += size * count;
+    return transfer->responseBytes <= kMaxResponseBytes ? size * count : 0;
+}
+
+int traceMail(CURL*, curl_infotype type, char* bytes, std::size_t size, void* replies)
+{
+    if (type == CURLINFO_HEADER_OUT)
+        static_cast<SmtpReplies*>(replies)->onCommand({bytes, size});
+    else if (type == CURLINFO_HEADER_IN)
+        static_cast<SmtpReplies*>(replies)->onReply({bytes, size});
+    return 0;
 }
 
 std::size_t upload(char* buffer, std::size_t size, std::size_t count, void* pointer)
@@ -92,6 +105,10 @@ void configureMail(Transfer& transfer, const MailEnvelope& mail, std::chrono::mi
     }
     curl_easy_setopt(handle, CURLOPT_MAIL_FROM, mail.sender.c_str());
     curl_easy_setopt(handle, CURLOPT_MAIL_RCPT, transfer.recipients.get());
+    curl_easy_setopt(handle, CURLOPT_MAIL_RCPT_ALLLOWFAILS, 1L); // the only spelling before libcurl 8.2
+    curl_easy_setopt(handle, CURLOPT_DEBUGFUNCTION, traceMail);
+    curl_easy_setopt(handle, CURLOPT_DEBUGDATA, &transfer.replies);
+    curl_easy_setopt(handle, CURLOPT_VERBOSE, 1L);
     curl_easy_setopt(handle, CURLOPT_UPLOAD, 1L);
     curl_easy_setopt(handle, CURLOPT_READFUNCTION, upload);
     curl_easy_setopt(handle, CURLOPT_READDATA, &transfer);
@@ -135,7 +152,7 @@ void configure(Transfer& transfer, std::chrono::milliseconds timeout)
     curl_easy_setopt(handle, CURLOPT_OPENSOCKETDATA, &transfer);
     curl_easy_setopt(handle, CURLOPT_PREREQFUNCTION, beforeRequest);
     curl_easy_setopt(handle, CURLOPT_PREREQDATA, &transfer);
-    curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, discard);
+    curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, download);
     curl_easy_setopt(handle, CURLOPT_WRITEDATA, &transfer);
 }
 
@@ -153,13 +170,15 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
 {
     long status = 0;
     curl_easy_getinfo(transfer.handle.get(), CURLINFO_RESPONSE_CODE, &status);
-    WebhookResult result{.ticket = transfer.ticket};
+    WebhookResult result{.ticket = transfer.ticket, .refusedRecipients = transfer.replies.refusedRecipients()};
     const bool isMail = transfer.request.mail.has_value();
     if (isMail && code == CURLE_OK)
         return result;
     if (!isMail && status >= 200) {
         result.httpStatus = status;
         result.retryAfter = retryAfterOf(transfer);
+        if (status >= 400)
+            result.refusalText = transfer.responseStart;
         if (status >= 300)
             result.error = "HTTP " + std::to_string(status) + (status < 400 ? ": redirects are not followed" : "");
     } else if (!transfer.refusedAddress.empty()) {
@@ -169,6 +188,7 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
         result.error = (code == CURLE_LOGIN_DENIED ? "the mail server rejected the login: SMTP "
                                                    : "the mail server refused the message: SMTP ")
                        + std::to_string(status);
+        result.refusalText = transfer.replies.refusalText();
     } else {
         result.error = printable(transfer.error[0] != '\0' ? transfer.error.data() : curl_easy_strerror(code),
                                  CURL_ERROR_SIZE);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/messages/smtp_replies.h"
 
 #include <chrono>
 #include <cstdint>
@@ -33,6 +34,9 @@ struct WebhookResult {
     std::optional<std::int64_t> httpStatus = {};
     std::optional<std::string> error = {}; // nothing: the endpoint responded with 2xx, or accepted the mail
     std::chrono::seconds retryAfter = {};
+    // These two are as the server sent them, so they may repeat a secret of the request.
+    std::string refusalText = {};
+    std::vector<RefusedRecipient> refusedRecipients = {}; // without an error, the others got the mail
 };
 
 // InvalidArgument. Host names are checked at each delivery instead, after they are resolved.

@@ -92,6 +92,7 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
     messages::WebhookRequest request{.url = channel.origin, .allowPrivate = channel.allowPrivate};
     if (channel.kind == "email") {
         const MailLogin login = MailLogin::fromStored(*secret);
+        request.url += '/' + channel.sender.substr(channel.sender.find('@') + 1); // libcurl's name for EHLO
         request.body = mailText(channel, message);
         request.mail = {.sender = channel.sender,
                         .recipients = split(channel.recipients, ','),
@@ -112,17 +113,17 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
     return request;
 }
 
-messages::WebhookResult deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
-                                const std::stop_token& stop)
+Outcome deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
+                const std::stop_token& stop)
 {
     auto request = requestFor(channel, message, key);
     if (!request)
         return {.error = request.error().detail};
     messages::WebhookClient client(kTimeout);
-    client.post(*std::move(request));
+    client.post(*request);
     while (!stop.stop_requested())
         if (auto results = client.run(std::chrono::milliseconds(100)); !results.empty())
-            return std::move(results.front());
+            return outcomeOf(*request, results.front());
     return {.error = "the engine is stopping"};
 }
 

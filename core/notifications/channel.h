@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/sealed_box.h"
-#include "core/messages/webhook_client.h"
+#include "core/notifications/outcome.h"
 
 #include <stop_token>
 
@@ -36,7 +36,7 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
                                             const std::optional<SecretsKey>& key);
 
 // Blocks for up to kTimeout. The error never contains the secret.
-messages::WebhookResult deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
-                                const std::stop_token& stop = {});
+Outcome deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
+                const std::stop_token& stop = {});
 
 } // namespace tekil::notifications

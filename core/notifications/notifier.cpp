@@ -28,7 +28,7 @@ enum Column : std::uint8_t {
     Title,
     Body,
     MessageId,
-    Failures
+    IsFailing
 };
 
 Channel channelAt(const db::Rows& rows, int row)
@@ -43,10 +43,15 @@ Channel channelAt(const db::Rows& rows, int row)
 }
 
 Result<void> record(db::Connection& connection, std::int64_t channelId, std::optional<std::int64_t> epoch,
-                    std::optional<std::int64_t> lastId, const messages::WebhookResult& result)
+                    std::optional<std::int64_t> lastId, const Outcome& result)
 {
     db::Params params;
-    params.add(channelId).add(epoch).add(lastId).add(result.error).add(result.retryAfter.count());
+    params.add(channelId)
+        .add(epoch)
+        .add(lastId)
+        .add(result.isDelivered)
+        .add(result.error)
+        .add(result.retryAfter.count());
     const auto done = connection.run(sql::notifications::record, params);
     return done ? Result<void>() : done.error();
 }
@@ -72,7 +77,7 @@ Result<void> Notifier::recordFinished(db::Connection& connection)
             ++delivery;
             continue;
         }
-        const messages::WebhookResult& result = delivery->result.get();
+        const Outcome& result = delivery->result.get();
         if (auto done = record(connection, delivery->channelId, delivery->epoch, delivery->lastId, result); !done)
             return done;
         if (result.error && !delivery->wasFailing)
@@ -99,17 +104,16 @@ Result<void> Notifier::startDue(db::Connection& connection)
                                     ? Message{std::string(rows->text(row, MessageId)),
                                               std::string(rows->text(row, Title)), std::string(rows->text(row, Body))}
                                     : testMessage(channel);
-        std::packaged_task<messages::WebhookResult(std::stop_token)> task(
-            [this, channel, message](const std::stop_token& stop) {
-                pthread_setname_np(pthread_self(), "notification");
-                return deliver(channel, message, m_key, stop);
-            });
+        std::packaged_task<Outcome(std::stop_token)> task([this, channel, message](const std::stop_token& stop) {
+            pthread_setname_np(pthread_self(), "notification");
+            return deliver(channel, message, m_key, stop);
+        });
         auto result = task.get_future().share();
         m_deliveries.push_back({.channelId = rows->int64(row, ChannelId),
                                 .epoch = rows->int64(row, Epoch),
                                 .lastId = lastId,
                                 .channel = channel.name,
-                                .wasFailing = rows->int64(row, Failures) > 0,
+                                .wasFailing = rows->boolean(row, IsFailing),
                                 .result = std::move(result),
                                 .thread = std::jthread(std::move(task))});
     }
@@ -125,7 +129,7 @@ Result<std::optional<std::string>> testChannel(db::Connection& owner, const std:
     if (rows->count() == 0)
         return Error{ErrorCode::NotFound, "there is no channel " + name};
     const Channel channel = channelAt(*rows, 0);
-    const messages::WebhookResult result = deliver(channel, testMessage(channel), key);
+    const Outcome result = deliver(channel, testMessage(channel), key);
     if (const auto done = record(owner, rows->int64(0, ChannelId), {}, {}, result); !done)
         return done.error();
     return result.error;

@@ -27,7 +27,7 @@ private:
         std::optional<std::int64_t> lastId; // nothing for a test
         std::string channel;
         bool wasFailing = false;
-        std::shared_future<messages::WebhookResult> result;
+        std::shared_future<Outcome> result;
         std::jthread thread;
     };
 

@@ -52,9 +52,10 @@ private Q_SLOTS:
             const std::string& lines = server.transcript();
             QVERIFY2(lines.find("(TLS)") < lines.find("AUTH PLAIN\n" + base64("\0user\0pass:word"s)), lines.c_str());
             for (const std::string& part :
-                 {base64("\0user\0pass:word"s), "RCPT TO:<a@example.org>\nRCPT TO:<b@example.org>\n"s,
-                  "To: a@example.org,\n b@example.org\n"s, "Subject: [Tekil] Title??Bcc: x@example.org\n"s,
-                  "Message-ID: <tekil.7@example.org>\n"s, "\n\none\n..\nlast\n.\n"s})
+                 {base64("\0user\0pass:word"s), "EHLO example.org\n"s,
+                  "RCPT TO:<a@example.org>\nRCPT TO:<b@example.org>\n"s, "To: a@example.org,\n b@example.org\n"s,
+                  "Subject: [Tekil] Title??Bcc: x@example.org\n"s, "Message-ID: <tekil.7@example.org>\n"s,
+                  "\n\none\n..\nlast\n.\n"s})
                 QVERIFY2(has(lines, part), lines.c_str());
         }
     }
@@ -97,10 +98,29 @@ private Q_SLOTS:
 
     void aRefusalNamesItsCause()
     {
-        const MailServer login(Tls::None, {}, "AUTH", "535 no"), recipient(Tls::None, {}, "RCPT TO:<b", "550 no");
-        QCOMPARE(send(mailAt("smtp://127.0.0.1:" + login.port())), "the mail server rejected the login: SMTP 535"s);
-        QCOMPARE(send(mailAt("smtp://127.0.0.1:" + recipient.port())),
-                 "the mail server refused the message: SMTP 550"s);
+        const auto refusing = [](const char* command, const char* reply) {
+            const MailServer server(Tls::None, {}, command, reply);
+            return send(mailAt("smtp://127.0.0.1:" + server.port()));
+        };
+        QCOMPARE(refusing("AUTH", "535 not pass:word"), "the mail server rejected the login: SMTP 535: not ***"s);
+        QCOMPARE(refusing("MAIL", "553 not yours"), "the mail server refused the message: SMTP 553: not yours"s);
+        QCOMPARE(
+            refusing("RCPT", "550 no"),
+            "the mail server refused the message: SMTP 550; a@example.org was refused (550 no); b@example.org was refused (550 no)"s);
+        QCOMPARE(refusing("RCPT TO:<a", "550-closed\r\n550 for good"),
+                 "delivered to only some recipients; a@example.org was refused (550-closed)"s);
+    }
+
+    void aChatsRefusalIsQuotedWithoutTheSecret()
+    {
+        const RawServer chat([](RawClient& peer) {
+            peer.message();
+            peer.send("HTTP/1.1 404 X\r\n\r\nCannot POST\r\n \\/hook\\/hunter2 \x1b\xff" + std::string(9'000, 'x'));
+        });
+        const std::string error = send({.origin = "http://127.0.0.1:" + std::to_string(chat.port()),
+                                        .allowPrivate = true,
+                                        .secret = "/hook/hunter2"});
+        QVERIFY2(error.starts_with("HTTP 404: Cannot POST \\/hook\\/*** ??x") && error.size() < 300, error.c_str());
     }
 
     void teamsGetsAnAdaptiveCard()

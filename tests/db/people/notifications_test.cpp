@@ -162,6 +162,32 @@ private Q_SLOTS:
         QCOMPARE(alarm(), ""s);
     }
 
+    void aClosedMailboxIsReportedAndTheOthersAreMailedOnce()
+    {
+        ChannelDesk desk("closed");
+        MailServer closed(MailServer::Tls::None, {}, "RCPT TO:<b", "550 closed"), reopened(MailServer::Tls::None);
+        const auto use = [&desk](const MailServer& server) {
+            desk.sql("update tekil.notification_channel set kind = 'email', secret = null, sender = 't@example.org', "
+                     "recipients = 'a@example.org,b@example.org', url = 'smtp://127.0.0.1:"
+                     + server.port() + "'");
+        };
+        const std::string alarms
+            = "select count(*) from tekil.alarm_conditions(now() + '6 min') where kind = 'notification_failing'";
+        use(closed);
+        desk.raise("metric", "latency", 2);
+        notifications::Notifier notifier(desk.key);
+        QTRY_VERIFY(
+            notifier.step(desk.engine).ok()
+            && mentions(desk.setting("channel", "chat", "lastError"), "b@example.org was refused (550 closed)"));
+        QVERIFY(mentions(closed.transcript(), "Requests are slow"));
+        QCOMPARE(desk.deliverAfter(200), ""s);
+        QCOMPARE(desk.sql(alarms), "1"s);
+
+        use(reopened);
+        QCOMPARE(must(notifications::testChannel(desk.owner, "chat", desk.key)).value_or("sent"), "sent"s);
+        QCOMPARE(desk.sql(alarms), "0"s);
+    }
+
     void anEngineOfSchema82LeavesNewKindsToOthers()
     {
         for (const std::string kind : {"teams", "discord"}) {
