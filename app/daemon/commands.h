@@ -3,6 +3,7 @@
 
 #include "app/daemon/provider_access.h"
 #include "app/daemon/target.h"
+#include "core/messages/proxy.h"
 
 #include <chrono>
 #include <cstdint>
@@ -29,6 +30,7 @@ struct RunOptions {
     std::string broker = "postgres";
     std::string dispatch = "inline";
     std::string cache; // a Redis URL; empty: no cache
+    messages::Proxy proxy;
 };
 
 int run(const TargetOptions& target, const RunOptions& options);

@@ -65,6 +65,7 @@ void addRun(CLI::App& app, SettingsReader& settings, Options& options, Command& 
     CLI::App* run = app.add_subcommand(
         "run", "Processes payments until SIGTERM or SIGINT. Creates the workspace if it does not exist.");
     settings.addFlags(*run, Setting::Scope::Run);
+    settings.addFlags(*run, Setting::Scope::Delivery);
     run->callback([&options, &chosen] { chosen = [&options] { return daemon::run(options.target, options.run); }; });
 }
 
@@ -435,7 +436,8 @@ int main(int argc, char** argv)
     addSetupCommands(*admin, {options.target, options.json, chosen});
     addStorageCommand(*admin, {options.target, options.json, chosen});
     addCustomerCommands(*admin, {options.target, options.json, chosen});
-    addNotifyCommands(*admin, {options.target, options.json, chosen});
+    addNotifyCommands(*admin, {options.target, options.json, chosen}, options.run.proxy);
+    settings.addFlags(*admin->get_subcommand("notify")->get_subcommand("test"), Setting::Scope::Delivery);
     addSecretsKeyCommands(*admin, {options.target, options.json, chosen});
     shareGlobalOptions(app, globalOptionsHelp(app));
 

@@ -15,6 +15,7 @@ struct NotifyOptions {
     std::string name, kind, url, from, secretFile;
     std::vector<std::string> to;
     bool allowPrivate = false;
+    const messages::Proxy* proxy = nullptr;
 };
 
 // The user and the password on two lines, user:password, or the sender's password alone.
@@ -90,7 +91,7 @@ int sendTest(const CommandContext& context, const NotifyOptions& options)
 {
     return withOwner(context.target, [&](db::Connection& owner) {
         const auto key = secretsKeyOf(context.target);
-        const auto failure = key ? notifications::testChannel(owner, options.name, *key) : key.error();
+        const auto failure = key ? notifications::testChannel(owner, options.name, *key, *options.proxy) : key.error();
         if (!failure)
             return fail(failure.error());
         const std::optional<std::string>& cause = *failure;
@@ -112,9 +113,10 @@ int removeChannel(const CommandContext& context, const NotifyOptions& options)
 
 } // namespace
 
-void addNotifyCommands(CLI::App& admin, const CommandContext& context)
+void addNotifyCommands(CLI::App& admin, const CommandContext& context, const messages::Proxy& proxy)
 {
     const auto options = std::make_shared<NotifyOptions>();
+    options->proxy = &proxy;
     CLI::App* notify = admin.add_subcommand("notify", "Channels for notifications of alarms and waiting approvals.")
                            ->require_subcommand(1);
     const auto command = [&](const char* name, const char* help,

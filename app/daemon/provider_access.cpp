@@ -30,6 +30,8 @@ std::string oneLine(std::string text)
 Result<std::string> readCredential(const ProviderAccess& access, std::string_view name, const std::string& file,
                                    const providers::Adapter& adapter)
 {
+    if (name == "proxyLogin")
+        return readProxyLogin(file);
     auto text = readSecretFile(file);
     if (!text)
         return text;
@@ -37,10 +39,6 @@ Result<std::string> readCredential(const ProviderAccess& access, std::string_vie
     if (name == "apiSecret") {
         text = oneLine(*text);
         valid = adapter.checkSecret(*text);
-    } else if (name == "proxyLogin") {
-        text = oneLine(*text);
-        if (text->find(':') == std::string::npos)
-            valid = Error{ErrorCode::InvalidArgument, "the file must contain user:password"};
     } else if (name == "ca") {
         valid = http::trustCa(nullptr, *text += '\n');
     } else {
@@ -53,6 +51,17 @@ Result<std::string> readCredential(const ProviderAccess& access, std::string_vie
 }
 
 } // namespace
+
+Result<std::string> readProxyLogin(const std::string& file)
+{
+    const auto text = readSecretFile(file);
+    if (!text)
+        return text.error();
+    std::string login = oneLine(*text);
+    if (login.find(':') == std::string::npos)
+        return Error{ErrorCode::InvalidArgument, "the file must contain user:password"};
+    return login;
+}
 
 void ProviderAccess::addOptions(CLI::App& command)
 {

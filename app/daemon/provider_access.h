@@ -27,4 +27,7 @@ Result<void> sealEventSecret(setup::Change& change, db::Connection& owner, const
 // Runs a connection test from this host, prints its result and returns the exit code.
 int testProvider(const TargetOptions& target, const std::string& name, bool json);
 
+// Returns user:password, which the file may also have on two lines.
+Result<std::string> readProxyLogin(const std::string& file);
+
 } // namespace tekil::daemon

@@ -57,6 +57,7 @@ engine::EngineOptions engineOptions(const RunOptions& options, std::string dsn)
     made.queueTarget = options.queueTarget;
     made.lease = options.lease;
     made.broker = options.broker;
+    made.proxy = options.proxy;
     made.queuesPayments = options.dispatch == "queue";
     return made;
 }

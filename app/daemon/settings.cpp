@@ -75,6 +75,35 @@ Setting::Value listValue(std::vector<std::string>& target, const std::string& sh
             }};
 }
 
+Setting::Value proxyValue(messages::Proxy& target)
+{
+    return {Setting::Type::Text, "URL", [&target](const std::string& text) -> Result<void> {
+                const auto proxy = messages::Proxy::fromUrl(text);
+                if (!proxy)
+                    return proxy.error();
+                target = *proxy;
+                return {};
+            }};
+}
+
+Setting::Value proxyLoginValue(messages::Proxy& target)
+{
+    return {Setting::Type::Text, "FILE", [&target](const std::string& file) -> Result<void> {
+                const auto login = file.empty() ? target.login : readProxyLogin(file);
+                if (!login)
+                    return login.error();
+                target.login = *login;
+                return require(file.empty() || !target.url.empty(), "it needs --proxy");
+            }};
+}
+
+Result<void> checkHost(const std::string& host)
+{
+    return require(!host.empty() && host.find_first_of("/*[ ") == std::string::npos
+                       && std::ranges::count(host, ':') != 1,
+                   "list host names or addresses, without ports, brackets, wildcards or ranges");
+}
+
 // After "--dsn=" or an unquoted empty variable, the parser takes the next option as the value.
 Result<void> checkNotEmpty(const std::string& text)
 {
@@ -167,7 +196,13 @@ std::vector<Setting> settingsTable(Settings& settings)
              durationValue(run.queueTarget, 1ms, milliseconds::max(), "write a duration such as 200ms"),
              "The acceptable queueing delay; a lasting longer one counts as overload"},
             {"demo", Run, switchValue(run.demo),
-             "Adds a simulated bank with faults, merchants, operators and live traffic"}};
+             "Adds a simulated bank with faults, merchants, operators and live traffic"},
+        // Rows are stored in order, so the last two complete the first.
+            {"proxy", Delivery, proxyValue(run.proxy),
+             "Sends webhooks and notifications through a CONNECT proxy: http://[user:password@]host:port"},
+            {"proxy_login_file", Delivery, proxyLoginValue(run.proxy), "A file with user:password for that proxy"},
+            {"no_proxy", Delivery, listValue(run.proxy.exceptions, "HOSTS", checkHost),
+             "Hosts that are reached directly, with their subdomains; separated by commas"}};
 }
 
 } // namespace tekil::daemon

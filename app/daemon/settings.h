@@ -16,7 +16,7 @@ struct Settings {
 };
 
 struct Setting {
-    enum class Scope : std::uint8_t { Global, Run };
+    enum class Scope : std::uint8_t { Global, Run, Delivery }; // Delivery: run and admin notify test
     enum class Type : std::uint8_t { Text, Number, Switch, List };
     struct Value {
         Type type;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/daemon/target.h"
+#include "core/messages/proxy.h"
 
 #include <functional>
 
@@ -22,7 +23,7 @@ struct CommandContext {
 void addSetupCommands(CLI::App& admin, const CommandContext& context);
 void addStorageCommand(CLI::App& admin, const CommandContext& context);
 void addCustomerCommands(CLI::App& admin, const CommandContext& context);
-void addNotifyCommands(CLI::App& admin, const CommandContext& context);
+void addNotifyCommands(CLI::App& admin, const CommandContext& context, const messages::Proxy& proxy);
 void addDayCommands(CLI::App& app, const CommandContext& context);
 void addSecretsKeyCommands(CLI::App& admin, const CommandContext& context);
 

@@ -105,7 +105,7 @@ struct Engine::Impl {
             jobs::DatabaseTask::Options{
                 .name = "notifications", .period = 1s, .niceness = options.niceness, .shared = &background},
             std::bind_front(&notifications::Notifier::step,
-                            std::make_shared<notifications::Notifier>(options.secretsKey))));
+                            std::make_shared<notifications::Notifier>(options.secretsKey, options.proxy))));
         if (options.secretsKey)
             ownTasks.add(std::make_unique<jobs::DatabaseTask>(
                 jobs::DatabaseTask::Options{

@@ -7,6 +7,7 @@
 #include "core/base/uuid.h"
 #include "core/cache/redis_address.h"
 #include "core/http/tls.h"
+#include "core/messages/proxy.h"
 
 #include <chrono>
 #include <cstdint>
@@ -36,6 +37,7 @@ struct EngineOptions {
     std::size_t stepWorkers = 1;                    // connections for each of the four payment steps
     std::optional<cache::RedisAddress> cache = {};  // of final responses; only the api role uses it
     std::optional<SecretsKey> secretsKey = {}; // without it, a provider with credentials gets no payments
+    messages::Proxy proxy = {}; // of webhooks and notifications
 };
 
 struct EngineCounts {

@@ -49,9 +49,10 @@ jobs::DatabaseWork stepsOf(std::shared_ptr<Job> job)
 
 void addRelay(const RoleContext& context, jobs::TaskGroup& tasks)
 {
-    auto webhooks = every(500ms, "webhooks", context,
-                          stepsOf(std::make_shared<messages::WebhookSender>(
-                              context.instance, messages::WebhookSender::kTimeout, context.options.secretsKey)));
+    auto webhooks = every(
+        500ms, "webhooks", context,
+        stepsOf(std::make_shared<messages::WebhookSender>(context.instance, messages::WebhookSender::kTimeout,
+                                                          context.options.secretsKey, context.options.proxy)));
     const auto relay = std::make_shared<messages::Relay>(context.broker.publisher(),
                                                          [sender = webhooks.get()] { sender->wake(); });
     // Its own connection, because it keeps a transaction open while the broker confirms.

@@ -1,7 +1,10 @@
 // The ranges follow IANA's special-purpose address registries.
 #include "core/messages/address_policy.h"
 
+#include "core/url/url.h"
+
 #include <arpa/inet.h>
+#include <strings.h>
 
 #include <algorithm>
 #include <array>
@@ -75,6 +78,12 @@ bool isLoopback(const std::string& text)
         return address[0] == 127;
     return inet_pton(AF_INET6, text.c_str(), address.data()) == 1
            && address == Bytes{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1};
+}
+
+bool isLoopbackUrl(const std::string& text)
+{
+    const auto parts = url::parse(text, url::Mode::Request);
+    return parts && (strcasecmp(parts->host.c_str(), "localhost") == 0 || isLoopback(parts->host));
 }
 
 } // namespace tekil::messages

@@ -15,5 +15,7 @@ enum class AddressKind : std::uint8_t {
 // Takes IPv4 or IPv6 text, without brackets or a zone.
 AddressKind classifyAddress(const std::string& text);
 bool isLoopback(const std::string& text);
+// Whether the host is localhost or a loopback address.
+bool isLoopbackUrl(const std::string& text);
 
 } // namespace tekil::messages

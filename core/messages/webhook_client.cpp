@@ -1,7 +1,7 @@
 #include "core/messages/webhook_client.h"
 
 #include "core/base/clock.h"
-#include "core/messages/address_policy.h"
+#include "core/base/digest.h"
 #include "core/messages/envelope.h"
 #include "core/providers/backoff_rules.h"
 #include "core/url/url.h"
@@ -11,6 +11,7 @@
 
 #include <array>
 #include <cstdlib>
+#include <deque>
 #include <unordered_map>
 
 namespace tekil::messages {
@@ -30,9 +31,17 @@ struct Freeing {
 template <class T, auto Free>
 using Owned = std::unique_ptr<T, Freeing<T, Free>>;
 
+// A proxy could resolve a name to a private address. So unless those are allowed, a transfer first runs as a Lookup,
+// which resolves the name here and opens no socket. The proxy is then given an address that passed the check.
+enum class Route : std::uint8_t { Direct, Lookup, Tunnel };
+
 struct Transfer {
     std::uint64_t ticket = 0;
     WebhookRequest request;
+    WebhookClient::Classify classify = nullptr;
+    Route route = Route::Direct;
+    std::chrono::steady_clock::time_point deadline;
+    std::deque<std::string> untried; // the public addresses that the lookup found
     std::string refusedAddress;
     std::size_t responseBytes = 0;
     std::string responseStart;
@@ -41,24 +50,33 @@ struct Transfer {
     std::array<char, CURL_ERROR_SIZE> error{};
     Owned<curl_slist, curl_slist_free_all> headers;
     Owned<curl_slist, curl_slist_free_all> recipients;
+    Owned<curl_slist, curl_slist_free_all> proxyHeaders;
+    Owned<curl_slist, curl_slist_free_all> tunnelTarget;
     Owned<CURL, curl_easy_cleanup> handle;
 
     bool mayReach(const std::string& address)
     {
-        const bool allowed = request.allowPrivate || classifyAddress(address) == AddressKind::Public;
+        const bool allowed = request.allowPrivate || route == Route::Tunnel || classify(address) == AddressKind::Public;
         refusedAddress = allowed ? "" : address;
         return allowed;
     }
 };
 
 // Sees the very address that is about to be connected to, so a name cannot change between the check and its use.
-curl_socket_t openSocket(void* transfer, curlsocktype, curl_sockaddr* target)
+curl_socket_t openSocket(void* pointer, curlsocktype, curl_sockaddr* target)
 {
+    auto* const transfer = static_cast<Transfer*>(pointer);
     std::array<char, NI_MAXHOST> address{};
     if (getnameinfo(&target->addr, target->addrlen, address.data(), address.size(), nullptr, 0, NI_NUMERICHOST) != 0
-        || !static_cast<Transfer*>(transfer)->mayReach(address.data()))
+        || !transfer->mayReach(address.data()))
         return CURL_SOCKET_BAD;
-    return socket(target->family, target->socktype | SOCK_CLOEXEC, target->protocol);
+    if (transfer->route != Route::Lookup)
+        return socket(target->family, target->socktype | SOCK_CLOEXEC, target->protocol);
+    if (target->family == AF_INET) // first, because many proxies have no IPv6
+        transfer->untried.emplace_front(address.data());
+    else
+        transfer->untried.push_back('[' + std::string(address.data()) + ']');
+    return CURL_SOCKET_BAD;
 }
 
 // A kept connection may have been opened for an endpoint that allows private addresses.
@@ -156,6 +174,43 @@ void configure(Transfer& transfer, std::chrono::milliseconds timeout)
     curl_easy_setopt(handle, CURLOPT_WRITEDATA, &transfer);
 }
 
+void configureTunnel(Transfer& transfer, const Proxy& proxy)
+{
+    CURL* const handle = transfer.handle.get();
+    transfer.route = Route::Tunnel;
+    transfer.refusedAddress.clear();
+    if (!proxy.login.empty())
+        transfer.proxyHeaders.reset(
+            curl_slist_append(nullptr, ("Proxy-Authorization: Basic " + base64(proxy.login)).c_str()));
+    curl_easy_setopt(handle, CURLOPT_PROXY, proxy.url.c_str());
+    curl_easy_setopt(handle, CURLOPT_NOPROXY, ""); // otherwise the variable no_proxy applies
+    curl_easy_setopt(handle, CURLOPT_HTTPPROXYTUNNEL, 1L);
+    curl_easy_setopt(handle, CURLOPT_PROXYHEADER, transfer.proxyHeaders.get());
+}
+
+long proxyStatusOf(const Transfer& transfer)
+{
+    long status = 0;
+    curl_easy_getinfo(transfer.handle.get(), CURLINFO_HTTP_CONNECTCODE, &status);
+    return status;
+}
+
+// After a lookup, or an address that the proxy could not reach. False: the transfer has ended.
+bool aimAtNextAddress(Transfer& transfer, const Proxy& proxy)
+{
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(transfer.deadline
+                                                                   - std::chrono::steady_clock::now());
+    if (transfer.untried.empty() || left.count() <= 0
+        || (transfer.route == Route::Tunnel && proxyStatusOf(transfer) < 500))
+        return false;
+    configureTunnel(transfer, proxy);
+    transfer.tunnelTarget.reset(curl_slist_append(nullptr, ("::" + transfer.untried.front() + ":").c_str()));
+    transfer.untried.pop_front();
+    curl_easy_setopt(transfer.handle.get(), CURLOPT_CONNECT_TO, transfer.tunnelTarget.get());
+    curl_easy_setopt(transfer.handle.get(), CURLOPT_TIMEOUT_MS, static_cast<long>(left.count()));
+    return true;
+}
+
 std::chrono::seconds retryAfterOf(const Transfer& transfer)
 {
     curl_header* header = nullptr;
@@ -174,7 +229,11 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
     const bool isMail = transfer.request.mail.has_value();
     if (isMail && code == CURLE_OK)
         return result;
-    if (!isMail && status >= 200) {
+    if (const long refusal = proxyStatusOf(transfer); refusal >= 300) {
+        result.error = (refusal == 407 ? "the proxy needs a valid login: HTTP "
+                                       : "the proxy refused the connection: HTTP ")
+                       + std::to_string(refusal);
+    } else if (!isMail && status >= 200) {
         result.httpStatus = status;
         result.retryAfter = retryAfterOf(transfer);
         if (status >= 400)
@@ -191,7 +250,8 @@ WebhookResult resultOf(const Transfer& transfer, CURLcode code)
         result.refusalText = transfer.replies.refusalText();
     } else {
         result.error = printable(transfer.error[0] != '\0' ? transfer.error.data() : curl_easy_strerror(code),
-                                 CURL_ERROR_SIZE);
+                                 CURL_ERROR_SIZE)
+                       + (transfer.route == Route::Tunnel ? " (through the proxy)" : "");
     }
     return result;
 }
@@ -221,15 +281,37 @@ Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate)
 
 struct WebhookClient::Impl {
     std::chrono::milliseconds timeout{};
+    Proxy proxy;
+    Classify classify = nullptr;
     std::uint64_t tickets = 0;
     Owned<CURLM, curl_multi_cleanup> multi;
     std::unordered_map<CURL*, std::unique_ptr<Transfer>> transfers;
+
+    void collectFinished(std::vector<WebhookResult>& results)
+    {
+        int queued = 0;
+        while (const CURLMsg* const message = curl_multi_info_read(multi.get(), &queued)) {
+            CURL* const handle = message->easy_handle;
+            Transfer& transfer = *transfers.at(handle);
+            WebhookResult result = resultOf(transfer, message->data.result);
+            curl_multi_remove_handle(multi.get(), handle);
+            if (aimAtNextAddress(transfer, proxy)) {
+                TEKIL_CHECK(curl_multi_add_handle(multi.get(), handle) == CURLM_OK);
+            } else {
+                results.push_back(std::move(result));
+                transfers.erase(handle);
+            }
+        }
+    }
 };
 
-WebhookClient::WebhookClient(std::chrono::milliseconds timeout) : m_impl(std::make_unique<Impl>())
+WebhookClient::WebhookClient(std::chrono::milliseconds timeout, Proxy proxy, Classify classify)
+    : m_impl(std::make_unique<Impl>())
 {
     static const CURLcode initialized = curl_global_init(CURL_GLOBAL_DEFAULT);
     m_impl->timeout = timeout;
+    m_impl->proxy = std::move(proxy);
+    m_impl->classify = classify;
     m_impl->multi.reset(curl_multi_init());
     TEKIL_CHECK(initialized == CURLE_OK && m_impl->multi != nullptr);
     curl_multi_setopt(m_impl->multi.get(), CURLMOPT_MAXCONNECTS, kKeptConnections);
@@ -246,10 +328,18 @@ std::uint64_t WebhookClient::post(WebhookRequest request)
     auto transfer = std::make_unique<Transfer>();
     transfer->ticket = ++m_impl->tickets;
     transfer->request = std::move(request);
+    transfer->classify = m_impl->classify;
+    transfer->deadline = std::chrono::steady_clock::now() + m_impl->timeout;
     transfer->handle.reset(curl_easy_init());
     CURL* const handle = transfer->handle.get();
     TEKIL_CHECK(handle != nullptr);
     configure(*transfer, m_impl->timeout);
+    if (m_impl->proxy.isUsedFor(transfer->request.url)) {
+        if (transfer->request.allowPrivate)
+            configureTunnel(*transfer, m_impl->proxy);
+        else
+            transfer->route = Route::Lookup;
+    }
     TEKIL_CHECK(curl_multi_add_handle(m_impl->multi.get(), handle) == CURLM_OK);
     m_impl->transfers.emplace(handle, std::move(transfer));
     return m_impl->tickets;
@@ -259,18 +349,14 @@ std::vector<WebhookResult> WebhookClient::run(std::chrono::milliseconds duration
 {
     CURLM* const multi = m_impl->multi.get();
     const auto end = std::chrono::steady_clock::now() + duration;
-    int running = 0;
-    while (curl_multi_perform(multi, &running) == CURLM_OK && running > 0) {
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()).count();
-        if (left <= 0 || curl_multi_poll(multi, nullptr, 0, static_cast<int>(left), nullptr) != CURLM_OK)
-            break;
-    }
     std::vector<WebhookResult> results;
-    int queued = 0;
-    while (const CURLMsg* const message = curl_multi_info_read(multi, &queued)) {
-        const auto finished = m_impl->transfers.extract(message->easy_handle);
-        results.push_back(resultOf(*finished.mapped(), message->data.result));
-        curl_multi_remove_handle(multi, finished.key());
+    int running = 0;
+    while (curl_multi_perform(multi, &running) == CURLM_OK) {
+        m_impl->collectFinished(results);
+        const auto left = std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now()).count();
+        if (m_impl->transfers.empty() || left <= 0
+            || curl_multi_poll(multi, nullptr, 0, static_cast<int>(left), nullptr) != CURLM_OK)
+            break;
     }
     return results;
 }

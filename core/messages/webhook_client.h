@@ -3,6 +3,8 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/messages/address_policy.h"
+#include "core/messages/proxy.h"
 #include "core/messages/smtp_replies.h"
 
 #include <chrono>
@@ -42,10 +44,12 @@ struct WebhookResult {
 // InvalidArgument. Host names are checked at each delivery instead, after they are resolved.
 Result<void> checkWebhookUrl(const std::string& url, bool allowPrivate);
 
-// Follows no redirect and uses no proxy. Destroying it abandons the requests in flight.
+// Follows no redirect and ignores the proxy variables of libcurl. Destroying it abandons the requests in flight.
 class WebhookClient {
 public:
-    explicit WebhookClient(std::chrono::milliseconds timeout);
+    using Classify = AddressKind (*)(const std::string&); // tests replace it, since they have no public address
+
+    explicit WebhookClient(std::chrono::milliseconds timeout, Proxy proxy = {}, Classify classify = classifyAddress);
     ~WebhookClient();
     WebhookClient(const WebhookClient&) = delete;
     WebhookClient& operator=(const WebhookClient&) = delete;

@@ -63,8 +63,9 @@ WebhookRequest requestOf(const db::Rows& rows, int row, const std::optional<Secr
 
 } // namespace
 
-WebhookSender::WebhookSender(Uuid instance, std::chrono::milliseconds timeout, std::optional<SecretsKey> key)
-    : m_instance(instance), m_lease(2 * timeout), m_key(std::move(key)), m_client(timeout)
+WebhookSender::WebhookSender(Uuid instance, std::chrono::milliseconds timeout, std::optional<SecretsKey> key,
+                             Proxy proxy)
+    : m_instance(instance), m_lease(2 * timeout), m_key(std::move(key)), m_client(timeout, std::move(proxy))
 {
 }
 

@@ -16,7 +16,7 @@ public:
 
     // The events of an endpoint whose secret the key cannot decrypt stay queued.
     explicit WebhookSender(Uuid instance, std::chrono::milliseconds timeout = kTimeout,
-                           std::optional<SecretsKey> key = {});
+                           std::optional<SecretsKey> key = {}, Proxy proxy = {});
 
     // Starts the due deliveries, works on those in flight for a moment, and records the finished ones.
     // No transaction is open during a request: a lease brings a delivery back after a crash.

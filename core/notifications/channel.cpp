@@ -8,7 +8,6 @@
 #include "core/url/url.h"
 
 #include <spdlog/fmt/fmt.h>
-#include <strings.h>
 
 #include <array>
 #include <ctime>
@@ -58,12 +57,6 @@ std::string mailText(const Channel& channel, const Message& message)
     return text;
 }
 
-bool isOnLoopback(const std::string& origin)
-{
-    const auto parts = url::parse(origin, url::Mode::Request);
-    return parts && (strcasecmp(parts->host.c_str(), "localhost") == 0 || messages::isLoopback(parts->host));
-}
-
 } // namespace
 
 Message testMessage(const Channel& channel)
@@ -88,7 +81,7 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
     if (!secret)
         return Error{ErrorCode::InvalidArgument,
                      "cannot decrypt the channel's secret; check --secrets-key-file, or add the channel again"};
-    const bool allowsPlainText = channel.allowPrivate && isOnLoopback(channel.origin);
+    const bool allowsPlainText = channel.allowPrivate && messages::isLoopbackUrl(channel.origin);
     messages::WebhookRequest request{.url = channel.origin, .allowPrivate = channel.allowPrivate};
     if (channel.kind == "email") {
         const MailLogin login = MailLogin::fromStored(*secret);
@@ -114,12 +107,12 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
 }
 
 Outcome deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
-                const std::stop_token& stop)
+                const messages::Proxy& proxy, const std::stop_token& stop)
 {
     auto request = requestFor(channel, message, key);
     if (!request)
         return {.error = request.error().detail};
-    messages::WebhookClient client(kTimeout);
+    messages::WebhookClient client(kTimeout, proxy);
     client.post(*request);
     while (!stop.stop_requested())
         if (auto results = client.run(std::chrono::milliseconds(100)); !results.empty())

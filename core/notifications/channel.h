@@ -37,6 +37,6 @@ Result<messages::WebhookRequest> requestFor(const Channel& channel, const Messag
 
 // Blocks for up to kTimeout. The error never contains the secret.
 Outcome deliver(const Channel& channel, const Message& message, const std::optional<SecretsKey>& key,
-                const std::stop_token& stop = {});
+                const messages::Proxy& proxy = {}, const std::stop_token& stop = {});
 
 } // namespace tekil::notifications

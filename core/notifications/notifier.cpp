@@ -106,7 +106,7 @@ Result<void> Notifier::startDue(db::Connection& connection)
                                     : testMessage(channel);
         std::packaged_task<Outcome(std::stop_token)> task([this, channel, message](const std::stop_token& stop) {
             pthread_setname_np(pthread_self(), "notification");
-            return deliver(channel, message, m_key, stop);
+            return deliver(channel, message, m_key, m_proxy, stop);
         });
         auto result = task.get_future().share();
         m_deliveries.push_back({.channelId = rows->int64(row, ChannelId),
@@ -121,7 +121,7 @@ Result<void> Notifier::startDue(db::Connection& connection)
 }
 
 Result<std::optional<std::string>> testChannel(db::Connection& owner, const std::string& name,
-                                               const std::optional<SecretsKey>& key)
+                                               const std::optional<SecretsKey>& key, const messages::Proxy& proxy)
 {
     const auto rows = owner.run(sql::notifications::channel, db::Params().add(name), db::Mode::Reads);
     if (!rows)
@@ -129,7 +129,7 @@ Result<std::optional<std::string>> testChannel(db::Connection& owner, const std:
     if (rows->count() == 0)
         return Error{ErrorCode::NotFound, "there is no channel " + name};
     const Channel channel = channelAt(*rows, 0);
-    const Outcome result = deliver(channel, testMessage(channel), key);
+    const Outcome result = deliver(channel, testMessage(channel), key, proxy);
     if (const auto done = record(owner, rows->int64(0, ChannelId), {}, {}, result); !done)
         return done.error();
     return result.error;

@@ -14,7 +14,10 @@ namespace tekil::notifications {
 class Notifier {
 public:
     // The messages of a channel whose secret the key cannot decrypt stay queued.
-    explicit Notifier(std::optional<SecretsKey> key) : m_key(std::move(key)) {}
+    explicit Notifier(std::optional<SecretsKey> key, messages::Proxy proxy = {})
+        : m_key(std::move(key)), m_proxy(std::move(proxy))
+    {
+    }
 
     // Records the finished deliveries and starts the due ones. It never waits for the network.
     Result<jobs::NextRun> step(db::Connection& connection);
@@ -35,12 +38,13 @@ private:
     Result<void> startDue(db::Connection& connection);
 
     const std::optional<SecretsKey> m_key;
+    const messages::Proxy m_proxy;
     std::list<Delivery> m_deliveries;
     std::chrono::steady_clock::time_point m_nextPoll;
 };
 
 // Sends a test message from this process and stores the result. Returns why it failed, or nothing. NotFound.
 Result<std::optional<std::string>> testChannel(db::Connection& owner, const std::string& name,
-                                               const std::optional<SecretsKey>& key);
+                                               const std::optional<SecretsKey>& key, const messages::Proxy& proxy = {});
 
 } // namespace tekil::notifications

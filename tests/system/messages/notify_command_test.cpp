@@ -1,6 +1,9 @@
 // tekild admin notify, as an administrator uses it.
+#include "tests/support/connect_proxy.h"
 #include "tests/support/engine_lab.h"
 #include "tests/support/test_main.h"
+
+#include <fstream>
 
 using namespace tekil::test;
 
@@ -57,6 +60,29 @@ private Q_SLOTS:
         check("remove --name c", true, "removed");
         check("test --name c", false, "there is no channel c");
         check("remove --name c", false, "there is no channel c");
+    }
+
+    void testsAlarmsAndWebhooksUseTheProxy()
+    {
+        const ConnectProxy proxy;
+        EngineLab lab({.config = "proxy = '" + proxy.url("engine:hunter2") + "'\n"});
+        const std::string origin = "http://127.0.0.1:" + std::to_string(freePort()), login = lab.directory() / "login";
+        std::ofstream(login) << "admin\nhunter3\n";
+        lab.admin({"notify", "add", "--name", "c", "--kind", "teams", "--allow-private", "--url", origin}, "name");
+        Texts test{"admin", "notify", "test", "--name", "c", "--proxy", proxy.url(), "--proxy-login-file", login};
+        QCOMPARE(lab.tekild(test).exitCode, 0);
+        QVERIFY(proxy.transcript().contains(QByteArray("admin:hunter3").toBase64()));
+        test.insert(test.end(), {"--no-proxy", "a.example,127.0.0.1"});
+        QCOMPARE(lab.tekild(test).exitCode, 1);
+
+        QCOMPARE(
+            lab.tekild({"admin", "merchant", "webhook", "--name", "shop", "--allow-private", "--url", origin}).exitCode,
+            0);
+        QCOMPARE(lab.post(R"({"invoiceId":1,"amount":"1.00","currency":"TRY"})", freshKey()).status, 201);
+        lab.owner("insert into tekil.alarm_event (kind, subject) values ('restore', 'copy')");
+        QTRY_VERIFY(proxy.transcript().contains("payment.completed"));
+        QTRY_VERIFY(proxy.transcript().contains("restored or promoted"));
+        QVERIFY(lab.engine().log().find("hunter2") == std::string::npos);
     }
 };
 
