@@ -62,7 +62,7 @@ int workspaceUpgrade(const TargetOptions& target, bool json);
 
 struct ServerInitOptions {
     std::string database = "tekil";
-    std::string ownerPasswordFile, enginePasswordFile;
+    std::string ownerPasswordFile, enginePasswordFile, rolePrefix;
 };
 int serverInit(const TargetOptions& target, const ServerInitOptions& options, bool json);
 int serverCell(const TargetOptions& options, const std::optional<std::string>& name, bool json);

@@ -110,10 +110,12 @@ void addServer(CLI::App& app, Options& options, Command& chosen)
         "init", "Creates the roles, the database and the schema. The login in --dsn needs CREATEROLE and CREATEDB.\n"
                 "Safe to repeat.");
     init->add_option("--database", options.serverInit.database, "The database to create")->capture_default_str();
+    init->add_option("--role-prefix", options.serverInit.rolePrefix,
+                     "Starts the names of its roles: tekil_ for a server's first database, otherwise tekil_DATABASE_");
     init->add_option("--owner-password-file", options.serverInit.ownerPasswordFile,
-                     "Sets the password of tekil_owner; otherwise a new login's is generated and shown once")
+                     "Sets the owner's password; otherwise a new login's is generated and shown once")
         ->check(CLI::ExistingFile);
-    init->add_option("--engine-password-file", options.serverInit.enginePasswordFile, "The same for tekil_engine")
+    init->add_option("--engine-password-file", options.serverInit.enginePasswordFile, "The same for the engine's login")
         ->check(CLI::ExistingFile);
     init->callback([&options, &chosen] {
         chosen = [&options] { return serverInit(options.target, options.serverInit, options.json); };

@@ -20,6 +20,7 @@ std::string toJson(const std::string& database, const setup::ServerInitReport& r
     out.member("database", database).boolean("complete", isComplete).boolean("created", report.createdDatabase);
     if (isComplete)
         out.number("schema", report.migration.to);
+    out.member("rolePrefix", report.rolePrefix);
     return out.raw("passwords", passwords.take()).take();
 }
 
@@ -30,8 +31,9 @@ void print(const std::string& database, const setup::ServerInitReport& report, b
                     report.migration.to);
     for (const setup::GeneratedPassword& each : report.passwords)
         std::printf("password of %s, shown only once: %s\n", each.login.c_str(), each.password.c_str());
-    if (isComplete && report.createdDatabase)
-        std::printf("connect as tekil_engine for tekild run, and as tekil_owner for the other commands\n");
+    if (isComplete)
+        std::printf("connect as %sengine for tekild run, and as %sowner for the other commands\n",
+                    report.rolePrefix.c_str(), report.rolePrefix.c_str());
 }
 
 } // namespace
@@ -52,7 +54,8 @@ int serverInit(const TargetOptions& options, const ServerInitOptions& init, bool
     const auto done = setup::initServer({.adminDsn = options.dsn,
                                          .database = init.database,
                                          .ownerPassword = *ownerPassword,
-                                         .enginePassword = *enginePassword},
+                                         .enginePassword = *enginePassword,
+                                         .rolePrefix = init.rolePrefix},
                                         report);
     // Passwords are printed after a failure too, because a second run finds the logins and generates none.
     if (!json)

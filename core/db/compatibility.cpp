@@ -1,5 +1,6 @@
 #include "core/db/compatibility.h"
 
+#include "core/db/role_names.h"
 #include "sql_queries.h"
 
 #include <algorithm>
@@ -51,7 +52,8 @@ Result<void> checkNotOutdated(Connection& connection, const Schema& schema)
 
 Result<std::vector<RunningEngine>> runningEngines(Connection& owner)
 {
-    const auto rows = owner.run(sql::db::runningEngines, {}, Mode::Reads);
+    const auto prefix = readRolePrefix(owner);
+    const auto rows = prefix ? owner.run(sql::db::runningEngines, Params().add(*prefix), Mode::Reads) : prefix.error();
     std::vector<RunningEngine> engines;
     if (!rows && rows.error().sqlState == "42P01") // the first schemas have no such table
         return engines;

@@ -169,8 +169,7 @@ Result<void> execute(const Connection& owner, Transaction& transaction, const sq
         break;
     case MigrationStep::Kind::Expand: break;
     }
-    const Result<Rows> done = transaction.exec(migration.text);
-    return done ? Result<void>() : done.error();
+    return runMigration(transaction, migration);
 }
 
 // Applies one migration, unless another migrator did meanwhile. Offline, the console's views go first, for they hold

@@ -1,6 +1,7 @@
 #include "core/db/preflight.h"
 
 #include "core/db/compatibility.h"
+#include "core/db/role_names.h"
 #include "sql_queries.h"
 
 namespace tekil::db {
@@ -9,7 +10,7 @@ namespace {
 
 constexpr int kOldestServer = 150'000;
 
-enum Fact : std::uint8_t { Pid, IsStandby, IsReadOnly, Login, Name, Encoding, MissingRoles };
+enum Fact : std::uint8_t { Pid, IsStandby, IsReadOnly, Login, Name, Encoding };
 
 Error refused(std::string detail)
 {
@@ -55,14 +56,19 @@ Result<void> checkServer(Connection& connection, const Rows& facts)
     return {};
 }
 
-Result<void> checkDatabase(const Rows& facts)
+Result<void> checkDatabase(Connection& connection, const Rows& facts)
 {
     if (facts.text(0, Encoding) != "UTF8")
         return refused("the database " + std::string(facts.text(0, Name)) + " has the encoding "
                        + std::string(facts.text(0, Encoding))
                        + ", not UTF8: create a new one with tekild server init --database NAME, or restore a dump "
                          "into a UTF8 database");
-    if (const auto missing = facts.optionalText(0, MissingRoles))
+    const auto prefix = readRolePrefix(connection);
+    const auto roles = prefix ? connection.run(sql::db::missingRoles, Params().add(*prefix), Mode::Reads)
+                              : prefix.error();
+    if (!roles)
+        return roles.error();
+    if (const auto missing = roles->optionalText(0, 0))
         return refused("the server lacks Tekil's roles (" + std::string(*missing)
                        + "): run tekild server init with a login that has CREATEROLE and CREATEDB");
     return {};
@@ -107,7 +113,7 @@ Result<void> preflight(Connection& connection, Preflight stage)
         return facts.error();
     Result<void> checked = checkServer(connection, *facts);
     if (checked && stage >= Preflight::Database)
-        checked = checkDatabase(*facts);
+        checked = checkDatabase(connection, *facts);
     if (checked && stage >= Preflight::Schema)
         checked = checkSchemaIsServed(connection, *facts);
     return checked;

@@ -2,6 +2,7 @@
 
 #include "core/base/digest.h"
 #include "core/db/compatibility.h"
+#include "core/db/role_names.h"
 #include "sql_queries.h"
 
 #include <map>
@@ -64,6 +65,9 @@ Result<void> runRoutines(Transaction& transaction, const Schema& schema, const C
     for (const sql::Statement& statement : {sql::db::consoleDrop, sql::db::consoleCreate, sql::db::digestDelete})
         if (const auto done = transaction.run(statement); !done)
             return Error{done.error().code, "schema console: " + done.error().detail, done.error().sqlState};
+    const auto prefix = readRolePrefix(transaction);
+    if (!prefix)
+        return prefix.error();
     std::vector<std::string> names, checksums;
     for (const sql::Routine& routine : schema.routines) {
         names.emplace_back(routine.name);
@@ -71,7 +75,7 @@ Result<void> runRoutines(Transaction& transaction, const Schema& schema, const C
         const auto known = built.find(routine.name);
         if (known != built.end() && known->second == checksums.back() && !runsAlways(routine))
             continue;
-        if (const auto done = transaction.exec(routine.text); !done)
+        if (const auto done = transaction.exec(withRolePrefix(routine.text, *prefix)); !done)
             return Error{done.error().code, "sql/routines/" + names.back() + ".sql: " + done.error().detail,
                          done.error().sqlState};
     }
@@ -97,12 +101,19 @@ Result<void> buildRoutines(Transaction& transaction, const Schema& schema, Rebui
     return done ? checkInterfaceKept(transaction, *before) : done;
 }
 
+Result<void> runMigration(Transaction& transaction, const sql::Migration& migration)
+{
+    const auto prefix = readRolePrefix(transaction);
+    const auto done = prefix ? transaction.exec(withRolePrefix(migration.text, *prefix)) : prefix.error();
+    return done ? Result<void>() : done.error();
+}
+
 Result<void> contractAndRebuild(Transaction& transaction, const sql::Migration& migration, const Schema& schema)
 {
     const auto before = readInterface(transaction);
     if (!before)
         return before.error();
-    if (const auto done = transaction.exec(migration.text); !done)
+    if (const auto done = runMigration(transaction, migration); !done)
         return done.error();
     const auto after = readInterface(transaction);
     auto built = after ? readChecksums(transaction) : after.error();

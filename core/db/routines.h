@@ -12,6 +12,9 @@ enum class Rebuild : std::uint8_t {
 };
 Result<void> buildRoutines(Transaction& transaction, const Schema& schema, Rebuild rebuild);
 
+// Runs a migration's statements, with this database's role names.
+Result<void> runMigration(Transaction& transaction, const sql::Migration& migration);
+
 // Runs a contract migration, and builds again the views and functions that it dropped along with a column.
 Result<void> contractAndRebuild(Transaction& transaction, const sql::Migration& migration, const Schema& schema);
 

@@ -2,6 +2,7 @@
 
 #include "core/base/digest.h"
 #include "core/base/password.h"
+#include "core/db/role_names.h"
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
@@ -24,7 +25,8 @@ Result<void> addOperator(db::Connection& owner, std::string_view login, std::str
     if (rows)
         return {};
     if (rows.error().sqlState == "42710")
-        return Error{ErrorCode::AlreadyExists, "there is a login " + std::string(login) + " already"};
+        return Error{ErrorCode::AlreadyExists,
+                     "there is a login " + std::string(login) + " already; all databases of a server share its logins"};
     if (rows.error().sqlState == "22023")
         return Error{ErrorCode::InvalidArgument, rows.error().detail};
     return rows.error();
@@ -89,7 +91,10 @@ Result<Rebinding> rebindOperators(db::Connection& owner)
     const auto rebound = owner.run(sql::people::rebind);
     if (!rebound)
         return rebound.error();
-    if (const auto repaired = owner.run(sql::people::repairGrants); !repaired)
+    const auto prefix = db::readRolePrefix(owner);
+    if (!prefix)
+        return prefix.error();
+    if (const auto repaired = owner.exec(db::withRolePrefix(sql::people::repairGrants.text, *prefix)); !repaired)
         return repaired.error();
     auto created = remakeLogins(owner);
     if (!created)

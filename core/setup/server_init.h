@@ -11,6 +11,7 @@ struct ServerInit {
     std::string database = "tekil";
     // If empty, a new login gets a generated password and an existing one keeps its own.
     std::string ownerPassword = {}, enginePassword = {};
+    std::string rolePrefix = {}; // if empty: that of the existing database, or one that no other database uses
 };
 
 struct GeneratedPassword {
@@ -19,6 +20,7 @@ struct GeneratedPassword {
 
 struct ServerInitReport {
     std::vector<GeneratedPassword> passwords; // in effect even if a later step failed
+    std::string rolePrefix;
     bool createdDatabase = false;
     db::MigrationReport migration;
 };

@@ -35,6 +35,23 @@ class InitTest : public QObject {
         QTRY_VERIFY(!db::Connection::open(dsn("tekil_owner")).ok());
     }
 
+    int addOperator(const std::string& owner, const std::string& database, const std::string& login) const
+    {
+        return tekild(dsn(owner, database), {"admin", "operator", "add", "--login", login, "--role", "operations"})
+            .exitCode;
+    }
+    bool readsPayments(const std::string& login, const std::string& database) const
+    {
+        auto connection = db::Connection::open(dsn(login, database));
+        return connection && connection->exec("select from console.payment");
+    }
+    std::string passwordFile() const
+    {
+        std::string file = m_server->host() + "/password";
+        std::ofstream(file) << "a-long-enough-password\n";
+        return file;
+    }
+
 private Q_SLOTS:
     void init()
     {
@@ -75,6 +92,40 @@ private Q_SLOTS:
         QVERIFY(done.output.find("tekil_engine") == std::string::npos);
         requirePasswords();
         QVERIFY(db::Connection::open(dsn("tekil_engine", "'Ödeme; x'") + " password=a-long-enough-password").ok());
+    }
+
+    void aSecondDatabaseHasItsOwnRoles()
+    {
+        QCOMPARE(initAs("boss").exitCode, 0);
+        const std::string passwords = "select string_agg(rolpassword, '' order by rolname) from pg_authid where "
+                                      "rolname in ('tekil_owner', 'tekil_engine')";
+        const std::string before = m_server->sql(passwords);
+        for (int time = 0; time < 2; ++time) {
+            const Command second = initAs("boss", {"--database", "Staging", "--engine-password-file", passwordFile()});
+            QVERIFY2(second.exitCode == 0, second.errors.c_str());
+            QCOMPARE(parseJson(second.output)->textOf("rolePrefix"), "tekil_staging_");
+        }
+        QCOMPARE(m_server->sql(passwords), before);
+        QCOMPARE(m_server->sql("select count(*) from pg_shdepend s join pg_database d on d.oid = s.dbid where "
+                               "d.datname = 'Staging' and pg_get_userbyid(s.refobjid) !~ '^tekil_staging_'"),
+                 "0");
+
+        QCOMPARE(addOperator("tekil_owner", "tekil", "ann"), 0);
+        QCOMPARE(addOperator("tekil_staging_owner", "Staging", "trainee"), 0);
+        QVERIFY(readsPayments("ann", "tekil") && readsPayments("trainee", "Staging"));
+        for (const char* login : {"ann", "tekil_owner", "tekil_engine"})
+            QVERIFY2(!readsPayments(login, "Staging"), login);
+        for (const char* login : {"trainee", "tekil_staging_owner", "tekil_staging_engine"})
+            QVERIFY2(!readsPayments(login, "tekil"), login);
+        QCOMPARE(db::Connection::open(dsn("trainee", "Staging"))
+                     ->exec("select role || console.reads_customers() from console.session()")
+                     ->text(0, 0),
+                 "operationstrue");
+        QCOMPARE(tekild(dsn("tekil_staging_owner", "Staging"), {"verify"}).exitCode, 0);
+
+        QVERIFY(initAs("boss", {"--database", "third", "--role-prefix", "tekil_"})
+                    .failsWith("belong to the database tekil"));
+        QVERIFY(initAs("boss", {"--database", "third", "--role-prefix", "tekil_a;_"}).failsWith("--role-prefix"));
     }
 
     void anUnfitServerIsRefusedBeforeAnyChange()
