@@ -119,7 +119,11 @@ int fail(const Error& error)
 {
     const bool lacksRights = error.sqlState == "42501"
                              && error.detail.find("permission denied for ") != std::string::npos;
-    std::fprintf(stderr, "tekild: %s%s\n", error.detail.c_str(), lacksRights ? "; connect as tekil_owner" : "");
+    const char* advice = lacksRights ? "; connect as tekil_owner" : "";
+    if (error.sqlState.empty() && error.detail.find("permission denied for database") != std::string::npos)
+        advice = "; connect as tekil_engine to run an engine and as tekil_owner otherwise, or with the names that "
+                 "server init printed for this database";
+    std::fprintf(stderr, "tekild: %s%s\n", error.detail.c_str(), advice);
     return 1;
 }
 

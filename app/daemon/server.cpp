@@ -6,6 +6,7 @@
 #include "core/db/preflight.h"
 #include "core/people/operators.h"
 #include "core/recovery/left_behind.h"
+#include "core/setup/connection_access.h"
 
 #include <unistd.h>
 
@@ -64,9 +65,10 @@ void print(const RestoredServer& restored)
                 "before merchants retry\n");
 }
 
-Result<RestoredServer> prepareServer(const std::string& dsn)
+Result<RestoredServer> prepareServer(const Target& target)
 {
-    auto connection = db::Connection::open(dsn, {.applicationName = "tekild restored", .statementTimeoutMs = 0});
+    auto connection = db::Connection::open(target.dsn("tekil_owner"),
+                                           {.applicationName = "tekild restored", .statementTimeoutMs = 0});
     if (!connection)
         return connection.error();
     if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
@@ -85,6 +87,8 @@ Result<RestoredServer> prepareServer(const std::string& dsn)
     RestoredServer restored{*payments, *std::move(operators)};
     auto done = audit::writeAct(*connection, {"owner", "tekild server restored, uid " + std::to_string(getuid()),
                                               "server.restored", "server", toJson(restored, false)});
+    if (done && !target.workspace()) // a dump may lack the database's own privileges
+        done = setup::restrictConnections(*connection, false);
     if (done)
         done = transaction->commit();
     if (!done)
@@ -101,7 +105,7 @@ int serverRestored(const TargetOptions& options, bool json)
     auto target = Target::open(options);
     if (!target)
         return fail(target.error());
-    const auto restored = prepareServer(target->dsn("tekil_owner"));
+    const auto restored = prepareServer(*target);
     if (!restored)
         return fail(restored.error());
     if (json)

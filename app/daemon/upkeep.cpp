@@ -4,6 +4,7 @@
 #include "core/base/json.h"
 #include "core/db/compatibility.h"
 #include "core/ledger/accounts.h"
+#include "core/setup/connection_access.h"
 
 #include <cstdio>
 #include <fstream>
@@ -112,6 +113,8 @@ int migrate(const TargetOptions& options, bool json)
         if (!migrated)
             return fail(migrated.error());
         report = *std::move(migrated);
+        if (const auto restricted = setup::restrictConnections(*connection, report.from == 0); !restricted)
+            return fail(restricted.error());
     }
     const int oldest = db::oldestProgram(db::embeddedSchema()).value_or(report.to);
     if (json) {

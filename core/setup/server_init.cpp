@@ -4,6 +4,7 @@
 #include "core/db/preflight.h"
 #include "core/db/role_names.h"
 #include "core/people/operators.h"
+#include "core/setup/connection_access.h"
 #include "sql_queries.h"
 
 #include <thread>
@@ -189,7 +190,7 @@ Result<void> initServer(const ServerInit& init, ServerInitReport& report)
     if (!migrated)
         return migrated.error();
     report.migration = *std::move(migrated);
-    return {};
+    return restrictConnections(*owner, report.migration.from == 0);
 }
 
 } // namespace tekil::setup

@@ -128,6 +128,38 @@ private Q_SLOTS:
         QVERIFY(initAs("boss", {"--database", "third", "--role-prefix", "tekil_a;_"}).failsWith("--role-prefix"));
     }
 
+    void databasesThatShareRolesAdmitOnlyTheirOwnOperators()
+    {
+        // As release 0.3.0 left them: the same roles, and open to every login.
+        QCOMPARE(initAs("boss").exitCode, 0);
+        m_server->sql("create database staging template tekil owner tekil_owner");
+        m_server->sql("grant connect on database tekil to public; create role exporter login");
+        QCOMPARE(addOperator("tekil_owner", "tekil", "ann"), 0);
+        QCOMPARE(addOperator("tekil_owner", "staging", "trainee"), 0);
+        QVERIFY(readsPayments("trainee", "tekil"));
+
+        const Command migrated = tekild(dsn("tekil_owner"), {"migrate"});
+        QVERIFY2(migrated.errors.find("trainee is not an operator") != std::string::npos, migrated.errors.c_str());
+        QCOMPARE(addOperator("tekil_owner", "staging", "later"), 0);
+        QVERIFY(!readsPayments("trainee", "tekil") && !readsPayments("later", "tekil"));
+        QVERIFY(readsPayments("ann", "tekil") && readsPayments("trainee", "staging"));
+        QVERIFY(db::Connection::open(dsn("exporter")).ok());
+        QVERIFY(initAs("boss", {"--database", "staging", "--engine-password-file", passwordFile()})
+                    .failsWith("shares its logins with tekil"));
+        QVERIFY(tekild(dsn("tekil_owner", "staging"),
+                       {"admin", "operator", "add", "--login", "ann", "--role", "finance", "--existing"})
+                    .failsWith("already in use"));
+
+        QCOMPARE(tekild(dsn("tekil_owner"), {"admin", "operator", "disable", "--login", "ann"}).exitCode, 0);
+        QCOMPARE(m_server->sql("select has_database_privilege('ann', 'tekil', 'connect')"), "f");
+        QCOMPARE(tekild(dsn("tekil_owner"), {"admin", "operator", "enable", "--login", "ann"}).exitCode, 0);
+        QVERIFY(readsPayments("ann", "tekil"));
+
+        m_server->sql("revoke connect on database tekil from ann"); // as after loading a dump into a new database
+        QCOMPARE(tekild(dsn("tekil_owner"), {"server", "restored"}).exitCode, 0);
+        QVERIFY(readsPayments("ann", "tekil"));
+    }
+
     void anUnfitServerIsRefusedBeforeAnyChange()
     {
         m_server->sql("create role clerk login createdb");
