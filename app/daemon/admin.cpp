@@ -11,6 +11,7 @@
 #include "core/providers/adapters.h"
 #include "core/providers/provider_store.h"
 #include "core/reconciliation/profile_store.h"
+#include "core/setup/account_grants.h"
 
 #include <cstdio>
 #include <filesystem>
@@ -26,6 +27,7 @@ constexpr char kIdIsAUuid[] = "--id: must be a UUID; repeating a command with th
 struct Done {
     std::string json, words;
     std::string facts;
+    std::string warning = {};
 };
 
 // Runs the command as the owner and writes it into the audit log, both or neither. `run` gives a Result<Done>.
@@ -44,6 +46,8 @@ int audited(const TargetOptions& target, std::string_view act, const std::string
             return fail(written.error());
         if (const auto committed = transaction->commit(); !committed)
             return fail(committed.error());
+        if (!done->warning.empty())
+            std::fprintf(stderr, "tekild: warning: %s\n", done->warning.c_str());
         return tell(json, done->json, done->words);
     });
 }
@@ -273,6 +277,9 @@ int addProvider(const TargetOptions& target, const AdminOptions& given, bool jso
 int addMerchant(const TargetOptions& target, const AdminOptions& options, bool json)
 {
     const auto add = [&](db::Connection& connection) -> Result<Done> {
+        const auto warning = setup::checkGrant(connection, options.name, options.account, options.allowForeignAccount);
+        if (!warning)
+            return warning.error();
         const auto added = payments::addMerchant(connection, {.name = options.name,
                                                               .defaultAccountId = options.account,
                                                               .provider = options.provider,
@@ -281,14 +288,19 @@ int addMerchant(const TargetOptions& target, const AdminOptions& options, bool j
         if (!added)
             return added.error();
         JsonWriter facts;
-        facts.number("merchantId", added->id).number("defaultAccountId", options.account);
+        facts.number("merchantId", added->id);
+        if (options.account != 0)
+            facts.number("defaultAccountId", options.account);
+        if (options.allowForeignAccount)
+            facts.boolean("allowForeignAccount", true);
         facts.member("provider", options.provider);
         if (options.limit)
             facts.member("limit", *options.limit);
         if (options.rate)
             facts.number("rate", *options.rate);
         return Done{JsonWriter().number("merchantId", added->id).member("apiKey", added->apiKey).take(),
-                    "added merchant " + options.name + "\nAPI key, shown only once: " + added->apiKey, facts.take()};
+                    "added merchant " + options.name + "\nAPI key, shown only once: " + added->apiKey, facts.take(),
+                    *warning};
     };
     return audited(target, "merchant.add", "merchant " + options.name, json, add);
 }
@@ -306,12 +318,18 @@ int grant(const TargetOptions& target, const AdminOptions& options, bool json)
     if (options.account == 0)
         return usage("choose --account or --provider");
     const auto grantAccount = [&](db::Connection& connection) -> Result<Done> {
+        const auto warning = setup::checkGrant(connection, options.name, options.account, options.allowForeignAccount);
+        if (!warning)
+            return warning.error();
         const auto id = payments::grantAccount(connection, options.name, options.account);
         if (!id)
             return id.error();
+        JsonWriter facts;
+        facts.number("merchantId", *id).number("accountId", options.account);
+        if (options.allowForeignAccount)
+            facts.boolean("allowForeignAccount", true);
         return Done{JsonWriter().number("merchantId", *id).number("accountId", options.account).take(),
-                    options.name + " may debit account " + std::to_string(options.account),
-                    JsonWriter().number("merchantId", *id).number("accountId", options.account).take()};
+                    options.name + " may debit account " + std::to_string(options.account), facts.take(), *warning};
     };
     return audited(target, "merchant.grant", "merchant " + options.name, json, grantAccount);
 }

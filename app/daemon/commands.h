@@ -84,6 +84,7 @@ struct AdminOptions {
     std::optional<int> shards;
     std::int64_t account = 0, fromAccount = 0, toAccount = 0;
     bool notFoundFinal = false;
+    bool allowForeignAccount = false;
     bool on = false;
     bool existing = false; // the operator's login
     std::string profile, cutOff, zone, folder, grace, fee; // of a provider's settlement files

@@ -328,8 +328,8 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
         = admin.add_subcommand("merchant", "Merchants, their API keys and their accounts.")->require_subcommand(1);
     CLI::App* addM = merchant->add_subcommand("add", "Adds a merchant and shows its API key once.");
     addM->add_option("--name", o.name, "A name of a-z, 0-9, _ and -")->required();
-    addM->add_option("--default-account", o.account, "The account to debit if a request names none")
-        ->required()
+    addM->add_option("--default-account", o.account,
+                     "The account to debit if a request names none; card payments need none")
         ->check(checkNumber);
     addM->add_option("--provider", o.provider, "The provider to use if a request names none")->required();
     addM->add_option("--limit", o.limit, "The largest payment, in major units");
@@ -339,6 +339,9 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
     grant->add_option("--name", o.name, "The merchant")->required();
     CLI::Option* account = grant->add_option("--account", o.account, "The account's number")->check(checkNumber);
     grant->add_option("--provider", o.provider, "The provider's name")->excludes(account);
+    for (CLI::App* command : {addM, grant})
+        command->add_flag("--allow-foreign-account", o.allowForeignAccount,
+                          "Accepts another merchant's account or wallet");
     choose(grant, daemon::grant, options, chosen);
     CLI::App* refunds = merchant->add_subcommand("refunds", "Allows or forbids refunds through the API.");
     refunds->add_option("--name", o.name, "The merchant")->required();

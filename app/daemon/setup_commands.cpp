@@ -250,7 +250,10 @@ void addMerchantCommands(const Noun& merchant)
 {
     merchant.addList();
     const auto set = merchant.add("set", "set", "Changes the named settings of a merchant.");
-    set->field("--default-account", "defaultAccountId", Type::Number, "The account to debit if a request names none");
+    set->field("--default-account", "defaultAccountId", Type::NumberOrNone,
+               "The account to debit if a request names no other, or none");
+    set->field("--allow-foreign-account", "allowForeignAccount", Type::Flag,
+               "Accepts another merchant's account or wallet");
     set->field("--provider", "provider", Type::Text, "The provider to use if a request names none");
     set->field("--limit", "limit", Type::TextOrNone, "The largest payment, in major units, or none");
     set->field("--rate", "rate", Type::NumberOrNone, "Requests per second, or none");

@@ -64,7 +64,7 @@ Result<std::string> tableOf(const std::string& noun, const std::vector<std::stri
     static const std::map<std::string, std::vector<std::string>> columns{
         {"merchant",
          {"name", "disabled", "provider", "defaultAccountId", "limit", "rate", "refunds", "withdrawals",
-          "oldKeyExpiresAt", "providers"}},
+          "oldKeyExpiresAt", "providers", "doubtfulAccountIds"}},
         {"provider",
          {"name", "providerKind", "disabled", "capability", "features", "apiSecret", "timeoutMs", "profile", "url"}},
         {"fetch", {"name", "fetchStatus", "fetchFrom", "fetchedAt", "fetchFailedAt", "fetchError", "fetchErrorDetail"}},

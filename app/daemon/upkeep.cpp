@@ -4,6 +4,7 @@
 #include "core/base/json.h"
 #include "core/db/compatibility.h"
 #include "core/ledger/accounts.h"
+#include "core/setup/account_grants.h"
 #include "core/setup/connection_access.h"
 
 #include <cstdio>
@@ -115,6 +116,11 @@ int migrate(const TargetOptions& options, bool json)
         report = *std::move(migrated);
         if (const auto restricted = setup::restrictConnections(*connection, report.from == 0); !restricted)
             return fail(restricted.error());
+    }
+    {
+        auto owner = target->connectAsOwner(Target::Use::Reads);
+        if (const auto listed = owner ? setup::logDoubtfulGrants(*owner) : owner.error(); !listed)
+            return fail(listed.error());
     }
     const int oldest = db::oldestProgram(db::embeddedSchema()).value_or(report.to);
     if (json) {

@@ -224,6 +224,9 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
         return refused(ErrorCode::KeyInvalid, detail);
     if (verdict == "withdrawals_off")
         return refused(ErrorCode::Forbidden, "withdrawals are not enabled for this merchant");
+    if (verdict == "no_payer")
+        return refused(ErrorCode::RequestInvalid,
+                       "accountId: this merchant has no default account; send accountId, paymentMethod or checkout");
     if (verdict == "no_account")
         return refused(ErrorCode::NotFound,
                        std::string(operation.request().paysByCard() ? "creditAccountId" : "accountId")

@@ -32,7 +32,8 @@ Result<AddedMerchant> addMerchant(db::Connection& connection, const NewMerchant&
     AddedMerchant added;
     added.apiKey = merchant.apiKey.empty() ? newApiKey(*cell) : merchant.apiKey;
     db::Params params;
-    params.add(merchant.name).add(std::span<const std::uint8_t>(sha256(added.apiKey))).add(merchant.defaultAccountId);
+    params.add(merchant.name).add(std::span<const std::uint8_t>(sha256(added.apiKey)));
+    params.add(merchant.defaultAccountId != 0 ? std::optional(merchant.defaultAccountId) : std::nullopt);
     params.add(merchant.provider).add(merchant.limit).add(merchant.ratePerSecond);
     const auto rows = connection.run(sql::setup::addMerchant, params);
     if (!rows && rows.error().sqlState == "23505")

@@ -11,7 +11,7 @@ namespace tekil::payments {
 
 struct NewMerchant {
     std::string name; // a-z, 0-9, _ and -
-    std::int64_t defaultAccountId = 0;
+    std::int64_t defaultAccountId = 0; // 0: none
     std::string provider;              // by name
     std::optional<std::string> limit;  // decimal text, major units of each payment's currency
     std::optional<std::int64_t> ratePerSecond;

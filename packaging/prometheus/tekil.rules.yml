@@ -118,6 +118,12 @@ groups:
         annotations:
           summary: PostgreSQL cannot archive its WAL, so a restore would lose recent payments and the disk is filling.
           next_step: Read PostgreSQL's log on the primary, and run pgbackrest check.
+      - alert: TekilDoubtfulGrant
+        expr: job:alarm_firing:max{alarm="doubtful_grant"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: A merchant can debit another merchant's account, and nobody has confirmed that.
+          next_step: Find the account with tekild admin merchant list, and revoke or confirm the grant.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

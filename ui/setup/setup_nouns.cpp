@@ -69,14 +69,16 @@ SetupNoun merchants()
         u"merchant"_s,
         Texts::tr("Merchants"),
         Texts::tr("No merchants."),
-        Texts::tr("Add a provider and open an account first, then add a merchant."),
+        Texts::tr("Add a provider first, then add a merchant."),
         merchantColumns,
         merchantCells,
-        ids("provider providers defaultAccountId accountIds limit rate refunds withdrawals approveAbove dailyLimit "
+        ids("provider providers defaultAccountId accountIds doubtfulAccountIds limit rate refunds withdrawals "
+            "approveAbove dailyLimit "
             "keyCreatedAt oldKeyExpiresAt"),
         {{u"add"_s, kind, u"add"_s, Approval, Texts::tr("Add…"),
           Texts::tr("The merchant gets an API key, which is shown once."),
-          ids("name provider defaultAccountId limit rate refunds withdrawals approveAbove dailyLimit"),
+          ids("name provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove "
+              "dailyLimit"),
           SecretKind::ApiKey},
          {u"edit"_s,
           kind,
@@ -84,7 +86,7 @@ SetupNoun merchants()
           Approval,
           Texts::tr("Edit…"),
           {},
-          ids("provider defaultAccountId limit rate refunds withdrawals approveAbove dailyLimit")},
+          ids("provider defaultAccountId allowForeignAccount limit rate refunds withdrawals approveAbove dailyLimit")},
          {u"rotate"_s, kind, u"rotate_key"_s, Approval, Texts::tr("Rotate API key…"),
           Texts::tr("The new key is shown once. If the current key has leaked, revoke all keys first."),
           ids("overlapMs"), SecretKind::ApiKey},
@@ -100,7 +102,7 @@ SetupNoun merchants()
          {u"revokeAll"_s, kind, u"revoke_all_keys"_s, Immediate, Texts::tr("Revoke all keys…"),
           Texts::tr("The merchant cannot send requests until a new API key is approved.")},
          {u"grant"_s, kind, u"grant"_s, Approval, Texts::tr("Grant account access…"),
-          Texts::tr("The merchant will be able to debit this account."), ids("accountId")},
+          Texts::tr("The merchant will be able to debit this account."), ids("accountId allowForeignAccount")},
          {u"revokeGrant"_s, kind, u"revoke_grant"_s, Immediate, Texts::tr("Revoke account access…"),
           Texts::tr("The merchant will no longer be able to debit this account."), ids("accountId")},
          {u"grantProvider"_s, kind, u"grant_provider"_s, Approval, Texts::tr("Grant provider access…"),

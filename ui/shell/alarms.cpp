@@ -3,6 +3,7 @@
 
 #include "sql_console.h"
 #include "ui/db/list_query.h"
+#include "ui/shell/installation_alarms.h"
 #include "ui/shell/setup/setup_fields.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/text/metric_text.h"
@@ -175,6 +176,8 @@ Shape shapeOf(const Alarm& alarm)
 
 QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
 {
+    if (const auto known = installationAlarm(alarm))
+        return known->title;
     const QString age = formatter().age(std::max<std::int64_t>(0, nowUs - alarm.sinceUs));
     const auto items = static_cast<int>(std::min<std::int64_t>(alarm.thousandths / 1'000, 1'000'000));
     if (alarm.kind == u"metric"_s)
@@ -262,6 +265,8 @@ QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
 
 QString alarmNextStep(const Alarm& alarm)
 {
+    if (const auto known = installationAlarm(alarm))
+        return known->nextStep;
     if (alarm.kind == u"books"_s)
         return Words::tr("Run tekild verify and escalate the rows that it lists.");
     if (alarm.kind == u"case"_s)
@@ -338,6 +343,8 @@ QString standingWords(const Alarm& alarm, std::int64_t nowUs)
 
 AlarmPlace placeOf(const Alarm& alarm)
 {
+    if (const auto known = installationAlarm(alarm))
+        return known->place;
     if (alarm.kind == u"refund"_s)
         return {u"unknown"_s, u"tab:refunds"_s};
     if (alarm.kind == u"withdrawal"_s)

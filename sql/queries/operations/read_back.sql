@@ -12,6 +12,7 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
             when k.refusal is not null then 'key_refused'
             when i.payment_id is not null then null
             when i.features = 'withdraw' and not m.withdrawals_allowed then 'withdrawals_off'
+            when coalesce(i.account_id, m.default_account_id) is null then 'no_payer'
             when i.account_id is distinct from 0 and a.account_id is null then 'no_account'
             when a.currency <> i.currency then 'other_currency'
             when v.provider_id is null then 'no_provider'

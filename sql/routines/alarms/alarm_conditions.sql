@@ -136,6 +136,9 @@ begin
     select 'notification_failing', n.name, 2, 1, n.failing_since, n.failing_since + interval '5 minutes', null
       from tekil.notification_channel n where n.failing_since < moment - interval '5 minutes'
     union all
+    select 'doubtful_grant', m.name, 2, count(*), min(d.found_at), max(d.found_at), null
+      from tekil.doubtful_grant d join tekil.merchant m using (merchant_id) group by m.name
+    union all
     select 'mixed_brokers', 'brokers', 2, count(*), max(i.started_at), max(i.started_at), null
       from live l join tekil.engine_instance i using (instance_id)
      where l.draining_at is null and i.roles && '{relay,worker}' having min(i.broker) <> max(i.broker)

@@ -36,4 +36,5 @@ select * from (values
     ('mixed_brokers', 'Engines use different brokers', null),
     ('long_transaction', 'A transaction has been open for more than 5 minutes', null),
     ('wal_archive', 'PostgreSQL cannot archive its WAL', null),
+    ('doubtful_grant', 'Merchant %s can debit an account of another merchant', 'Accounts'),
     ('holidays_ending', 'The holiday calendar ends with %s', null)) h (name, headline, value_label);

@@ -21,6 +21,8 @@ begin
      where case when storage.key_profile = 'time' or isfinite(storage.keys_dropped_before)
                 then c.idempotency_key = tekil.internal_key(c.operation_id) or tekil.key_refusal(c.idempotency_key) is null
                 else true end
+       -- A payment needs a payer, and its merchant may have no default account.
+       and (c.kind not in ('payment', 'authorization') or num_nonnulls(c.account_id, c.payment_method) > 0)
        and (select true from tekil.idempotency_record t
              where storage.key_profile = 'plain' and t.merchant_id = c.merchant_id and t.idempotency_key = c.idempotency_key
                and t.shrunk_at is not null) is null

@@ -19,7 +19,7 @@ begin
     select * into strict known from tekil.merchant m where m.name = merchant_name;
     if action in ('add', 'set', 'enable', 'disable') then
         update tekil.merchant m
-           set default_account_id = coalesce(account, m.default_account_id),
+           set default_account_id = case when change ? 'defaultAccountId' then account else m.default_account_id end,
                default_provider_id = coalesce(provider, m.default_provider_id),
                amount_limit = case when change ? 'limit' then (change ->> 'limit')::numeric else m.amount_limit end,
                rate_per_second = case when change ? 'rate' then (change ->> 'rate')::int else m.rate_per_second end,
@@ -54,6 +54,7 @@ begin
         delete from tekil.merchant_account g where g.merchant_id = known.merchant_id and g.account_id = account;
     elsif account is not null then
         insert into tekil.merchant_account (merchant_id, account_id) values (known.merchant_id, account) on conflict do nothing;
+        delete from tekil.doubtful_grant d where d.merchant_id = known.merchant_id and d.account_id = account;
     end if;
     return known.merchant_id;
 end

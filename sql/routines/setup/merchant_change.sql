@@ -1,4 +1,4 @@
--- needs: setup/setup_problem setup/provider_is_shared
+-- needs: setup/setup_problem setup/provider_is_shared setup/grant_conflict
 -- Checks a change of a merchant against its rows. `after` holds the settings that the change sets.
 create or replace function tekil.merchant_change(change text, fields jsonb, known jsonb,
     out problem jsonb, out before jsonb, out after jsonb)
@@ -10,6 +10,7 @@ declare
     account bigint := (fields ->> account_field)::bigint;
     is_granted boolean := exists (select from tekil.merchant_account g
                                    where g.merchant_id = (known ->> 'merchantId')::bigint and g.account_id = account);
+    is_foreign boolean := (tekil.grant_conflict((known ->> 'merchantId')::bigint, account)).kind = 'foreign';
     provider tekil.provider := (select v from tekil.provider v where v.name = fields ->> 'grantedProvider');
 begin
     problem := case
@@ -22,7 +23,11 @@ begin
         when change = 'revoke_old_keys' and known ->> 'oldKeyExpiresAt' is null then tekil.setup_problem(null, 'no_old_key')
         when account is not null and not exists (select from tekil.account a
                                                   where a.account_id = account and a.kind <> 'system' and a.status = 'open')
-            then tekil.setup_problem(account_field, 'no_account') end;
+            then tekil.setup_problem(account_field, 'no_account')
+        when is_foreign and fields -> 'allowForeignAccount' is distinct from 'true' then tekil.setup_problem(account_field, 'foreign_account') end;
+    if is_foreign is not true then
+        fields := fields - 'allowForeignAccount';
+    end if;
     before := known || jsonb_build_object('accountId', case when is_granted then account end,
         'grantedProvider', case when known -> 'providers' ? provider.name then provider.name end,
         'apiKey', case when known ->> 'keyCreatedAt' is null then 'revoked' else 'active' end,

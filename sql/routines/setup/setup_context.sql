@@ -1,4 +1,4 @@
--- needs: setup/may_use_provider customers/customer_data ledger/account_balance
+-- needs: setup/may_use_provider customers/customer_data ledger/account_balance setup/grant_conflict
 -- What an approver needs besides the changed settings: the account's holder or the operator's role, and warnings.
 -- `details` has full customer names, so it stays out of the audit log and is hidden from roles that see them masked.
 -- `version` changes whenever the key, secret or password that the change replaces does, which makes an older request stale.
@@ -31,8 +31,8 @@ begin
         case when object_kind = 'operator' and change <> 'adopt' then
             case role when 'finance' then 'requester_knows_approver_password' else 'requester_knows_password' end end,
         case when change = 'close' and account.collection_of is not null then 'closes_collection_account'
-             when object_kind = 'merchant' and account.collection_of <> coalesce((known ->> 'merchantId')::bigint, 0)
-                 then 'other_merchants_account' end,
+             when object_kind = 'merchant' then case (tekil.grant_conflict((known ->> 'merchantId')::bigint, account.account_id)).kind
+                 when 'foreign' then 'other_merchants_account' when 'shared' then 'shared_account' end end,
         (select case when tekil.provider_is_shared(v.provider_id) then 'ends_shared_use'
                      when exists (select from tekil.merchant m where m.merchant_id is distinct from (known ->> 'merchantId')::bigint
                                      and tekil.may_use_provider(m.merchant_id, v.provider_id)) then 'other_merchants_provider' end

@@ -17,6 +17,8 @@ select 'merchant' as noun, m.name as id, jsonb_build_object('merchantId', m.merc
            'oldKeyExpiresAt', (select tekil.utc_text(max(k.expires_at)) from tekil.merchant_old_key k
                                 where k.merchant_id = m.merchant_id and k.expires_at > statement_timestamp()),
            'providers', array(select a.provider from access a where a.merchant = m.name order by a.provider collate "C"),
+           'doubtfulAccountIds', array(select d.account_id from tekil.doubtful_grant d where d.merchant_id = m.merchant_id
+                                        order by d.account_id limit 101),
            -- A merchant may have an account for each customer, so only the first 101 are listed.
            'accountIds', array(select g.account_id from tekil.merchant_account g where g.merchant_id = m.merchant_id
                                 order by g.account_id limit 101)) as settings

@@ -18,14 +18,14 @@ declare
 begin
     if given is null then
         return case when field <> all ('{limit,rate,owner,profile,cutOff,zone,folder,feePercent,feeFixed,ratePerMinute,proxy,fetchFrom}')
-                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl,approveAbove,dailyLimit}')
+                         and field <> all ('{apiSecret,clientCertificate,ca,proxyLogin,features,publicUrl,approveAbove,dailyLimit,defaultAccountId}')
                     then tekil.setup_problem(field, 'required') end;
     elsif bounds is not null then
         return case when (whole <@ bounds) is not true
                     then tekil.setup_problem(field, 'range') || jsonb_build_object('atLeast', lower(bounds), 'atMost', upper(bounds) - 1) end;
     end if;
     return tekil.setup_problem(field, case
-        when field in ('refunds', 'withdrawals', 'notFoundFinal', 'sameAccount', 'allowPrivate') then
+        when field in ('refunds', 'withdrawals', 'notFoundFinal', 'sameAccount', 'allowPrivate', 'allowForeignAccount') then
             case when jsonb_typeof(value) <> 'boolean' then 'choice' end
         when field in ('accountId', 'defaultAccountId') then case when whole is null then 'no_account' end
         when field = 'definiteRefusals' then

@@ -7,14 +7,16 @@ create or replace function tekil.setup_rule(wanted_kind text, wanted_change text
 as $$
     select r.required::text[], r.optional::text[], r.secret, r.needs_approval
       from (values
-        ('change_merchant', 'add',             '{defaultAccountId,provider}', '{limit,rate,refunds,withdrawals,approveAbove,dailyLimit}', 'key_hash', true),
-        ('change_merchant', 'set',             '{}', '{defaultAccountId,provider,limit,rate,refunds,withdrawals,approveAbove,dailyLimit}', null, true),
+        ('change_merchant', 'add',             '{provider}', '{defaultAccountId,allowForeignAccount,limit,rate,refunds,withdrawals,'
+            'approveAbove,dailyLimit}', 'key_hash', true),
+        ('change_merchant', 'set',             '{}', '{defaultAccountId,allowForeignAccount,provider,limit,rate,refunds,withdrawals,'
+            'approveAbove,dailyLimit}', null, true),
         ('change_merchant', 'enable',          '{}', '{}', null, true),
         ('change_merchant', 'disable',         '{}', '{}', null, false),
         ('change_merchant', 'rotate_key',      '{overlapMs}', '{}', 'key_hash', true),
         ('change_merchant', 'revoke_old_keys', '{}', '{}', null, false),
         ('change_merchant', 'revoke_all_keys', '{}', '{}', null, false),
-        ('change_merchant', 'grant',           '{accountId}', '{}', null, true),
+        ('change_merchant', 'grant',           '{accountId}', '{allowForeignAccount}', null, true),
         ('change_merchant', 'revoke_grant',    '{accountId}', '{}', null, false),
         ('change_merchant', 'grant_provider',  '{grantedProvider}', '{}', null, true),
         ('change_merchant', 'revoke_provider', '{grantedProvider}', '{}', null, false),

@@ -229,8 +229,8 @@ private Q_SLOTS:
         LaterRelease next;
         next.migration(kItems).migration("alter table tekil.item add constraint stop check (twice <> 70)");
         QVERIFY(failsWith(upgradeTo(next.migration(kItemBackfill)), "run tekild migrate again to resume it"));
-        const std::string progress
-            = "select concat_ws(' ', position, rows_done, finished_at < now()) from tekil.backfill";
+        const std::string progress = "select concat_ws(' ', position, rows_done, finished_at < now()) from "
+                                     "tekil.backfill order by version desc";
         QCOMPARE(m_database->sql(progress), "30 30"s);
         m_database->sql("alter table tekil.item drop constraint stop");
         // The contract needs the finished backfill.

@@ -188,9 +188,9 @@ void SetupTest::theApproverSeesHoldersRolesAndWarnings()
     const Change grant{"change_merchant", "shop", R"({"change":"grant","accountId":)" + account + "}"};
     QVERIFY(desk.seenBy("fin1", grant).contains("Private Person"));
     QVERIFY(desk.seenBy("adm1", grant).contains("effectHash") && !desk.seenBy("adm1", grant).contains("Private"));
-    QVERIFY(desk.seenBy("fin1",
-                        {"change_merchant", "other",
-                         R"({"change":"add","provider":"bank","defaultAccountId":)" + desk.collectionAccount() + "}"})
+    QVERIFY(desk.seenBy("fin1", {"change_merchant", "other",
+                                 R"({"change":"add","provider":"bank","allowForeignAccount":true,"defaultAccountId":)"
+                                     + desk.collectionAccount() + "}"})
                 .contains("other_merchants_account"));
     const QByteArray reset = desk.seenBy("fin1", {"change_operator", "context_fin2", R"({"change":"reset_password"})"});
     QVERIFY(reset.contains("requester_knows_approver_password") && reset.contains("finance"));

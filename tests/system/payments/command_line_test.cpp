@@ -72,7 +72,7 @@ void CommandLineTest::aWrongCommandLineIsUsageAndSaysWhy_data()
     row("admin account credit --account one --amount 1.00 --id 00000000-0000-4000-8000-000000000001", "--account");
     row("admin provider add --name b --url http://127.0.0.1:1 --capability magic", "--capability");
     row("admin provider add --name b --url http://127.0.0.1:1 --capability none --timeout 5", "--timeout");
-    row("admin merchant add --name m", "--default-account");
+    row("admin merchant add --name m", "--provider");
     row("admin operator add --login desk1 --role king", "--role");
 }
 

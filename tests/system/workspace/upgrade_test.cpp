@@ -105,6 +105,29 @@ private Q_SLOTS:
                  R"("completedAt":"2026-12-31T02:47:31.955701Z"})");
         QCOMPARE(lab.tekild({"verify"}).exitCode, 0);
     }
+
+    void grantsOfAnotherMerchantsAccountsAreKeptAndListed()
+    {
+        EngineLab lab({.config = R"(roles = ["api"])"});
+        restoreAndReplay(lab, "schema82.backup");
+        if (QTest::currentTestFailed())
+            return;
+        const std::string alarm
+            = "select subject || ' ' || value from console.active_alarms() where kind = 'doubtful_grant'";
+        QCOMPARE(lab.count("merchant_account"), 5);
+        QCOMPARE(lab.owner(alarm), "kiosk 2");
+        std::string log;
+        QCOMPARE(lab.tekild({"migrate"}, &log).exitCode, 0);
+        QVERIFY2(log.find("kiosk can debit account 104, which belongs to merchant shop") != std::string::npos,
+                 log.c_str());
+
+        QCOMPARE(lab.tekild({"admin", "merchant", "grant", "--name", "kiosk", "--account", "104"}).exitCode, 1);
+        lab.admin({"merchant", "grant", "--name", "kiosk", "--account", "104", "--allow-foreign-account"}, "accountId");
+        QCOMPARE(lab.owner(alarm), "kiosk 1");
+        lab.admin({"merchant", "set", "--name", "kiosk", "--default-account", "none"}, "name");
+        lab.admin({"merchant", "revoke-grant", "--name", "kiosk", "--account", "103"}, "name");
+        QCOMPARE(lab.owner(alarm), "");
+    }
 };
 
 TEKIL_TEST(UpgradeTest)

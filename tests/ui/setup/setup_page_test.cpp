@@ -73,6 +73,30 @@ class SetupPageTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void aMerchantNeedsNoAccountAndAnothersNeedsAnOverride()
+    {
+        m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);
+        change(u"merchant"_s, {}, u"add"_s, {{u"name"_s, u"cards"_s}, {u"provider"_s, u"bank"_s}});
+        QCOMPARE(setting("cards", "accountIds"), "[]");
+        const std::string foreign = m_console->sql("select tekil.collection_account(1, 'TRY')");
+        const Values account{{u"accountId"_s, QString::fromStdString(foreign)}};
+        setup::SetupDialog* dialog = openForm(u"merchant"_s, u"cards"_s, u"grant"_s);
+        fill(dialog, account + Values{{u"reason"_s, u"needed"_s}});
+        click(dialog->actButton());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::any_of(dialog->findChildren<FieldNote*>(),
+                                [](const FieldNote* note) { return note->text().contains(u"Check the number"_s); }),
+            kWait);
+        click(dialog->cancelButton());
+        change(u"merchant"_s, u"cards"_s, u"grant"_s, account + Values{{u"allowForeignAccount"_s, u"on"_s}});
+        QCOMPARE(setting("cards", "accountIds"), "[" + foreign + "]");
+
+        m_console->sql("insert into tekil.doubtful_grant select merchant_id, " + foreign
+                       + " from tekil.merchant where name = 'cards'");
+        change(u"merchant"_s, u"cards"_s, u"grant"_s, account + Values{{u"allowForeignAccount"_s, u"on"_s}});
+        QCOMPARE(setting("cards", "doubtfulAccountIds"), "[]");
+    }
+
     void merchantsAccountsAndWebhooks()
     {
         m_window = m_console->signInAt(u"setup"_s, u"admin1"_s);

@@ -169,7 +169,8 @@ private Q_SLOTS:
     void anEarlierSchemaIsRefusedWithBothVersions()
     {
         const QString own = QString::fromStdString(m_database->sql("select max(version) from tekil.schema_version"));
-        m_database->sql("delete from tekil.schema_version where version > 43; drop function console.installation");
+        m_database->sql("delete from tekil.backfill; delete from tekil.schema_version where version > 43; drop "
+                        "function console.installation");
         show(here());
         signIn(u"desk1"_s, u"right"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_page->message(), u"The console and database versions are incompatible."_s, kWait);

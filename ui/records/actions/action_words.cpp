@@ -460,7 +460,9 @@ QString warningWords(const QString& code)
         return Words::tr("This is a merchant's collection account. If the merchant is enabled again, its payments in "
                          "this currency go to the suspense account.");
     if (code == u"other_merchants_account"_s)
-        return Words::tr("This is another merchant's collection account.");
+        return Words::tr("This is another merchant's account or wallet. Both will be able to spend its money.");
+    if (code == u"shared_account"_s)
+        return Words::tr("Another merchant can debit this account too.");
     if (code == u"other_merchants_provider"_s)
         return Words::tr("Another merchant uses this provider. Both will charge through the same provider account.");
     if (code == u"ends_shared_use"_s)
