@@ -67,6 +67,7 @@ struct ServerInitOptions {
 int serverInit(const TargetOptions& target, const ServerInitOptions& options, bool json);
 int serverCell(const TargetOptions& options, const std::optional<std::string>& name, bool json);
 int serverRestored(const TargetOptions& target, bool json);
+int serverResume(const TargetOptions& target, const std::string& reason, bool json);
 
 struct WebhookOptions {
     std::optional<std::string> url;

@@ -125,6 +125,14 @@ void addServer(CLI::App& app, Options& options, Command& chosen)
                     "count as possibly sent, and operators are bound to their logins again. Safe to repeat.");
     restored->callback(
         [&options, &chosen] { chosen = [&options] { return serverRestored(options.target, options.json); }; });
+    CLI::App* resume = server->add_subcommand(
+        "resume", "Resumes withdrawals and merchants' refunds after a restore, in a workspace too. Compare\n"
+                  "them with the providers' records first: the retry of a lost one is paid again.");
+    const CLI::Option* reason
+        = resume->add_option("--reason", "What you have checked, for the audit log")->type_name("TEXT")->required();
+    resume->callback([&options, &chosen, reason] {
+        chosen = [&options, reason] { return serverResume(options.target, reason->as<std::string>(), options.json); };
+    });
     CLI::App* cell = server->add_subcommand(
         "cell", "Names this database's cell, or prints its name. New API keys and customers' return addresses\n"
                 "contain the name, so that a load balancer can route by it.");

@@ -6,6 +6,7 @@
 #include "core/db/preflight.h"
 #include "core/people/operators.h"
 #include "core/recovery/left_behind.h"
+#include "core/recovery/outgoing_pause.h"
 #include "core/setup/connection_access.h"
 
 #include <unistd.h>
@@ -63,6 +64,7 @@ void print(const RestoredServer& restored)
         std::printf("%s\n", problem.c_str());
     std::printf("payments that began after the restore point are missing: import the providers' settlement files "
                 "before merchants retry\n");
+    std::printf("%s\n", recovery::kPauseAdvice);
 }
 
 Result<RestoredServer> prepareServer(const Target& target)
@@ -76,7 +78,8 @@ Result<RestoredServer> prepareServer(const Target& target)
     auto transaction = db::Transaction::begin(*connection);
     if (!transaction)
         return transaction.error();
-    const auto payments = recovery::treatAfterRestore(*connection);
+    const auto paused = recovery::pauseOutgoing(*connection);
+    const auto payments = paused ? recovery::treatAfterRestore(*connection) : paused.error();
     if (!payments && payments.error().code == ErrorCode::PermissionDenied)
         return Error{ErrorCode::PermissionDenied, "permission denied; connect as tekil_owner"};
     if (!payments)

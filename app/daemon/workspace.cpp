@@ -6,6 +6,7 @@
 #include "core/ledger/accounts.h"
 #include "core/people/operators.h"
 #include "core/recovery/left_behind.h"
+#include "core/recovery/outgoing_pause.h"
 #include "tekil_version.h"
 
 #include <unistd.h>
@@ -142,7 +143,8 @@ Result<void> prepare(const std::string& ownerDsn, const std::string& file, Resto
     auto connection = db::Connection::open(ownerDsn, {.applicationName = "tekild restore", .statementTimeoutMs = 0});
     if (!connection)
         return connection.error();
-    auto treated = recovery::treatAfterRestore(*connection);
+    const auto paused = recovery::pauseOutgoing(*connection);
+    auto treated = paused ? recovery::treatAfterRestore(*connection) : paused.error();
     if (!treated)
         return treated.error();
     restored.treated = *treated;
@@ -198,6 +200,7 @@ void printRestored(const std::string& file, const workspace::RestoreReport& repo
         std::printf("%lld requests could not be accepted and are kept for operators\n",
                     static_cast<long long>(restored.treated.kept));
     std::printf("charges made after the backup are missing: reconcile with your providers before merchants retry\n");
+    std::printf("%s\n", recovery::kPauseAdvice);
     for (const std::string& key : restored.trusted)
         std::printf("its audit log was sealed with the key %s, which is trusted here from now on: compare it with what "
                     "tekild audit key prints where the backup was made\n",

@@ -26,6 +26,8 @@ Result<void> openWallet(db::Connection& connection, const Exchange& exchange, co
     const std::string_view outcome = rows->text(0, 0);
     const std::string body(rows->optionalText(0, 1).value_or(""));
     const std::string location = "/accounts/" + std::string(rows->optionalText(0, 2).value_or(""));
+    if (outcome == "opened")
+        exchange.pipeline.context().watch.rememberImmediate(id);
     if (outcome == "key_refused")
         exchange.refuse({ErrorCode::KeyInvalid, body});
     else if (outcome == "mismatch" || outcome == "expired")

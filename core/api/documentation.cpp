@@ -81,6 +81,9 @@ std::string_view explanationOf(http::ProblemType type)
     case ProviderUnavailable:
         return "The provider is not responding, or its credentials cannot be used, so new payments are refused. "
                "Nothing was stored.";
+    case OutgoingPaused:
+        return "The database was restored, and may have forgotten recent requests. If you sent this one before, ask "
+               "the operator whether it was paid. Otherwise retry it later with the same key.";
     case Draining:
         return "This engine is shutting down. Another engine, or this one after its restart, takes the request.";
     }

@@ -69,6 +69,9 @@ http::Response responseOf(const Response& result, const std::string& location, c
     }
     case Response::Kind::WrongStatus: return http::problem(ProblemType::WrongStatus, result.error.detail);
     case Response::Kind::ExceedsAuthorized: return http::problem(ProblemType::CaptureExceeds, result.error.detail);
+    case Response::Kind::Paused:
+        return http::problem(ProblemType::OutgoingPaused,
+                             "the database was restored; an administrator must resume withdrawals and refunds");
     case Response::Kind::Refused: {
         auto response = http::problemOf(result.error);
         if (result.retryAfterSeconds > 0)
@@ -116,6 +119,8 @@ void Exchange::respond(const Response& result, const std::string& location) cons
         countRefusal(*this, ProblemType::WrongStatus, result);
     else if (result.kind == Response::Kind::ExceedsAuthorized)
         countRefusal(*this, ProblemType::CaptureExceeds, result);
+    else if (result.kind == Response::Kind::Paused)
+        countRefusal(*this, ProblemType::OutgoingPaused, result);
     reply(responseOf(result, location, pipeline.context().options.secretsKey));
 }
 

@@ -16,6 +16,8 @@ Result<void> createTransfer(const Context& context)
         auto response = payments::makeTransfer(connection, transfer, exchange.pipeline.context().options.instance);
         if (!response)
             return response.error();
+        if (response->kind == operations::Response::Kind::Final && !response->replayed)
+            exchange.pipeline.context().watch.rememberImmediate(transfer.id);
         respond(*std::move(response));
         return {};
     });

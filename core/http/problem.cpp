@@ -45,6 +45,7 @@ constexpr std::array kTable{
     ProblemRow{T::Overloaded, "overloaded", 503, "The server has too much to do", SameKey, 1},
     ProblemRow{T::DatabaseUnavailable, "database-unavailable", 503, "The database cannot be reached", SameKey, 2},
     ProblemRow{T::ProviderUnavailable, "provider-unavailable", 503, "The payment provider does not answer", SameKey, 5},
+    ProblemRow{T::OutgoingPaused, "outgoing-paused", 503, "Withdrawals and refunds are paused", SameKey, 60},
     ProblemRow{T::Draining, "draining", 503, "This server is being shut down", SameKey, 1},
 };
 

@@ -50,6 +50,7 @@ enum class ProblemType : std::uint8_t {
     Overloaded,
     DatabaseUnavailable,
     ProviderUnavailable,
+    OutgoingPaused,
     Draining,
 };
 

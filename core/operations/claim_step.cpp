@@ -15,7 +15,21 @@ using Text = std::optional<std::string>;
 using Number = std::optional<std::int64_t>;
 
 // Of operations.read_back.
-enum Column : std::uint8_t { Verdict, Holder, EarlierPayment, Detail, ProviderKind, Status, Body, State, Provider };
+enum Column : std::uint8_t {
+    Verdict,
+    Holder,
+    EarlierPayment,
+    Detail,
+    ProviderKind,
+    Status,
+    Body,
+    State,
+    Provider,
+    LeaseLeft,
+    Age,
+    IsHeld,
+    IsPaused
+};
 
 template <class Value, class Get>
 std::vector<Value> ofRequests(const Batch& batch, Get get)
@@ -79,7 +93,7 @@ Result<db::Rows> readBack(db::Connection& connection, const Batch& batch)
 } // namespace
 
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
-                           const std::vector<std::int64_t>& closedProviders)
+                           const std::optional<std::vector<std::int64_t>>& closedProviders)
 {
     const auto encrypted = [&](providers::TextFields Request::* member) {
         return ofRequests<Text>(batch, [&](const Request& request) {
@@ -99,7 +113,11 @@ Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const
     params.add(ofRequests<std::string>(batch, &Request::invoiceId));
     params.add(ofRequests<bool>(batch, &Request::invoiceIsNumber)).add(ofRequests<std::int64_t>(batch, amountOf));
     params.add(ofRequests<std::string>(batch, currencyOf)).add(ofRequests<Text>(batch, &Request::description));
-    params.add(kHashVersion).add(options.instance).add(milliseconds(options.lease)).add(closedProviders);
+    params.add(kHashVersion).add(options.instance).add(milliseconds(options.lease));
+    if (closedProviders)
+        params.add(*closedProviders);
+    else
+        params.addNull();
     params.add(encrypted(&Request::method)).add(encrypted(&Request::buyer));
     params.add(ofRequests<Number>(batch, &Request::creditAccountId)).add(column<std::string>(batch, refusingKinds));
     params.add(ofRequests<std::string_view>(batch, [](const Request& request) { return nameOf(request.kind); }));
@@ -245,6 +263,9 @@ std::optional<Response> ClaimStep::refusalOf(const Operation& operation, const d
         return Response{.error = taken.error()};
     if (verdict == "above_limit")
         return refused(ErrorCode::AmountInvalid, "amount: above this merchant's limit for one payment");
+    const OperationKind kind = operation.request().kind;
+    if (rows.boolean(row, IsPaused) && (kind == OperationKind::Refund || kind == OperationKind::Withdrawal))
+        return Response{.kind = Response::Kind::Paused};
     if (verdict == "provider_disabled")
         return Response{.retryAfterSeconds = 60,
                         .error = {ErrorCode::ProviderUnavailable, "the payment provider is disabled"},

@@ -6,8 +6,9 @@
 namespace tekil::operations {
 
 // Returns the id and provider of each operation whose key was free and that may be executed.
+// Without `closedProviders`, they are being written again after lost commits, and a pause does not stop them.
 Result<db::Rows> claimKeys(db::Connection& connection, const Batch& batch, const Options& options,
-                           const std::vector<std::int64_t>& closedProviders);
+                           const std::optional<std::vector<std::int64_t>>& closedProviders);
 
 class ClaimStep : public Step {
 public:

@@ -64,7 +64,7 @@ void CommitWatch::recordIsGone(Uuid operationId)
 
 void CommitWatch::rowsAreGone(std::int64_t count, std::chrono::nanoseconds intactAt)
 {
-    lose(std::to_string(count) + " recent payments or refunds are missing", intactAt);
+    lose(std::to_string(count) + " recent requests are missing", intactAt);
 }
 
 void CommitWatch::lose(std::string what, std::optional<std::chrono::nanoseconds> since)
@@ -94,6 +94,19 @@ void CommitWatch::remember(const OperationPtr& operation)
         return;
     m_forgotten = m_operations.front()->started;
     m_operations.pop_front();
+}
+
+void CommitWatch::rememberImmediate(Uuid requestId)
+{
+    const std::lock_guard lock(m_mutex);
+    m_immediate = requestId;
+    m_immediateAt = bootTime();
+}
+
+std::optional<Uuid> CommitWatch::immediateAfter(std::chrono::nanoseconds time) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_immediateAt > time ? m_immediate : std::nullopt;
 }
 
 void CommitWatch::rememberOutcome(Operation& operation, Outcome outcome)

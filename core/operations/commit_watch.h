@@ -38,6 +38,11 @@ public:
     void recovered() { m_lost = false; }
 
     void remember(const OperationPtr& operation);
+    // A transfer or a new wallet was committed. These are not written again, but their loss must be noticed. They
+    // commit one after the other, so the last one stands for all.
+    void rememberImmediate(Uuid requestId);
+    // That request, if it was committed after this bootTime().
+    std::optional<Uuid> immediateAfter(std::chrono::nanoseconds time) const;
     // The outcome that another engine has recorded. Ignored after a loss, when it may come from the rewritten rows.
     void rememberOutcome(Operation& operation, Outcome outcome);
     // The accepted ones: what was refused or declined before anything was sent has no effect that could be lost.
@@ -58,6 +63,8 @@ private:
     std::chrono::nanoseconds m_beatAt{}; // bootTime() before the last beat that was confirmed
     std::string m_what;
     std::optional<std::chrono::nanoseconds> m_lostSince; // bootTime(); nothing: it is not known
+    std::optional<Uuid> m_immediate;
+    std::chrono::nanoseconds m_immediateAt{};
     std::deque<OperationPtr> m_operations;
     std::optional<std::chrono::nanoseconds> m_forgotten; // bootTime() of the last one that was
 };

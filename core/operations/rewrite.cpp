@@ -51,7 +51,7 @@ void resumeAfterLoss(Context& context, Flow& flow, const Operation& operation, s
 
 Result<void> rewriteBatch(Context& context, Flow& flow, db::Connection& connection, const Batch& batch)
 {
-    const auto claimed = claimKeys(connection, batch, context.options, {});
+    const auto claimed = claimKeys(connection, batch, context.options, std::nullopt);
     if (!claimed)
         return claimed.error();
     if (auto accepted = acceptAgain(context, connection, batch); !accepted)

@@ -52,6 +52,7 @@ struct Response {
         Duplicate, // another key has this invoice or reference; operationId is that request's
         WrongStatus, // this and the next one: the payment does not allow it; see the error's detail
         ExceedsAuthorized,
+        Paused, // after a restore, until an administrator resumes
         Refused, // see the error
     };
     Kind kind = Kind::Refused;

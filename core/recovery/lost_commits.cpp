@@ -35,7 +35,7 @@ Result<void> LostCommits::raiseAlarm(db::Connection& connection)
     return opened ? Result<void>() : opened.error();
 }
 
-Result<void> LostCommits::findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt)
+Result<bool> LostCommits::findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt)
 {
     const auto rows = unfinished(connection, m_context.watch.remembered());
     if (!rows)
@@ -43,9 +43,16 @@ Result<void> LostCommits::findMissing(db::Connection& connection, std::chrono::n
     std::int64_t missing = 0;
     for (int row = 0; row < rows->count(); ++row)
         missing += rows->boolean(row, 1) ? 1 : 0;
+    // An older one is covered by the heartbeats after it, and its record may have expired.
+    if (const auto request = m_context.watch.immediateAfter(intactAt - std::chrono::minutes(1))) {
+        const auto stored = connection.run(sql::recovery::hasRecord, db::Params().add(*request), db::Mode::Reads);
+        if (!stored)
+            return stored.error();
+        missing += stored->boolean(0, 0) ? 0 : 1;
+    }
     if (missing > 0)
         m_context.watch.rowsAreGone(missing, intactAt);
-    return {};
+    return m_context.watch.lost();
 }
 
 Result<void> LostCommits::rewrite(db::Connection& connection, bool dependents)

@@ -15,8 +15,8 @@ public:
     }
 
     // Halts the pipeline if a new server lacks a remembered operation. Heartbeats miss a loss of less than a second.
-    // From any thread.
-    Result<void> findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt);
+    // Returns whether any commit was lost. From any thread.
+    Result<bool> findMissing(db::Connection& connection, std::chrono::nanoseconds intactAt);
 
     // A chore of each second while the pipeline is halted. Each part of it may be done again.
     Result<void> step(db::Connection& connection);

@@ -23,11 +23,24 @@ Result<void> RestoreWatch::check(db::Connection& connection)
         if (auto handled = handleRestore(false); !handled)
             return handled;
     if (m_onNewServer && server->text(0, 1) != m_incarnation)
-        if (auto handled = m_onNewServer(connection, m_checkedAt); !handled)
+        if (auto handled = checkNewServer(connection); !handled)
             return handled;
     m_incarnation = server->text(0, 1);
     m_checkedAt = bootTime();
+    m_wasSynchronous = server->boolean(0, 2);
     return {};
+}
+
+Result<void> RestoreWatch::checkNewServer(db::Connection& connection) const
+{
+    const auto hasLost = m_onNewServer(connection, m_checkedAt);
+    if (!hasLost)
+        return hasLost.error();
+    if (*hasLost || m_incarnation.empty())
+        return {};
+    const auto confirmed = connection.run(sql::recovery::confirmCommits,
+                                          db::Params().add(m_instance).add(m_wasSynchronous));
+    return confirmed ? Result<void>() : confirmed.error();
 }
 
 // On its own connection, because many open payments take longer than a batch's statement timeout.

@@ -13,7 +13,8 @@ namespace tekil::recovery {
 class RestoreWatch {
 public:
     // Called when the server has restarted or been replaced, with the bootTime() of the last check before that.
-    using OnNewServer = std::function<Result<void>(db::Connection&, std::chrono::nanoseconds)>;
+    // Returns whether commits were lost.
+    using OnNewServer = std::function<Result<bool>(db::Connection&, std::chrono::nanoseconds)>;
 
     RestoreWatch(std::string dsn, Uuid instance) : m_dsn(std::move(dsn)), m_instance(instance) {}
     // Set once, when everything that it calls exists.
@@ -25,6 +26,7 @@ public:
     Result<void> reportLostCommits() const { return handleRestore(true); }
 
 private:
+    Result<void> checkNewServer(db::Connection& connection) const;
     Result<void> handleRestore(bool commitsLost) const;
 
     const std::string m_dsn;
@@ -33,6 +35,7 @@ private:
     OnNewServer m_onNewServer;
     std::string m_incarnation;
     std::chrono::nanoseconds m_checkedAt{};
+    bool m_wasSynchronous = false; // at the last check
 };
 
 } // namespace tekil::recovery

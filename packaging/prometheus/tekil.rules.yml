@@ -124,6 +124,12 @@ groups:
         annotations:
           summary: A merchant can debit another merchant's account, and nobody has confirmed that.
           next_step: Find the account with tekild admin merchant list, and revoke or confirm the grant.
+      - alert: TekilOutgoingPaused
+        expr: job:alarm_firing:max{alarm="outgoing_paused"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Withdrawals and merchants' refunds are paused after a restore or lost commits.
+          next_step: Compare them with the providers' records, then run tekild server resume.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

@@ -40,6 +40,7 @@ def check_money(cell, load, tekild):
 
     check("no engine had to restore lost commits",
           cell.sql("select case_id from tekil.reconciliation_case where kind = 'commits_lost'"))
+    check("withdrawals and refunds are not paused", cell.sql("select since from tekil.outgoing_pause"))
 
     verify = subprocess.run([tekild, "verify", "--dsn", cell.facts["ownerDsn"]],
                             capture_output=True, text=True, timeout=180)

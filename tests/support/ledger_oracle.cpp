@@ -482,11 +482,15 @@ void Bookkeeper::judgeMessages()
              "p.merchant_id and w.created_at < p.created_at)"))
         if (maySkipRequest.contains(row[0]))
             maySkipCompletion.insert(row[0]);
+    // After a restore, a dispute's events skip the numbers that may have been used.
+    const bool wasRestored = !m_reader.read("select 1 from tekil.server_state where restored_at is not null").empty();
     for (const Row& row : m_reader.read(
              ("select operation_id, sequence, kind from " + table + " order by operation_id, sequence").c_str())) {
         auto& [sequence, kind] = last[row[0]];
         const bool skips = (sequence == 0 && number(row[1]) == 2 && maySkipRequest.contains(row[0]))
-                           || (number(row[1]) == 3 && maySkipCompletion.contains(row[0]));
+                           || (number(row[1]) == 3 && maySkipCompletion.contains(row[0]))
+                           || (wasRestored && sequence < 1000 && number(row[1]) >= 1000
+                               && row[2].starts_with("Dispute"));
         expect(number(row[1]) == sequence + 1 || skips, "payment " + row[0] + " misses a message before " + row[1]);
         sequence = number(row[1]);
         if (row[2].starts_with("Payment") || row[2].starts_with("Withdrawal"))

@@ -3,6 +3,7 @@
 
 #include "ui/shell/act_words.h"
 #include "ui/shell/alarm_notifier.h"
+#include "ui/shell/resume_dialog.h"
 #include "ui/shell/shelve_dialog.h"
 #include "ui/widgets/text/format.h"
 
@@ -103,8 +104,8 @@ void AlarmLine::paintEvent(QPaintEvent*)
 AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
     : QWidget(parent), m_session(session), m_title(new Label({}, Face::Second, QFont::Bold)),
       m_none(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_said(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_shelve(new Button({})), m_all(new Button({})),
-      m_menu(new QMenu(this))
+      m_said(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_shelve(new Button({})),
+      m_resume(new Button({})), m_all(new Button({})), m_menu(new QMenu(this))
 {
     setFixedHeight(px(33));
     auto* row = new QHBoxLayout(this);
@@ -129,14 +130,21 @@ AlarmStrip::AlarmStrip(Session* session, QWidget* parent)
     }
     m_said->setElided(true);
     row->addWidget(m_said, 1);
+    row->addWidget(m_resume);
     m_all->setWeight(Button::Weight::Quiet);
     m_all->setMenu(m_menu);
     row->addWidget(m_all);
-    for (Button* button : {m_shelve, m_all, m_slots[0].acknowledge, m_slots[1].acknowledge, m_slots[2].acknowledge}) {
+    for (Button* button :
+         {m_shelve, m_resume, m_all, m_slots[0].acknowledge, m_slots[1].acknowledge, m_slots[2].acknowledge}) {
         button->setFont(faceFont(Face::Second));
         button->setFixedHeight(px(24));
     }
     connect(m_shelve, &Button::clicked, this, &AlarmStrip::shelveFirst);
+    connect(m_resume, &Button::clicked, this, [this] {
+        auto* dialog = new ResumeDialog(this);
+        connect(dialog, &ResumeDialog::confirmed, this, &AlarmStrip::submit);
+        dialog->open();
+    });
     connect(m_menu, &QMenu::aboutToShow, this, [this] { allMenu(); });
     connect(&m_timer, &QTimer::timeout, this, [this] {
         if (!m_session->isMinimized())
@@ -238,6 +246,10 @@ void AlarmStrip::showAlarms()
     m_shelve->setText(tr("Snooze…"));
     m_shelve->setEnabled(why.isEmpty());
     m_shelve->setToolTip(why);
+    m_resume->setText(tr("Resume withdrawals and refunds…"));
+    m_resume->setEnabled(m_session->state().reads());
+    m_resume->setVisible(m_session->facts().role == u"admin"_s
+                         && std::ranges::count(m_alarms, u"outgoing_paused"_s, &Alarm::kind) > 0);
     fit();
 }
 
@@ -252,7 +264,8 @@ void AlarmStrip::fit()
     const auto needs = [](const Slot& place) {
         return place.line->minimumSizeHint().width() + place.acknowledge->sizeHint().width() + px(16);
     };
-    int left = width() - px(28) - m_title->sizeHint().width() - px(150);
+    int left = width() - px(28) - m_title->sizeHint().width() - px(150)
+               - (m_resume->isHidden() ? 0 : m_resume->sizeHint().width() + px(8));
     qsizetype fitting = 0;
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
         const bool exists = static_cast<qsizetype>(i) < open.size();

@@ -48,6 +48,7 @@ public:
     AlarmLine* line(int place) const { return m_slots.at(static_cast<std::size_t>(place)).line; }
     Button* acknowledgeButton(int place) const { return m_slots.at(static_cast<std::size_t>(place)).acknowledge; }
     Button* shelveButton() const { return m_shelve; }
+    Button* resumeButton() const { return m_resume; }
     Button* allButton() const { return m_all; }
     QMenu* allMenu(); // filled anew
     QString said() const { return m_said->text(); }
@@ -83,7 +84,7 @@ private:
     Session* m_session;
     Label *m_title, *m_none, *m_said;
     std::array<Slot, kShown> m_slots{};
-    Button *m_shelve, *m_all;
+    Button *m_shelve, *m_resume, *m_all;
     QMenu* m_menu;
     QVector<Alarm> m_alarms;
     QSet<QString> m_called; // urgent ones for which the window has asked for attention

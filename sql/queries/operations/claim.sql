@@ -1,5 +1,6 @@
 -- Resolves the defaults of new requests, and claims the keys of those that may be executed. operations.read_back explains the rest.
 -- Nothing is claimed for the providers in $17: this engine takes on no new work for them at present.
+-- It is null for requests that are written again after lost commits, which a pause does not stop either.
 -- A token payment ($18) or a checkout ($24) has no payer. $25 lists the features that a generic provider must have.
 -- $21 lists, for each request, the provider kinds that cannot take it.
 -- An operation on an existing payment ($23) has that payment's account and provider, which need no check.
@@ -31,7 +32,9 @@ select row (i.merchant_id, i.idempotency_key, i.operation_id, i.kind, i.payment_
        select x.provider_id, x.kind, x.disabled, x.features from tekil.provider x
         where x.provider_id = case when i.provider_name is null then m.default_provider_id
             else (select n.provider_id from tekil.provider n where n.name = i.provider_name) end offset 0) v
- where v.provider_id <> all ($17::bigint[])
+ where ($17::bigint[] is null
+        or v.provider_id <> all ($17::bigint[])
+           and (i.kind not in ('refund', 'withdrawal') or not exists (select from tekil.outgoing_pause p where p.only_row)))
    and (v.kind = any (string_to_array(i.refusing_kinds, ','))) is not true
    and (i.payment_id is not null
         or not v.disabled

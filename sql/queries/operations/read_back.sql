@@ -26,7 +26,8 @@ select case when r.operation_id is null and m.merchant_id is null then 'merchant
                 (select min(f) from string_to_table(i.features, ',') f where f <> all (v.features))),
        v.kind, coalesce(r.response_status, h.status), coalesce(r.response_body, h.body),
        r.status, coalesce(r.provider_id, v.provider_id), (extract(epoch from r.locked_until - clock_timestamp()) * 1000)::bigint,
-       (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null
+       (extract(epoch from clock_timestamp() - r.created_at) * 1000)::bigint, r.lease_holder is not null,
+       exists (select from tekil.outgoing_pause x where x.only_row)
   from unnest($1::bigint[], $2::text[], $3::bigint[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::uuid[], $9::bytea[],
               $11::boolean[], $12::text[]) with ordinality
        as i (merchant_id, idempotency_key, account_id, provider_name, amount_minor, currency, invoice_id, payment_id, request_hash,

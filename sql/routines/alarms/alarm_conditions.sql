@@ -139,6 +139,10 @@ begin
     select 'doubtful_grant', m.name, 2, count(*), min(d.found_at), max(d.found_at), null
       from tekil.doubtful_grant d join tekil.merchant m using (merchant_id) group by m.name
     union all
+    -- After a failover, the engines get ten seconds to confirm that nothing was lost.
+    select 'outgoing_paused', 'restore', 1, 1, p.since, p.since, null
+      from tekil.outgoing_pause p where p.awaited_engines is null or p.since < moment - interval '10 seconds'
+    union all
     select 'mixed_brokers', 'brokers', 2, count(*), max(i.started_at), max(i.started_at), null
       from live l join tekil.engine_instance i using (instance_id)
      where l.draining_at is null and i.roles && '{relay,worker}' having min(i.broker) <> max(i.broker)

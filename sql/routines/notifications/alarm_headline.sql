@@ -37,4 +37,5 @@ select * from (values
     ('long_transaction', 'A transaction has been open for more than 5 minutes', null),
     ('wal_archive', 'PostgreSQL cannot archive its WAL', null),
     ('doubtful_grant', 'Merchant %s can debit an account of another merchant', 'Accounts'),
+    ('outgoing_paused', 'Withdrawals and refunds are paused after a restore', null),
     ('holidays_ending', 'The holiday calendar ends with %s', null)) h (name, headline, value_label);

@@ -15,6 +15,12 @@ begin
         if not exists (select from tekil.operation o where o.operation_id = ids[i]) then
             update tekil.idempotency_record r set created_at = least(r.created_at, clock_timestamp() - ages_ms[i] * interval '1 ms')
              where r.operation_id = ids[i];
+            -- A collection account that was lost too has been opened again under a new number.
+            if claim.kind = 'refund' and claim.idempotency_key <> tekil.internal_key(claim.operation_id) then
+                update tekil.idempotency_record r
+                   set account_id = coalesce((select p.collection_account_id from tekil.payment p where p.operation_id = r.payment_id), r.account_id)
+                 where r.operation_id = ids[i] returning r.account_id into claim.account_id;
+            end if;
             continue when not tekil.restore_claim(claim, instance, outcomes[i]);
         end if;
         if outcomes[i] in ('declined', 'refused', 'lapsed', 'returned') then

@@ -68,6 +68,13 @@ private Q_SLOTS:
         QCOMPARE(refundable(), "7000"s);
     }
 
+    void aDisputeAfterARestoreReusesNoEventId()
+    {
+        m_shop->sql("select tekil.after_restore(gen_random_uuid())");
+        m_shop->event(m_paid, "disputed", "D-1", "100.00");
+        QCOMPARE(m_shop->sql("select sequence >= 1000 from tekil.outbox_message where kind = 'DisputeOpened'"), "t"s);
+    }
+
     void aWinReturnsTheMoneyOnceEvenIfItIsReportedFirst()
     {
         m_shop->event(m_paid, "dispute_won", "D-1", "100.00");

@@ -148,6 +148,7 @@ private:
     static bool isOfFormat(const std::string& text, const std::string& format)
     {
         const char* const pattern = format == "uuid"        ? "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+                                    : format == "int64"     ? R"(^\d{1,18}$)"
                                     : format == "date-time" ? R"(^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d+Z$)"
                                                             : "a^"; // another format fits nothing
         return QRegularExpression(QString::fromLatin1(pattern)).match(QString::fromStdString(text)).hasMatch();
@@ -508,8 +509,8 @@ void OpenApiTest::anAnswerIsAsDescribed()
 // What the list above cannot bring about: a slow client is cut after ten seconds, the others are an engine in trouble.
 void OpenApiTest::everyDescribedProblemWasMet()
 {
-    std::set<std::string> described,
-        met{"request-timeout", "internal", "overloaded", "database-unavailable", "provider-unavailable", "draining"};
+    std::set<std::string> described, met{"outgoing-paused",      "request-timeout",      "internal", "overloaded",
+                                         "database-unavailable", "provider-unavailable", "draining"};
     for (const JsonMember& schema : m_document.find("components")->find("schemas")->members)
         if (schema.name.ends_with("Problem"))
             described.insert(schema.value.find("properties")->find("type")->find("const")->text.substr(10));

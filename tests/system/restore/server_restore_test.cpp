@@ -5,6 +5,9 @@
 
 #include <QTest>
 
+#include <csignal>
+#include <fstream>
+
 using namespace tekil::test;
 using namespace std::string_literals;
 using Method = ServerCopy::Method;
@@ -41,6 +44,14 @@ Reply withdraw(const Engine& engine, std::size_t provider, const std::string& ke
                     R"({"accountId":101,"currency":"TRY","destination":{"token":"ba_1"},"amount":")" + amount
                         + R"(","reference":")" + key + "\"}");
 }
+
+std::string openWallet(const Engine& engine)
+{
+    return exchange(engine.port(), "POST", "/accounts", Site::headers(kNeither, freshKey()), R"({"currency":"TRY"})")
+        .member("accountId");
+}
+const std::string kPauseAlarms
+    = "select count(*) from tekil.alarm_conditions(now() + '1 min') where kind = 'outgoing_paused'";
 const std::string kWithdrawals = "select string_agg(concat_ws(':', reference, status, failure_code), ' ' order by "
                                  "created_at) from tekil.withdrawal";
 const std::string kCheckout = "\"checkout\":{\"returnUrl\":\"https://shop.example\"}";
@@ -200,6 +211,104 @@ private Q_SLOTS:
         QCOMPARE(m_banks->steps().size(), 5U);
         QCOMPARE(restored.sql("select reserved_minor from tekil.account where account_id = 101"), "7000"s);
         checkLedger(restored);
+    }
+
+    void aRestorePausesOutgoingMoneyAndReusesNoNumber_data() { aRestoreSendsNothingTwice_data(); }
+    void aRestorePausesOutgoingMoneyAndReusesNoNumber()
+    {
+        QFETCH(Method, method);
+        QFETCH(bool, isReported);
+        auto engine = m_site->startWithLongLease("api");
+        const std::string paid
+            = Site::post(engine->port(), kNeither, payment("10.00"), freshKey()).member("operationId");
+        QCOMPARE(withdraw(*engine, kNeither, "kept").status, 201);
+        const ServerCopy first = copy(method), second = copy(method);
+        std::int64_t wallet = std::stoll(openWallet(*engine));
+        QCOMPARE(withdraw(*engine, kNeither, "lost").status, 201);
+        QCOMPARE(refund(*engine, kNeither, paid, "lost-refund").status, 201);
+
+        for (const ServerCopy* restored : {&first, &second}) {
+            if (isReported)
+                QCOMPARE(restored->tekild({"server", "restored"}).exitCode, 0);
+            engine = m_site->start("api", {}, restored->dsn());
+            const std::int64_t earlier = std::exchange(wallet, std::stoll(openWallet(*engine)));
+            QCOMPARE_GT(wallet, earlier);
+            QCOMPARE(withdraw(*engine, kNeither, "lost").problem(), "outgoing-paused"s);
+            QCOMPARE(refund(*engine, kNeither, paid, "lost-refund").problem(), "outgoing-paused"s);
+            QCOMPARE(restored->sql(kPauseAlarms), "1"s);
+        }
+        QCOMPARE(m_banks->steps().size() + m_banks->refunds().size(), 3U);
+        QCOMPARE(withdraw(*engine, kNeither, "kept").header("Idempotent-Replayed"), "true"s);
+        QCOMPARE(Site::post(engine->port(), kNeither, payment("1.00"), freshKey()).status, 201);
+
+        QCOMPARE(second.tekild({"server", "resume", "--reason", " "}).exitCode, 1);
+        QCOMPARE(withdraw(*engine, kNeither, "new").status, 503);
+        QCOMPARE(second.tekild({"server", "resume", "--reason", "compared"}).exitCode, 0);
+        QCOMPARE(withdraw(*engine, kNeither, "new").status, 201);
+        QCOMPARE(second.sql(kPauseAlarms), "0"s);
+        QCOMPARE(second.sql("select facts ->> 'reason' from tekil.audit_log where act = 'server.resume'"), "compared"s);
+    }
+
+    void aFailoverPausesUnlessEnginesConfirmThatNothingWasLost_data()
+    {
+        QTest::addColumn<bool>("isSynchronous");
+        QTest::addColumn<bool>("losesAnEngine");
+        QTest::addColumn<int>("status");
+        QTest::newRow("all engines confirm") << false << false << 201;
+        QTest::newRow("one engine cannot") << false << true << 503;
+        QTest::newRow("one is enough with a synchronous standby") << true << true << 201;
+    }
+
+    void aFailoverPausesUnlessEnginesConfirmThatNothingWasLost()
+    {
+        QFETCH(bool, isSynchronous);
+        QFETCH(bool, losesAnEngine);
+        QFETCH(int, status);
+        ServerCopy primary = copy(Method::Snapshot);
+        const ServerCopy standby(primary.host(), m_site->database().name(), Method::Standby);
+        const auto configure = [](const ServerCopy& server, const std::string& setting) {
+            server.sql("alter system set " + setting);
+            server.sql("select pg_reload_conf()");
+        };
+        configure(standby, "primary_conninfo = 'user=postgres host=" + primary.host() + "'");
+        configure(primary, isSynchronous ? "synchronous_standby_names = '*'" : "synchronous_standby_names = ''");
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select sync_state from pg_stat_replication"),
+                                  isSynchronous ? "sync"s : "async"s, kWait);
+        const std::string both = primary.dsn() + " host=" + primary.host() + "," + standby.host();
+        const auto engine = m_site->start("api", {}, both), other = m_site->start("api", {}, both);
+        QCOMPARE(withdraw(*engine, kNeither, "before").status, 201);
+        QVERIFY(!openWallet(*engine).empty());
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select count(*) from tekil.engine_instance where beats > 1"), "2"s,
+                                  kWait);
+
+        if (losesAnEngine)
+            other->process().send(SIGKILL);
+        // A fast shutdown sends all WAL to the standby first.
+        std::ifstream pidFile(primary.host() + "/data/postmaster.pid");
+        pid_t postmaster = 0;
+        QVERIFY(pidFile >> postmaster && kill(postmaster, SIGINT) == 0);
+        QTRY_VERIFY_WITH_TIMEOUT(!std::filesystem::exists(primary.host() + "/data/postmaster.pid"), kWait);
+        standby.sql("select pg_promote()");
+        QTRY_COMPARE_WITH_TIMEOUT(withdraw(*engine, kNeither, "before").status, 201, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(withdraw(*engine, kNeither, "after").status, status, kWait);
+        QCOMPARE(standby.sql(kPauseAlarms), status == 503 ? "1"s : "0"s);
+        QCOMPARE(std::stoll(openWallet(*engine)) > 1'000'000, status == 503);
+    }
+
+    void aFailoverThatLosesOnlyAWalletIsNoticed()
+    {
+        ServerCopy primary = copy(Method::Snapshot);
+        const std::string standbyLink = primary.host() + "/standby";
+        const auto engine = m_site->start({}, {}, primary.dsn() + " host=" + primary.host() + "," + standbyLink);
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select beats > 0 from tekil.engine_instance"), "t"s, kWait);
+        const ServerCopy standby(primary.host(), m_site->database().name(), Method::NewTimeline);
+        std::filesystem::create_directory_symlink(standby.host(), standbyLink);
+        standby.sql("update tekil.engine_instance set beats = 9999, heartbeat_at = now() + interval '1 h'");
+        QVERIFY(!openWallet(*engine).empty());
+
+        primary.crash();
+        QTRY_COMPARE_WITH_TIMEOUT(standby.sql("select kind from tekil.reconciliation_case"), "commits_lost"s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(withdraw(*engine, kNeither, "after").problem(), "outgoing-paused"s, kWait);
     }
 
     void aRejectionAfterAnUndetectedSnapshotAsksTheProviderFirst()

@@ -15,6 +15,7 @@
 #include "ui/records/payments/payment_inspector.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/find_box.h"
+#include "ui/shell/resume_dialog.h"
 #include "ui/shell/shelve_dialog.h"
 #include "ui/widgets/inputs/field.h"
 #include "ui/widgets/tables/record_table.h"
@@ -183,6 +184,31 @@ private Q_SLOTS:
         QVERIFY(about);
         actionNamed(about, u"Acknowledge"_s)->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(m_console->sql("select count(*) from tekil.alarm_answer"), std::string("2"), kWait);
+    }
+
+    void onlyAnAdminResumesWithdrawalsAndRefunds()
+    {
+        m_console->sql("select tekil.pause_outgoing(null)");
+        signIn(u"finance1"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(strip()->line(0)->text(), u"Withdrawals and refunds are paused after a restore"_s,
+                                  kWait);
+        QVERIFY(!strip()->resumeButton()->isVisible());
+        QTest::mouseClick(strip()->acknowledgeButton(0), Qt::LeftButton);
+        QTRY_COMPARE_WITH_TIMEOUT(strip()->shown().size(), 0, kWait);
+
+        signIn(u"admin1"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(strip()->resumeButton()->isVisible(), kWait);
+        QTest::mouseClick(strip()->resumeButton(), Qt::LeftButton);
+        auto* dialog = openDialog<ResumeDialog>();
+        QVERIFY(dialog);
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QVERIFY(dialog->isVisible());
+        QTest::keyClicks(dialog->findChild<QLineEdit*>(), u"compared"_s);
+        QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(strip()->alarms().isEmpty(), kWait);
+        QCOMPARE(m_console->sql(
+                     "select actor || ' ' || (facts ->> 'reason') from tekil.audit_log where act = 'server.resume'"),
+                 std::string("admin1 compared"));
     }
 
     void theLetterAInAListAcknowledgesTheFirstAlarm()

@@ -35,7 +35,8 @@ constexpr std::array kCauses{Cause{u"provider-unavailable", QT_TRANSLATE_NOOP("R
                              Cause{u"internal", QT_TRANSLATE_NOOP("RefusalCause", "Internal error")},
                              Cause{u"draining", QT_TRANSLATE_NOOP("RefusalCause", "Engine shutting down")},
                              Cause{u"wrong-status", QT_TRANSLATE_NOOP("RefusalCause", "Wrong payment status")},
-                             Cause{u"capture-exceeds", QT_TRANSLATE_NOOP("RefusalCause", "Capture too large")}};
+                             Cause{u"capture-exceeds", QT_TRANSLATE_NOOP("RefusalCause", "Capture too large")},
+                             Cause{u"outgoing-paused", QT_TRANSLATE_NOOP("RefusalCause", "Paused after a restore")}};
 
 } // namespace
 

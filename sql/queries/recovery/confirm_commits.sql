@@ -1,0 +1,2 @@
+-- See tekil.confirm_commits.
+select tekil.confirm_commits($1, $2)

@@ -1,0 +1,2 @@
+-- See tekil.resume_outgoing.
+select tekil.resume_outgoing($1)
