@@ -47,6 +47,9 @@ Result<audit::ExportReport> exportFrom(const Target& target, const AuditOptions&
             return sealer ? engine.error() : sealer.error();
         if (const auto sealed = sealer->seal(*engine); !sealed)
             return sealed.error();
+        for (const audit::Sealer::Problem& problem : {sealer->keyProblem(), sealer->headProblem()})
+            if (!problem.cause.empty())
+                std::fprintf(stderr, "tekild: %s\n", problem.detail.c_str());
     }
     auto connection = target.connectAsOwner(Target::Use::Reads);
     if (!connection)

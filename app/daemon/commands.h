@@ -48,10 +48,12 @@ struct AuditOptions {
     std::optional<std::int64_t> to;
     std::string out, file, keys;
     std::string key; // a private key's file
+    std::string head, reason;
     bool make = false;
 };
 int auditExport(const TargetOptions& target, const AuditOptions& options, bool json);
 int auditCheck(const AuditOptions& options, bool json);
+int auditCountersign(const TargetOptions& target, const AuditOptions& options, bool json);
 int auditKey(const TargetOptions& target, const AuditOptions& options);
 
 int workspaceStatus(const TargetOptions& target, bool json);

@@ -209,6 +209,15 @@ void addAudit(CLI::App& app, Options& options, Command& chosen)
         ->required()
         ->check(CLI::ExistingFile);
     check->callback([&options, &chosen] { chosen = [&options] { return auditCheck(options.audit, options.json); }; });
+    CLI::App* sign = audit->add_subcommand(
+        "countersign", "Vouches for seals that have no signature or another key's, and makes this key the log's key.");
+    sign->add_option("--reason", o.reason, "Why the seals lack the key, for the audit log")->required();
+    sign->add_option("--file", o.key, "A server's private key; a workspace has its own")->check(CLI::ExistingFile);
+    sign->add_option("--audit-head", o.head, "The engine's head file, if it is not beside the key")
+        ->check(CLI::ExistingFile);
+    sign->callback([&options, &chosen] {
+        chosen = [&options] { return auditCountersign(options.target, options.audit, options.json); };
+    });
     CLI::App* key = audit->add_subcommand("key", "Prints the public keys that the audit log's seals are checked with.");
     key->add_option("--file", o.key, "A server's private key, as audit_key in its configuration names it");
     key->add_option("--make", o.key, "Creates a new private key in this file first")->excludes("--file");

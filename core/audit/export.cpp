@@ -207,6 +207,8 @@ std::string Checker::seeEntry(const std::string& line, const JsonValue& json)
         return "is entry " + std::to_string(entry.number) + " where " + std::to_string(m_number + 1) + " belongs";
     if (line != lineOf(entry, hash))
         return "is not entry " + std::to_string(entry.number) + " as it was sealed, or what is before it is not";
+    if (entry.act == kCountersignAct)
+        m_judge.seeCountersignature(entry.facts);
     m_number = entry.number;
     m_hash = hash;
     return {};
@@ -233,7 +235,8 @@ std::string Checker::seeSeal(const std::string& line, const JsonValue& json)
     m_sealStart = seal.head;
     const std::size_t before = m_judge.problems().size();
     m_judge.see(seal);
-    return m_judge.problems().size() == before
+    // A problem with the key counts only at the end, because a countersignature may follow.
+    return m_judge.problems().size() == before || m_judge.problems().back().isAboutKey
                ? std::string()
                : "seal " + std::to_string(seal.last) + " " + m_judge.problems().back().what;
 }

@@ -4,6 +4,7 @@
 #include "sql_queries.h"
 
 #include <spdlog/spdlog.h>
+#include <unistd.h>
 
 namespace tekil::audit {
 
@@ -11,7 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr int kBatch = 5'000; // entries under one seal: a fifth of a second's work
 constexpr auto kTellEvery = 30s;
 
 } // namespace
@@ -24,8 +24,7 @@ Sealer::Sealer(std::optional<Files> files, std::optional<SigningKey> key)
 Result<Sealer> Sealer::open(std::optional<Files> files)
 {
     if (!files) {
-        spdlog::warn(
-            "the audit log is sealed without a signature: name a key with audit_key in the configuration file");
+        spdlog::warn("the audit log gets no signature from this engine: name a key with --audit-key or audit_key");
         return Sealer(std::nullopt, std::nullopt);
     }
     auto key = openKey(*files);
@@ -39,66 +38,81 @@ Result<void> Sealer::seal(db::Connection& connection)
     auto more = look(connection);
     while (more && *more)
         more = sealBatch(connection);
+    keepHead();
     if (!more)
         return more.error();
     tellHead();
     return {};
 }
 
-// Whether anything waits; and whether the log still has what was remembered of it.
+// Whether anything waits that this sealer may seal; and whether the log still has what was remembered of it.
 Result<bool> Sealer::look(db::Connection& connection)
 {
     const auto read = m_files ? readHead(*m_files) : Result<std::optional<Head>>(std::nullopt);
-    if (!read)
-        return read.error();
-    const std::optional<Head>& remembered = *read;
+    const std::optional<Head> remembered = read ? *read : std::nullopt;
     const auto number = remembered ? std::optional(remembered->number) : std::nullopt;
     const auto rows = connection.run(sql::audit::state, db::Params().add(number), db::Mode::Reads);
     if (!rows)
         return rows.error();
-    const bool fits = !remembered || rows->optionalText(0, 1) == hex(remembered->hash);
-    if (!fits && m_fits)
-        spdlog::critical("the audit log was changed: it does not have its head {} any more, which {} remembers",
-                         textOf(*remembered), m_files->head.string());
-    m_fits = fits;
-    return rows->boolean(0, 0);
+    m_headProblem = {};
+    if (!read)
+        m_headProblem = {"unusable", "cannot read the audit head: " + read.error().detail};
+    else if (remembered && rows->optionalText(0, 1) != hex(remembered->hash))
+        m_headProblem = {
+            "lost", fmt::format("the audit log was changed: it does not have its head {} any more, which {} remembers",
+                                textOf(*remembered), m_files->head.string())};
+    else if (m_files && access((m_files->head.parent_path() / ".").c_str(), W_OK) != 0)
+        m_headProblem = {"unusable", "cannot write the audit head " + m_files->head.string()
+                                         + ": name a file in a writable folder with --audit-head"};
+    const auto hasKey = hasKeyOfLog(connection, std::nullopt);
+    return hasKey ? Result<bool>(*hasKey && rows->boolean(0, 0)) : hasKey;
+}
+
+// Another key may continue the log only if its holder trusts the log's key, as after a rotation or a restore.
+Result<bool> Sealer::hasKeyOfLog(db::Connection& connection, std::optional<std::int64_t> before)
+{
+    const auto rows = connection.run(sql::audit::currentKey, db::Params().add(before), db::Mode::Reads);
+    if (!rows)
+        return rows.error();
+    m_keyProblem = {};
+    if (rows->count() == 0 || (m_key && rows->text(0, 0) == m_key->id()))
+        return true;
+    const std::string logKey(rows->text(0, 0));
+    if (const auto trusted = m_files ? trustedKeys(*m_files) : PublicKeys(); trusted && trusted->has(logKey))
+        return true;
+    m_keyProblem = {m_key ? "wrong" : "missing",
+                    fmt::format("this engine does not seal the audit log, which is signed with the key {}: it has {}",
+                                logKey, m_key ? "the key " + m_key->id() : "no audit key")};
+    return false;
 }
 
 Result<bool> Sealer::sealBatch(db::Connection& connection)
 {
     auto transaction = db::Transaction::begin(connection);
-    if (!transaction)
-        return transaction.error();
-    const auto numbered = transaction->run(sql::audit::number, db::Params().add(kBatch));
-    if (!numbered)
-        return numbered.error();
-    if (numbered->count() == 0)
+    const auto seal = transaction ? writeSeal(*transaction, m_key) : transaction.error();
+    if (!seal)
+        return seal.error();
+    if (!*seal)
         return false;
-    Seal seal = readSeal(*numbered, 0);
-    if (m_key) {
-        seal.keyId = m_key->id();
-        seal.signature = m_key->sign(signedText(seal));
-    }
-    db::Params params;
-    params.add(seal.first).add(seal.last).add(hex(seal.previous)).add(hex(seal.head)).add(seal.sealedAt);
-    if (m_key)
-        params.add(seal.keyId).add(toHex(seal.signature)).add(m_key->publicPem());
-    else
-        params.addNull().addNull().addNull();
-    if (const auto kept = transaction->run(sql::audit::keepSeal, params); !kept)
-        return kept.error();
+    // Again, because another sealer may have signed before this one had its turn.
+    if (auto hasKey = hasKeyOfLog(connection, (*seal)->first); !hasKey || !*hasKey)
+        return hasKey;
     if (const auto committed = transaction->commit(); !committed)
         return committed.error();
-    if (const auto kept = keep(seal); !kept)
-        return kept.error();
+    m_head = Head{(*seal)->last, (*seal)->head};
+    m_isHeadDue = m_files.has_value();
     return true;
 }
 
-Result<void> Sealer::keep(const Seal& seal)
+void Sealer::keepHead()
 {
-    m_head = Head{seal.last, seal.head};
     // Whatever does not go on from what was remembered must not take its place: it is the evidence.
-    return m_files && m_fits ? advanceHead(*m_files, *m_head) : Result<void>();
+    if (!m_isHeadDue || !m_headProblem.cause.empty())
+        return;
+    const auto kept = advanceHead(*m_files, *m_head);
+    m_isHeadDue = !kept;
+    if (!kept)
+        m_headProblem = {"unusable", "cannot write the audit head: " + kept.error().detail};
 }
 
 void Sealer::tellHead()

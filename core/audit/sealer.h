@@ -12,24 +12,34 @@ namespace tekil::audit {
 
 class Sealer {
 public:
-    // Without files it seals without a signature, and says so. IoFailed, InvalidArgument: the key cannot be read.
+    // Without files it seals without a signature, as long as the log has never had one. IoFailed, InvalidArgument: the
+    // key cannot be read.
     static Result<Sealer> open(std::optional<Files> files);
 
-    // Seals all that waits, in batches. A remembered head that the log no longer has is a critical line in the log; it
-    // stays remembered until people take its file away, and the sealing goes on.
+    // Seals all that waits, in batches. A remembered head that the log no longer has stays remembered until people take
+    // its file away, and the sealing goes on.
     Result<void> seal(db::Connection& connection);
+
+    // What the last seal() found. The cause is empty if nothing is wrong.
+    struct Problem {
+        std::string cause = {}, detail = {};
+    };
+    const Problem& keyProblem() const { return m_keyProblem; } // missing | wrong: nothing is sealed
+    const Problem& headProblem() const { return m_headProblem; } // lost | unusable: sealing goes on
 
 private:
     Sealer(std::optional<Files> files, std::optional<SigningKey> key);
 
     Result<bool> sealBatch(db::Connection& connection);
     Result<bool> look(db::Connection& connection);
-    Result<void> keep(const Seal& seal);
+    Result<bool> hasKeyOfLog(db::Connection& connection, std::optional<std::int64_t> before);
+    void keepHead();
     void tellHead();
 
     std::optional<Files> m_files;
     std::optional<SigningKey> m_key;
-    bool m_fits = true; // the log has the remembered head
+    Problem m_keyProblem, m_headProblem;
+    bool m_isHeadDue = false; // m_head is not in its file yet
     std::optional<Head> m_head;
     std::optional<Head> m_toldHead;
     std::optional<std::chrono::steady_clock::time_point> m_toldAt;

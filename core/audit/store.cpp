@@ -2,11 +2,14 @@
 
 #include "sql_queries.h"
 
+#include <algorithm>
+
 namespace tekil::audit {
 
 namespace {
 
 constexpr int kPage = 5'000;
+constexpr int kSealedAtOnce = 5'000; // a fifth of a second's work
 
 Sha256 hashIn(const db::Rows& rows, int row, int column)
 {
@@ -45,6 +48,28 @@ Seal readSeal(const db::Rows& rows, int row)
         seal.signature = *fromHex(rows.text(row, 6));
     }
     return seal;
+}
+
+Result<std::optional<Seal>> writeSeal(db::Transaction& transaction, const std::optional<SigningKey>& key)
+{
+    const auto numbered = transaction.run(sql::audit::number, db::Params().add(kSealedAtOnce));
+    if (!numbered)
+        return numbered.error();
+    if (numbered->count() == 0)
+        return std::optional<Seal>();
+    Seal seal = readSeal(*numbered, 0);
+    db::Params params;
+    params.add(seal.first).add(seal.last).add(hex(seal.previous)).add(hex(seal.head)).add(seal.sealedAt);
+    if (key) {
+        seal.keyId = key->id();
+        seal.signature = key->sign(signedText(seal));
+        params.add(seal.keyId).add(toHex(seal.signature)).add(key->publicPem());
+    } else {
+        params.addNull().addNull().addNull();
+    }
+    if (const auto kept = transaction.run(sql::audit::keepSeal, params); !kept)
+        return kept.error();
+    return std::optional(seal);
 }
 
 Result<void> readSeals(db::Connection& connection, std::int64_t after, const std::function<bool(const Seal&)>& each)
@@ -115,6 +140,14 @@ Result<SealCheck> checkSeals(db::Connection& connection, const PublicKeys& keys,
     });
     if (!read)
         return read.error();
+    if (!judge.problems().empty()) {
+        const auto entries = connection.run(sql::audit::countersignatures, db::Params().add(kCountersignAct),
+                                            db::Mode::Reads);
+        if (!entries)
+            return entries.error();
+        for (int row = 0; row < entries->count(); ++row)
+            judge.seeCountersignature(entries->text(row, 0));
+    }
     judge.end();
     SealCheck check{judge.problems(), {}};
     const auto number = remembered ? std::optional(remembered->number) : std::nullopt;
@@ -129,6 +162,10 @@ Result<SealCheck> checkSeals(db::Connection& connection, const PublicKeys& keys,
                  + (judge.seals() == 0 ? "" : " up to entry " + textOf({judge.last().last, judge.last().head}));
     if (judge.unsignedSeals() > 0)
         check.note += ", " + std::to_string(judge.unsignedSeals()) + " not signed";
+    if (judge.countersignedSeals() > 0)
+        check.note += ", " + std::to_string(judge.countersignedSeals()) + " countersigned";
+    if (std::ranges::any_of(check.problems, &SealProblem::isAboutKey))
+        check.note += " (if an engine ran without the right key, see tekild audit countersign)";
     if (keys.isEmpty())
         check.note += ", signatures not checked: no key is named";
     check.note += remembered ? ", head as remembered at " + std::to_string(remembered->number) : ", no head remembered";

@@ -24,6 +24,8 @@ struct Act {
 Result<void> writeAct(db::Connection& connection, const Act& act);
 
 Seal readSeal(const db::Rows& rows, int row);
+// Seals one batch of new entries. Nothing if there are none, or if another sealer is at work.
+Result<std::optional<Seal>> writeSeal(db::Transaction& transaction, const std::optional<SigningKey>& key);
 // The seals that end after a number, in their order, a page at a time. `each` tells whether to go on.
 Result<void> readSeals(db::Connection& connection, std::int64_t after, const std::function<bool(const Seal&)>& each);
 struct ChainedEntry {

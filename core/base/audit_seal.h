@@ -6,6 +6,7 @@
 #include "core/base/audit_key.h"
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -27,9 +28,17 @@ std::string signedText(const Seal& seal);
 
 std::string lineOf(const Seal& seal);
 
+// A countersignature vouches afterwards for the log up to a head, where seals are unsigned or have another key. It is
+// an audit entry whose facts carry their own signature, because an engine seals whatever it finds in the log.
+inline constexpr std::string_view kCountersignAct = "audit.countersign";
+// The signed text is three lines: "tekil-audit-countersignature-1", the entry's number and its hash in hex.
+std::string countersignatureFacts(const SigningKey& key, std::int64_t last, const Sha256& head,
+                                  std::string_view reason);
+
 struct SealProblem {
     std::int64_t last;
     std::string what;
+    bool isAboutKey = false; // a missing or unknown key, which a countersignature makes good
 };
 
 // Judges seals, given in their order. Once one is signed all after it are; with keys at hand the last one is signed by
@@ -39,11 +48,14 @@ public:
     explicit SealJudge(const PublicKeys& keys) : m_keys(keys) {}
 
     void see(const Seal& seal);
+    // At any time after the seal that it names. An invalid one is ignored.
+    void seeCountersignature(std::string_view facts);
     void end();
 
     const std::vector<SealProblem>& problems() const { return m_problems; }
     std::int64_t seals() const { return m_seals; }
     std::int64_t unsignedSeals() const { return m_unsigned; }
+    std::int64_t countersignedSeals() const { return m_countersigned; }
     const Seal& last() const { return m_last; }
 
 private:
@@ -51,6 +63,8 @@ private:
     std::vector<SealProblem> m_problems;
     std::int64_t m_seals = 0;
     std::int64_t m_unsigned = 0;
+    std::int64_t m_countersigned = 0;
+    std::map<std::int64_t, Sha256> m_heads; // from the first problem on
     Seal m_last;
 };
 

@@ -73,6 +73,7 @@ const char* patternOf(const QString& action)
         {u"provider.events_secret"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the event secret of %2")},
         {u"provider.settlement"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 changed the settlement settings of %2")},
         {u"secrets.rotate_key"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 rotated the secrets key")},
+        {u"audit.countersign"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 countersigned the audit log")},
         {u"server.restore_detected"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 detected a database restore")},
         {u"server.restored"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 reported a database restore")},
         {u"server.resume"_s, QT_TRANSLATE_NOOP("AuditSentence", "%1 resumed withdrawals and refunds")},

@@ -49,6 +49,8 @@ Result<void> checkChain(TaskContext& context, tekil::audit::PublicKeys keys, Cha
             findings.add(Text::tr("Entry %1 was changed after it was sealed.").arg(expected));
         if (link.seal && link.seal->head != link.hash)
             findings.add(Text::tr("The seal at entry %1 does not match the entries.").arg(link.entry.number));
+        if (link.entry.act == tekil::audit::kCountersignAct)
+            judge.seeCountersignature(link.entry.facts);
         if (link.seal)
             judge.see(*link.seal);
         previous = link.hash;

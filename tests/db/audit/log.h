@@ -36,6 +36,13 @@ public:
         if (const auto sealed = sealer.seal(engine); !sealed)
             qFatal("%s", sealed.error().detail.c_str());
     }
+    // As a forger or release 0.3.0 does, whatever the log's key is.
+    void forceSeal(const std::optional<audit::Files>& with)
+    {
+        auto transaction = must(db::Transaction::begin(engine));
+        must(audit::writeSeal(transaction, with ? std::optional(must(audit::openKey(*with))) : std::nullopt));
+        TEKIL_CHECK(transaction.commit().ok());
+    }
     // Two seals, of the entries 1 to 5 and 6 to 10.
     void fill()
     {

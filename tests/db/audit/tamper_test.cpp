@@ -185,7 +185,7 @@ void TamperTest::sealingAnewNeedsTheKey()
     forge(log);
     const audit::Files others = audit::filesBeside(log.directory() + "/other");
     must(audit::makeKey(others));
-    log.sealWith(others);
+    log.forceSeal(others);
     QCOMPARE(log.sql("select count(*) from tekil.verify_audit()"), std::string("0")); // the database alone sees nothing
     const std::string wrong = log.wrong();
     QVERIFY2(
@@ -200,7 +200,7 @@ void TamperTest::sealingAnewWithoutAKeyIsFound()
     Log log;
     log.fill();
     forge(log);
-    log.sealWith(std::nullopt);
+    log.forceSeal(std::nullopt);
     QVERIFY(log.wrong().find("seal 10: is not signed, and a seal before it is") != std::string::npos);
 }
 
@@ -231,7 +231,7 @@ void TamperTest::aSecondKeyIsTrustedOnlyWhereItIsNamed()
     must(audit::makeKey(second));
     second.head = log.files.head;
     log.write();
-    log.sealWith(second); // another engine of the fleet, with a key of its own
+    log.forceSeal(second); // another engine of the fleet, with a key of its own
     QVERIFY(log.wrong().find("which is not trusted here") != std::string::npos);
     QVERIFY(audit::trust(log.files, must(audit::trustedKeys(second))).ok());
     QCOMPARE(log.wrong(), std::string());
