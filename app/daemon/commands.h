@@ -22,6 +22,7 @@ struct RunOptions {
     std::string tlsCertificate, tlsKey; // files; both or none
     std::string auditKey; // the file of the key that signs the audit log
     std::string auditHead; // empty: beside the key
+    std::string databaseDisk;
     std::size_t maxConnections = 12'000;
     std::size_t maxConnectionsPerAddress = 0; // 0: no limit
     std::size_t maxInFlight = 16'000;

@@ -58,6 +58,7 @@ engine::EngineOptions engineOptions(const RunOptions& options, std::string dsn)
     made.lease = options.lease;
     made.broker = options.broker;
     made.proxy = options.proxy;
+    made.databaseDisk = options.databaseDisk;
     made.queuesPayments = options.dispatch == "queue";
     return made;
 }
@@ -177,6 +178,8 @@ int run(const TargetOptions& targetOptions, const RunOptions& options)
         tellLeftBehind(*target);
     }
     auto starting = engineOptions(options, target->dsn("tekil_engine"));
+    if (target->workspace() && starting.databaseDisk.empty())
+        starting.databaseDisk = target->workspace()->directory() / "data";
     if (redis)
         starting.cache = *redis;
     if (const auto found = findAudit(*target, options, starting); !found)

@@ -177,6 +177,8 @@ std::vector<Setting> settingsTable(Settings& settings)
              "The key that signs the audit log; a workspace has its own"},
             {"audit_head", Run, textValue(run.auditHead, "FILE"),
              "Where the audit log's latest head is kept, in a writable folder; by default beside the audit key"},
+            {"database_disk", Run, textValue(run.databaseDisk, "PATH"),
+             "A path on the database's disk, whose free space is watched; a workspace watches its own"},
             {"broker", Run, textValue(run.broker, "URL"),
              "Where outbox messages go: postgres, or RabbitMQ's amqp(s):// URL"},
             {"cache", Run, textValue(run.cache, "URL"),

@@ -2,6 +2,7 @@
 
 #include "core/base/conninfo_check.h"
 #include "core/base/several_hosts.h"
+#include "core/db/connect_failures.h"
 
 #include <libpq-fe.h>
 #include <poll.h>
@@ -527,6 +528,8 @@ bool Connection::healthy() const
 Result<void> Connection::reconnect()
 {
     Result<void> connected = m_wire->connect();
+    if (!connected)
+        noteConnectFailure(connected.error().detail);
     if (connected && m_wire->settings.preflight)
         connected = m_wire->settings.preflight(*this);
     if (!connected)

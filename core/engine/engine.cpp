@@ -7,6 +7,8 @@
 #include "core/cache/response_cache.h"
 #include "core/db/compatibility.h"
 #include "core/db/preflight.h"
+#include "core/engine/connection_budget.h"
+#include "core/engine/health.h"
 #include "core/engine/open_files.h"
 #include "core/engine/process_series.h"
 #include "core/engine/roles.h"
@@ -44,7 +46,6 @@ using namespace std::chrono_literals;
 constexpr auto kHeartbeat = 1s;
 constexpr auto kHeartbeatLimit = 4s;
 constexpr auto kReadyWait = 3s; // start() returns after it even if the engine is not ready
-constexpr std::size_t kSharedConnections = 3; // two jobs may be waiting for the network while they hold one
 constexpr int kBeatsToTell = 10;
 constexpr std::size_t kOwnFiles = 512; // the database, providers, logs
 constexpr auto kDoorbell = 150ms; // at most this often people's consoles are woken
@@ -79,6 +80,7 @@ struct Engine::Impl {
           restores(options.dsn, instance), pipeline(loop, providers, pipelineOptions()), api(pipeline),
           events(options.dsn, instance, options.niceness, options.secretsKey, providers), takeovers(pipeline),
           lostCommits(pipeline, restores),
+          health(instance, pipeline.context().traffic.recorder().registry(), options.databaseDisk),
           // The reconcile role exports tekil_reconcile_age_seconds, so it needs the database-wide gauges too.
           sampler(pipeline.context().traffic.recorder(), {.dsn = options.dsn,
                                                           .instance = instance,
@@ -95,11 +97,13 @@ struct Engine::Impl {
                                                        std::bind_front(&Impl::beat, this)));
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
             jobs::PeriodicTask::Options{.name = "notify", .period = kDoorbell}, [this] { return ring(); }));
-        // Not a chore: refusals matter most while the database is down.
+        // Not a chore: refusals and a full disk matter most while the database is down.
         ownTasks.add(std::make_unique<jobs::PeriodicTask>(
-            jobs::PeriodicTask::Options{.name = "refusals", .period = kHeartbeat * kBeatsToTell},
-            [this] { return tellRefusals(); }));
-        ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer)));
+            jobs::PeriodicTask::Options{.name = "refusals", .period = kHeartbeat * kBeatsToTell}, [this] {
+                health.checkHost();
+                return tellRefusals();
+            }));
+        ownTasks.add(std::make_unique<Upkeep>(background, niceness, std::move(sealer), health));
         ownTasks.add(std::make_unique<LedgerCheck>(options.dsn, niceness, instance));
         ownTasks.add(std::make_unique<jobs::DatabaseTask>(
             jobs::DatabaseTask::Options{
@@ -124,6 +128,7 @@ struct Engine::Impl {
     Result<void> loadProviders();
     Result<void> listen();
     Result<void> listenToMerchants();
+    void watchCertificate();
     Result<void> registerInstance(db::Connection& connection);
     Result<jobs::NextRun> beat(db::Connection& connection);
     Result<void> ring();
@@ -155,6 +160,7 @@ struct Engine::Impl {
     recovery::ProviderEvents events;
     recovery::Recovery takeovers;
     recovery::LostCommits lostCommits; // of the chores' thread
+    Health health;
     metrics::Sampler sampler;
     jobs::TaskGroup ownTasks; // of every engine; they continue while it drains
     jobs::TaskGroup roleTasks;
@@ -241,7 +247,17 @@ Result<void> Engine::Impl::listenToMerchants()
     if (!started)
         return started.error();
     merchants = *std::move(started);
+    watchCertificate();
     return {};
+}
+
+// Only when the server has just loaded the files: a renewal that it has not loaded must not end the alarm.
+void Engine::Impl::watchCertificate()
+{
+    if (!options.tls)
+        return;
+    if (const auto loaded = http::TlsContext::load(*options.tls))
+        health.setCertificateExpiry((*loaded)->expiry());
 }
 
 Result<void> Engine::Impl::registerInstance(db::Connection& connection)
@@ -289,7 +305,9 @@ Result<jobs::NextRun> Engine::Impl::beat(db::Connection& connection)
         return done.error();
     if (takesPayments() && !drained)
         pipeline.checkConnections();
-    return jobs::NextRun();
+    if (registered)
+        done = health.report(connection);
+    return done ? Result<jobs::NextRun>(jobs::NextRun()) : done.error();
 }
 
 // Commits were lost. The instance's own row may be among them.
@@ -460,6 +478,8 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
             return connection.error();
         if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
             return checked.error();
+        if (const auto checked = checkConnectionBudget(*connection, options); !checked)
+            return checked.error();
         if (const auto checked = recovery::RestoreWatch(options.dsn, Uuid::next()).check(*connection); !checked)
             return checked.error();
     }
@@ -472,6 +492,7 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
         impl->drain(0ms);
         return listening.error();
     }
+    impl->health.checkHost();
     impl->ownTasks.start();
     impl->sampler.start();
     impl->roleTasks.start();
@@ -510,7 +531,14 @@ void Engine::pauseRelay(std::chrono::milliseconds duration)
 
 Result<void> Engine::reloadTls()
 {
-    return m_impl->merchants ? m_impl->merchants->reloadTls() : Result<void>();
+    if (!m_impl->merchants)
+        return {};
+    auto reloaded = m_impl->merchants->reloadTls();
+    if (reloaded) {
+        m_impl->watchCertificate();
+        m_impl->health.checkHost();
+    }
+    return reloaded;
 }
 
 bool Engine::drain(std::chrono::milliseconds within)

@@ -33,6 +33,7 @@ struct EngineOptions {
     std::optional<audit::Files> audit = {}; // what signs the audit log's seals; without it they are not signed
     std::chrono::milliseconds queueTarget{200};     // work that waits longer for a while is refused before its claim
     std::string broker = "postgres";                // or RabbitMQ's URL
+    std::string databaseDisk = {}; // a path whose free space is watched; empty: none
     bool queuesPayments = false;                    // a worker sends the payments that this engine accepts
     std::size_t stepWorkers = 1;                    // connections for each of the four payment steps
     std::optional<cache::RedisAddress> cache = {};  // of final responses; only the api role uses it

@@ -21,6 +21,7 @@ class ProviderRegistry;
 
 namespace tekil::engine {
 
+inline constexpr std::size_t kSharedConnections = 3; // two jobs may be waiting for the network while they hold one
 inline constexpr int kBackgroundNiceness = 5; // added for work that must yield to payments
 
 // What a role's tasks may use. Everything it refers to outlives them.

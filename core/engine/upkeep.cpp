@@ -33,10 +33,10 @@ db::ConnectionSettings checkSettings()
 
 } // namespace
 
-Upkeep::Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer)
+Upkeep::Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer, Health& health)
     : DatabaseTask({.name = "upkeep", .period = kLook, .niceness = niceness, .shared = &pool},
                    std::bind_front(&Upkeep::foldAndSeal, this)),
-      m_sealer(std::move(sealer))
+      m_sealer(std::move(sealer)), m_health(health)
 {
 }
 
@@ -54,6 +54,7 @@ Result<jobs::NextRun> Upkeep::foldAndSeal(db::Connection& connection)
     }
     keepFirstError(ledger::foldCredits(connection));
     keepFirstError(m_sealer.seal(connection));
+    m_health.noteSealer(m_sealer);
     return outcome;
 }
 

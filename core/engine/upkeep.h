@@ -3,20 +3,21 @@
 // Any number of engines may: the database lets one at a time check, and none waits for another.
 #pragma once
 
-#include "core/audit/sealer.h"
+#include "core/engine/health.h"
 #include "core/jobs/database_task.h"
 
 namespace tekil::engine {
 
 class Upkeep : public jobs::DatabaseTask {
 public:
-    Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer);
+    Upkeep(jobs::ConnectionPool& pool, int niceness, audit::Sealer sealer, Health& health);
     ~Upkeep() override { stop(); }
 
 private:
     Result<jobs::NextRun> foldAndSeal(db::Connection& connection);
 
     audit::Sealer m_sealer;
+    Health& m_health;
     unsigned m_runs = 0;
 };
 

@@ -148,6 +148,21 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
     return loaded;
 }
 
+std::chrono::sys_seconds TlsContext::expiry() const
+{
+    const auto endOf = [](const X509* certificate) {
+        std::tm end{};
+        ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end);
+        return std::chrono::sys_seconds(std::chrono::seconds(timegm(&end)));
+    };
+    auto first = endOf(SSL_CTX_get0_certificate(m_context));
+    STACK_OF(X509)* chain = nullptr;
+    SSL_CTX_get0_chain_certs(m_context, static_cast<void*>(&chain));
+    for (int i = 0; i < sk_X509_num(chain); ++i)
+        first = std::min(first, endOf(sk_X509_value(chain, i)));
+    return first;
+}
+
 TlsContext::~TlsContext()
 {
     SSL_CTX_free(m_context);

@@ -3,6 +3,7 @@
 
 #include "core/base/result.h"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -30,6 +31,7 @@ public:
     TlsContext& operator=(const TlsContext&) = delete;
 
     ssl_ctx_st* get() const { return m_context; }
+    std::chrono::sys_seconds expiry() const; // of the certificate or one of its chain, whichever comes first
 
 private:
     explicit TlsContext(ssl_ctx_st* context) : m_context(context) {}

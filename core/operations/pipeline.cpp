@@ -189,7 +189,8 @@ void Pipeline::endWaits()
         if (operation->isAccepted())
             respondWithStatus(operation);
         else // the database is away or far behind
-            operation->respond(refused(m_chores.connected() ? ErrorCode::Overloaded : ErrorCode::DatabaseUnavailable,
+            operation->respond(refused(m_chores.connected() && !connectionProblem() ? ErrorCode::Overloaded
+                                                                                    : ErrorCode::DatabaseUnavailable,
                                        "the request is not accepted yet; retry"));
     }
     if (const auto poll = m_queued.tick(); poll && !m_lookUps.push(*poll))

@@ -130,6 +130,36 @@ groups:
         annotations:
           summary: Withdrawals and merchants' refunds are paused after a restore or lost commits.
           next_step: Compare them with the providers' records, then run tekild server resume.
+      - alert: TekilAuditKey
+        expr: job:alarm_firing:max{alarm="audit_key"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An engine has no audit key or the wrong one, and does not seal the audit log.
+          next_step: Restart the engine with the log's key.
+      - alert: TekilAuditHead
+        expr: job:alarm_firing:max{alarm="audit_head"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The audit log lacks the head that an engine remembers, or the engine cannot use its head file.
+          next_step: Read the engine's log. Unless the database was restored, keep the head file as evidence and escalate.
+      - alert: TekilDatabaseConnections
+        expr: job:alarm_firing:max{alarm="connections"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: An engine cannot open database connections, or few are left.
+          next_step: Read the engine's log, and raise the limit that it names.
+      - alert: TekilCertificateExpiring
+        expr: job:alarm_firing:max{alarm="certificate"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: The merchant API's certificate expires within 14 days, or has expired.
+          next_step: Replace the certificate and reload the engine.
+      - alert: TekilDiskSpace
+        expr: job:alarm_firing:max{alarm="disk_space"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The database's disk is nearly full.
+          next_step: Free or add space. Never delete files from pg_wal.
       - alert: TekilLongTransaction
         expr: job:alarm_firing:max{alarm="long_transaction"} == 1
         labels: {severity: info}

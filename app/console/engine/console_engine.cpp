@@ -296,6 +296,7 @@ bool ConsoleEngine::startEngine()
     engine::EngineOptions options;
     options.dsn = m_workspace->dsn("tekil_engine");
     options.program = "tekil";
+    options.databaseDisk = m_workspace->directory() / "data";
     {
         const std::lock_guard lock(m_mutex);
         const ui::WorkspaceSettings settings = m_status.settings.value_or(ui::WorkspaceSettings());

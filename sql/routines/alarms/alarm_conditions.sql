@@ -94,6 +94,10 @@ begin
       from live l join tekil.engine_instance i using (instance_id)
      where i.clock_wrong_since is not null group by i.host, i.pid
     union all
+    select p.kind, i.host || ':' || i.pid, min(p.priority), 1, min(p.since), max(p.since), null
+      from live l join tekil.engine_problem p using (instance_id) join tekil.engine_instance i using (instance_id)
+     group by p.kind, i.host, i.pid
+    union all
     select 'secrets_key', k.subject, k.priority, k.engines, k.first_at, k.last_at, null from tekil.key_problems(moment) k
     union all
     select 'engine', e.host, 2, count(*), min(e.heartbeat_at), max(e.heartbeat_at), null

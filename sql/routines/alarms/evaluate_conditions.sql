@@ -16,7 +16,7 @@ begin
         select c.kind, c.subject, c.priority, c.began_at, moment, c.items, c.items, c.threshold, tekil.condition_cause(c.kind, c.subject)
           from active c
         on conflict (kind, subject) where cleared_at is null
-        do update set value = excluded.value, peak = greatest(a.peak, excluded.value), cause = excluded.cause
+        do update set value = excluded.value, peak = greatest(a.peak, excluded.value), cause = excluded.cause, priority = excluded.priority
         returning a.kind, a.subject, a.priority, a.raised_at),
     cleared as (
         update tekil.alarm a set cleared_at = moment

@@ -38,4 +38,9 @@ select * from (values
     ('wal_archive', 'PostgreSQL cannot archive its WAL', null),
     ('doubtful_grant', 'Merchant %s can debit an account of another merchant', 'Accounts'),
     ('outgoing_paused', 'Withdrawals and refunds are paused after a restore', null),
+    ('audit_key', 'Engine %s lacks the key of the audit log', null),
+    ('audit_head', 'Engine %s cannot confirm that the audit log is complete', null),
+    ('connections', 'Engine %s is short of database connections', null),
+    ('certificate', 'The TLS certificate of engine %s needs renewal', null),
+    ('disk_space', 'The database disk at engine %s is nearly full or unreadable', null),
     ('holidays_ending', 'The holiday calendar ends with %s', null)) h (name, headline, value_label);
