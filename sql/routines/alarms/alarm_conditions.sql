@@ -105,6 +105,11 @@ begin
      where e.ended_at is null and e.heartbeat_at < moment - interval '5 seconds' and e.heartbeat_at > moment - interval '1 day'
        and not exists (select from tekil.engine_instance o
                         where o.host = e.host and o.program = e.program and o.started_at > e.heartbeat_at)
+       -- A container's replacement has another host name: as many engines with these roles run as when this one stopped.
+       and (select count(l.instance_id) < count(*) filter (where o.started_at <= e.heartbeat_at and o.heartbeat_at >= e.started_at)
+                   or max(o.started_at) <= e.heartbeat_at
+              from tekil.engine_instance o left join live l using (instance_id)
+             where o.program = e.program and o.roles @> e.roles and o.heartbeat_at > e.heartbeat_at - interval '2 seconds')
        and exists (select from live o where o.draining_at is null)
      group by e.host
     union all

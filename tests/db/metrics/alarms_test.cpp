@@ -289,6 +289,27 @@ private Q_SLOTS:
         QCOMPARE(alarmIn("1 hour"), "0");
     }
 
+    void aKilledEnginesAlarmEndsWithItsReplacementOnAnyHost()
+    {
+        const TestDatabase database;
+        // The times are seconds from the moment of the evaluation.
+        const auto alarmsWith = [&](const std::string& host, const std::string& role, int started, int lastBeat) {
+            const auto at = [](int seconds) { return "to_timestamp(" + std::to_string(seconds) + ")"; };
+            database.sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, "
+                         "started_at, heartbeat_at) values (gen_random_uuid(), 'tekild', '1', '"
+                         + host + "', 1, '{" + role + "}', " + at(started) + ", " + at(lastBeat) + ")");
+            return database.sql(
+                "select string_agg(subject, ' ') from tekil.alarm_conditions(to_timestamp(0)) where kind = 'engine'");
+        };
+        QCOMPARE(alarmsWith("peer", "api", -900, 0), "");
+        QCOMPARE(alarmsWith("killed", "api", -900, -60), "killed");
+        QCOMPARE(alarmsWith("other-role", "relay", -50, 0), "killed");
+        database.sql("update tekil.engine_instance set heartbeat_at = to_timestamp(-45), ended_at = to_timestamp(-45) "
+                     "where host = 'peer'");
+        QCOMPARE(alarmsWith("peer", "api", -40, 0), "killed");
+        QCOMPARE(alarmsWith("replacement", "api", -30, 0), "");
+    }
+
     void aTransactionOpenForFiveMinutesRaisesAnAlarm()
     {
         TwoEngines fleet;
