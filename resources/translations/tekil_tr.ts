@@ -1839,10 +1839,6 @@
         <translation>Bu hesap bir işyerinin tahsilat hesabıdır. İşyeri yeniden etkinleştirilirse bu para birimindeki ödemeleri askı hesabına aktarılır.</translation>
     </message>
     <message>
-        <source>This is another merchant&apos;s collection account.</source>
-        <translation>Bu hesap başka bir işyerinin tahsilat hesabıdır.</translation>
-    </message>
-    <message>
         <source>Charged in error by the provider</source>
         <translation>Sağlayıcı hatalı tahsil etti</translation>
     </message>
@@ -2086,6 +2082,14 @@
     <message>
         <source>Contrary evidence: %1</source>
         <translation>Aksi yönde kanıt: %1</translation>
+    </message>
+    <message>
+        <source>This is another merchant&apos;s account or wallet. Both will be able to spend its money.</source>
+        <translation>Bu, başka bir işyerinin hesabı veya cüzdanı. Parayı ikisi de harcayabilecek.</translation>
+    </message>
+    <message>
+        <source>Another merchant can debit this account too.</source>
+        <translation>Bu hesabı başka bir işyeri de borçlandırabiliyor.</translation>
     </message>
 </context>
 <context>
@@ -2481,6 +2485,94 @@
         <source>A restore would lose recent payments. Have the database administrator repair archiving.</source>
         <translation>Geri yüklemede son ödemeler kaybolur. Veritabanı yöneticisinden arşivlemeyi düzeltmesini isteyin.</translation>
     </message>
+    <message>
+        <source>%1 can debit another merchant&apos;s account</source>
+        <translation>%1 başka bir işyerinin hesabını borçlandırabiliyor</translation>
+    </message>
+    <message>
+        <source>Revoke the access in Setup, or grant it again to confirm it.</source>
+        <translation>Yetkiyi Tanımlar&apos;da kaldırın veya yeniden vererek onaylayın.</translation>
+    </message>
+    <message>
+        <source>Withdrawals and refunds are paused after a restore</source>
+        <translation>Geri yükleme sonrası para çekme ve iadeler duraklatıldı</translation>
+    </message>
+    <message>
+        <source>Compare them with the providers&apos; records. An admin can then resume them.</source>
+        <translation>Sağlayıcı kayıtlarıyla karşılaştırın. Ardından bir yönetici sürdürebilir.</translation>
+    </message>
+    <message>
+        <source>Engine %1 lacks the audit log&apos;s key</source>
+        <translation>%1 motorunda denetim kaydının anahtarı yok</translation>
+    </message>
+    <message>
+        <source>It seals no entries. Restart it with the right key, or see the runbook.</source>
+        <translation>Kayıtları mühürlemiyor. Doğru anahtarla yeniden başlatın veya kılavuza bakın.</translation>
+    </message>
+    <message>
+        <source>The audit log has lost sealed entries</source>
+        <translation>Denetim kaydında mühürlü kayıtlar eksik</translation>
+    </message>
+    <message>
+        <source>Unless the database was restored, escalate. The engine&apos;s log has the details.</source>
+        <translation>Veritabanı geri yüklenmediyse yetkiliye bildirin. Ayrıntılar motorun günlüğünde.</translation>
+    </message>
+    <message>
+        <source>Engine %1 cannot use its audit head file</source>
+        <translation>%1 motoru son özet dosyasını kullanamıyor</translation>
+    </message>
+    <message>
+        <source>Read the engine&apos;s log, and give it a writable file.</source>
+        <translation>Motorun günlüğünü inceleyin ve yazılabilir bir dosya belirtin.</translation>
+    </message>
+    <message>
+        <source>Engine %1 has few database connections left</source>
+        <translation>%1 motoru için az veritabanı bağlantısı kaldı</translation>
+    </message>
+    <message>
+        <source>Raise the limit that the engine&apos;s log names.</source>
+        <translation>Motorun günlüğünde belirtilen sınırı yükseltin.</translation>
+    </message>
+    <message>
+        <source>Engine %1 cannot open database connections</source>
+        <translation>%1 motoru veritabanı bağlantısı açamıyor</translation>
+    </message>
+    <message>
+        <source>Reads, refunds and webhooks may fail. Read the engine&apos;s log.</source>
+        <translation>Sorgular, iadeler ve webhook&apos;lar başarısız olabilir. Motorun günlüğünü inceleyin.</translation>
+    </message>
+    <message>
+        <source>The TLS certificate of engine %1 has expired</source>
+        <translation>%1 motorunun TLS sertifikasının süresi doldu</translation>
+    </message>
+    <message>
+        <source>Renew the certificate and reload the engine.</source>
+        <translation>Sertifikayı yenileyin ve motora yeniden yükletin.</translation>
+    </message>
+    <message>
+        <source>The TLS certificate of engine %1 expires within a day</source>
+        <translation>%1 motorunun TLS sertifikasının süresi bir gün içinde doluyor</translation>
+    </message>
+    <message>
+        <source>The TLS certificate of engine %1 expires within 14 days</source>
+        <translation>%1 motorunun TLS sertifikasının süresi 14 gün içinde doluyor</translation>
+    </message>
+    <message>
+        <source>Engine %1 cannot read the free disk space</source>
+        <translation>%1 motoru boş disk alanını okuyamıyor</translation>
+    </message>
+    <message>
+        <source>Check its database_disk setting.</source>
+        <translation>Motorun database_disk ayarını kontrol edin.</translation>
+    </message>
+    <message>
+        <source>The database&apos;s disk is nearly full</source>
+        <translation>Veritabanının diski dolmak üzere</translation>
+    </message>
+    <message>
+        <source>Free or add space. Payments stop when the disk is full.</source>
+        <translation>Yer açın veya diski büyütün. Disk dolunca ödemeler durur.</translation>
+    </message>
 </context>
 <context>
     <name>AuditDialogs</name>
@@ -2853,6 +2945,18 @@
     <message>
         <source>%1 set the ledger&apos;s time zone to %2</source>
         <translation>%1, defterin saat dilimini %2 yaptı</translation>
+    </message>
+    <message>
+        <source>%1 countersigned the audit log</source>
+        <translation>%1 denetim kaydını ek imzayla onayladı</translation>
+    </message>
+    <message>
+        <source>%1 resumed withdrawals and refunds</source>
+        <translation>%1 para çekme ve iadeleri sürdürdü</translation>
+    </message>
+    <message>
+        <source>%1 confirmed that a failover lost nothing</source>
+        <translation>%1 yedek sunucuya geçişte kayıp olmadığını doğruladı</translation>
     </message>
 </context>
 <context>
@@ -10143,6 +10247,10 @@
         <source>Capture too large</source>
         <translation>Kapama tutarı fazla</translation>
     </message>
+    <message>
+        <source>Paused after a restore</source>
+        <translation>Geri yükleme sonrası duraklatıldı</translation>
+    </message>
 </context>
 <context>
     <name>Report</name>
@@ -10750,10 +10858,6 @@
     <message>
         <source>Default account</source>
         <translation>Varsayılan hesap</translation>
-    </message>
-    <message>
-        <source>The number of the account to debit when a payment names none.</source>
-        <translation>Ödemede hesap belirtilmezse borçlandırılacak hesabın numarası.</translation>
     </message>
     <message>
         <source>Default provider</source>
@@ -11684,6 +11788,22 @@
         <source>List up to 20 addresses such as ops@example.com, separated by commas.</source>
         <translation>ops@example.com gibi en çok 20 adresi virgülle ayırarak yazın.</translation>
     </message>
+    <message>
+        <source>The account to debit when a payment names none. Leave empty for card payments.</source>
+        <translation>Ödemede hesap belirtilmezse borçlandırılacak hesap. Kartlı ödemeler için boş bırakın.</translation>
+    </message>
+    <message>
+        <source>Allow another merchant&apos;s account</source>
+        <translation>Başka bir işyerinin hesabına izin ver</translation>
+    </message>
+    <message>
+        <source>Grants to review</source>
+        <translation>İncelenecek yetkiler</translation>
+    </message>
+    <message>
+        <source>This is another merchant&apos;s account or wallet. Check the number, or allow it below.</source>
+        <translation>Bu, başka bir işyerinin hesabı veya cüzdanı. Numarayı kontrol edin veya aşağıdan izin verin.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -11694,10 +11814,6 @@
     <message>
         <source>No merchants.</source>
         <translation>Tanımlı işyeri yok.</translation>
-    </message>
-    <message>
-        <source>Add a provider and open an account first, then add a merchant.</source>
-        <translation>İşyeri eklemeden önce bir sağlayıcı tanımlayın ve hesap açın.</translation>
     </message>
     <message>
         <source>Add…</source>
@@ -12030,6 +12146,10 @@
     <message>
         <source>Failing</source>
         <translation>Hata veriyor</translation>
+    </message>
+    <message>
+        <source>Add a provider first, then add a merchant.</source>
+        <translation>Önce bir sağlayıcı, sonra işyeri ekleyin.</translation>
     </message>
 </context>
 <context>
@@ -12590,6 +12710,10 @@
         <translation>
             <numerusform>%n görüldü veya ertelendi</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Resume withdrawals and refunds…</source>
+        <translation>Para çekme ve iadeleri sürdür…</translation>
     </message>
 </context>
 <context>
@@ -13345,6 +13469,33 @@
         <translation>
             <numerusform>%n yeni kaydı göster</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::ResumeDialog</name>
+    <message>
+        <source>Resume withdrawals and refunds</source>
+        <translation>Para çekme ve iadeleri sürdür</translation>
+    </message>
+    <message>
+        <source>The database may have forgotten withdrawals and refunds that were paid. If a merchant retries one, it is paid again. First compare them with each provider&apos;s records, and make sure that merchants do not retry the missing ones.</source>
+        <translation>Ödenmiş bazı para çekme ve iade işlemleri veritabanında eksik olabilir. İşyeri bunlardan birini yeniden denerse tutar tekrar ödenir. Önce her sağlayıcının kayıtlarıyla karşılaştırın ve işyerlerinin eksik işlemleri yeniden denemeyeceğinden emin olun.</translation>
+    </message>
+    <message>
+        <source>What you have checked</source>
+        <translation>Yaptığınız kontroller</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Sürdür</translation>
+    </message>
+    <message>
+        <source>Describe your checks for the audit log.</source>
+        <translation>Denetim kaydı için kontrollerinizi yazın.</translation>
+    </message>
+    <message>
+        <source>resume withdrawals and refunds</source>
+        <translation>para çekme ve iadeleri sürdürme</translation>
     </message>
 </context>
 <context>
