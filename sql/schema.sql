@@ -988,6 +988,15 @@ CREATE INDEX dispute_report_payment ON dispute_report USING btree (operation_id)
 CREATE INDEX dispute_report_reference ON dispute_report USING btree (provider_id, reference);
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE OR TRUNCATE ON dispute_report FOR EACH STATEMENT EXECUTE FUNCTION refuse_change();
 
+-- Grants of another merchant's account from before that needed an override, until they are confirmed or revoked.
+CREATE TABLE doubtful_grant (
+    merchant_id bigint NOT NULL,
+    account_id bigint NOT NULL,
+    found_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    CONSTRAINT doubtful_grant_pkey PRIMARY KEY (merchant_id, account_id),
+    CONSTRAINT doubtful_grant_merchant_id_account_id_fkey FOREIGN KEY (merchant_id, account_id) REFERENCES merchant_account(merchant_id, account_id) ON DELETE CASCADE
+);
+
 CREATE TABLE engine_beat (
     second timestamp with time zone NOT NULL,
     instance_id uuid NOT NULL,
@@ -1019,6 +1028,19 @@ CREATE TABLE engine_instance (
     CONSTRAINT engine_instance_pkey PRIMARY KEY (instance_id),
     CONSTRAINT engine_instance_broker_check CHECK (broker = ANY (ARRAY['postgres'::text, 'amqp'::text]))
 ) WITH (fillfactor=50);
+
+-- Each row is an alarm while its engine runs.
+CREATE TABLE engine_problem (
+    instance_id uuid NOT NULL,
+    kind text NOT NULL,
+    cause text NOT NULL,
+    priority integer NOT NULL,
+    since timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    CONSTRAINT engine_problem_pkey PRIMARY KEY (instance_id, kind),
+    CONSTRAINT engine_problem_instance_id_fkey FOREIGN KEY (instance_id) REFERENCES engine_instance(instance_id) ON DELETE CASCADE,
+    CONSTRAINT engine_problem_kind_fkey FOREIGN KEY (kind) REFERENCES alarm_kind(kind),
+    CONSTRAINT engine_problem_priority_check CHECK (priority >= 1 AND priority <= 3)
+);
 
 CREATE TABLE evidence_file (
     sha256 text NOT NULL,
@@ -1300,7 +1322,7 @@ CREATE TABLE merchant (
     merchant_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
     name text NOT NULL,
     api_key_hash bytea NOT NULL,
-    default_account_id bigint NOT NULL,
+    default_account_id bigint,
     default_provider_id bigint NOT NULL,
     -- The most one payment may be, in major units of its own currency.
     amount_limit numeric(24,4),
@@ -1555,6 +1577,7 @@ CREATE TABLE operator (
     CONSTRAINT operator_login CHECK (login ~ '^[A-Za-z][A-Za-z0-9_.@-]{0,62}$'::text),
     CONSTRAINT operator_role_check CHECK (role = ANY (ARRAY['support'::text, 'operations'::text, 'finance'::text, 'auditor'::text, 'admin'::text]))
 );
+CREATE TRIGGER admit_operator AFTER INSERT OR UPDATE OF login_oid, disabled ON operator FOR EACH ROW EXECUTE FUNCTION admit_operator();
 
 CREATE TABLE operator_role (
     role text NOT NULL,
@@ -1590,6 +1613,16 @@ CREATE TRIGGER count_deleted AFTER DELETE ON outbox_message REFERENCING OLD TABL
 CREATE TRIGGER count_inserted AFTER INSERT ON outbox_message REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_truncated AFTER TRUNCATE ON outbox_message FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
 CREATE TRIGGER count_updated AFTER UPDATE ON outbox_message REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION count_outbox_backlog();
+
+-- Has a row while new withdrawals and merchants' refunds are refused.
+CREATE TABLE outgoing_pause (
+    only_row boolean NOT NULL DEFAULT true,
+    since timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    -- After a failover: the engines that have yet to confirm their commits. Null if only an administrator can resume.
+    awaited_engines uuid[],
+    CONSTRAINT outgoing_pause_pkey PRIMARY KEY (only_row),
+    CONSTRAINT outgoing_pause_only_row_check CHECK (only_row)
+);
 
 CREATE TABLE payment (
     operation_id uuid NOT NULL,
