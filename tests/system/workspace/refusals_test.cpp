@@ -306,7 +306,8 @@ private Q_SLOTS:
         auto engine = place.start(workspace);
         QVERIFY(engine);
         const std::string dsn = engine->dsn();
-        const fs::path socketDirectory = dsn.substr(5, dsn.find(' ') - 5);
+        const std::size_t host = dsn.find("host=") + 5;
+        const fs::path socketDirectory = dsn.substr(host, dsn.find(' ', host) - host);
         QVERIFY(engine->terminate() == 0);
         // Of the same account, so that PostgreSQL by itself would take it for its server.
         Process other({"sleep", "600"}, {.user = "postgres"});
