@@ -1,6 +1,8 @@
 // Reads conninfos with libpq's own parser, so that whatever psql takes the console takes too.
 #include "ui/db/profile.h"
 
+#include "core/base/conninfo_check.h"
+
 #include <QMap>
 
 #include <libpq-fe.h>
@@ -21,6 +23,8 @@ struct FreeOptions {
 
 Result<Words> wordsOf(const QString& conninfo)
 {
+    if (const Result<void> checked = checkConninfo(conninfo.toStdString()); !checked)
+        return checked.error();
     char* message = nullptr;
     const std::unique_ptr<PQconninfoOption, FreeOptions> options(
         PQconninfoParse(conninfo.toUtf8().constData(), &message));

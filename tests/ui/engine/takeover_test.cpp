@@ -50,6 +50,13 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(second.status().phase, Phase::Running, kWait);
     }
 
+    void aMalformedAddressDoesNotShowItsPassword()
+    {
+        const auto options = ui::driverOptions({u"postgresql://ann:Sec%ret9@localhost/tekil"_s, {}}, {}, u"test"_s);
+        QVERIFY(!options);
+        QVERIFY2(options.error().detail.find("ret9") == std::string::npos, options.error().detail.c_str());
+    }
+
     void ofSeveralHostsTheConsoleTakesThePrimary()
     {
         const TestDatabase database;
