@@ -324,6 +324,14 @@ bool ConsoleEngine::startEngine()
         return false;
     }
     options.secretsKey = *secretsKey;
+    const auto proxy = messages::Proxy::fromUrl(qgetenv("TEKIL_PROXY").toStdString());
+    if (!proxy) {
+        fail({proxy.error().code, "TEKIL_PROXY: " + proxy.error().detail});
+        return false;
+    }
+    options.proxy = *proxy;
+    for (const QString& host : qEnvironmentVariable("TEKIL_NO_PROXY").split(u',', Qt::SkipEmptyParts))
+        options.proxy.exceptions.push_back(host.trimmed().toStdString());
     auto started = engine::Engine::start(std::move(options));
     if (!started) {
         fail(started.error());
