@@ -1,4 +1,4 @@
--- needs: operations/claim_row operations/internal_key storage/key_refusal
+-- needs: operations/claim_row operations/internal_key storage/key_refusal recovery/pauses_older_engine
 -- The one claim: stores each request whose key is free, under a lease for `instance`, and returns those that it stored.
 -- The conflict has no target, because the profiles have different indexes. In the plain one, tombstones cause no conflict.
 create or replace function tekil.claim_keys(claims tekil.claim_row[], instance uuid, lease interval)
@@ -23,6 +23,7 @@ begin
                 else true end
        -- A payment needs a payer, and its merchant may have no default account.
        and (c.kind not in ('payment', 'authorization') or num_nonnulls(c.account_id, c.payment_method) > 0)
+       and (c.kind not in ('refund', 'withdrawal') or not tekil.pauses_older_engine(c, instance))
        and (select true from tekil.idempotency_record t
              where storage.key_profile = 'plain' and t.merchant_id = c.merchant_id and t.idempotency_key = c.idempotency_key
                and t.shrunk_at is not null) is null

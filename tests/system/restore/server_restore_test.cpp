@@ -295,6 +295,21 @@ private Q_SLOTS:
         QCOMPARE(std::stoll(openWallet(*engine)) > 1'000'000, status == 503);
     }
 
+    void aPauseStopsOnlyTheNewClaimsOfAnOlderEngine()
+    {
+        m_site->sql("insert into tekil.engine_instance (instance_id, program, version, host, pid, roles, "
+                    "schema_version) values (gen_random_uuid(), 'tekild', '0.2.0', 'old', 1, '{api}', 82); "
+                    "insert into tekil.outgoing_pause (since) values (to_timestamp(x'01a200000000'::bigint / 1000))");
+        const auto claims = [&](const std::string& time) {
+            return m_site->sql(
+                "select count(*) from tekil.engine_instance i, tekil.claim_keys(array[row (1, '" + time + "', '" + time
+                + "-0000-7000-8000-000000000000', 'withdrawal', null, 1, sha256(''), 101, 1, null, 'sale', 'w', false, "
+                  "100, 'TRY', null, null, null, null, null, 'ba_1', null)::tekil.claim_row], i.instance_id, '1 min')");
+        };
+        QCOMPARE(claims("01a20001"), "0"s);
+        QCOMPARE(claims("01a1ffff"), "1"s);
+    }
+
     void aFailoverThatLosesOnlyAWalletIsNoticed()
     {
         ServerCopy primary = copy(Method::Snapshot);
