@@ -2,6 +2,7 @@
 #include "ui/widgets/text/format.h"
 
 #include "core/base/money.h"
+#include "ui/widgets/theme/broadcast.h"
 
 #include <QApplication>
 #include <QDateTime>
@@ -169,10 +170,7 @@ const Formatter& formatter()
 void setFormatter(const Formatter& now)
 {
     current() = now;
-    for (QWidget* window : QApplication::topLevelWidgets()) {
-        QEvent changed(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(window, &changed);
-    }
+    broadcast(QApplication::topLevelWidgets(), QEvent::LanguageChange);
 }
 
 } // namespace tekil::ui

@@ -1,6 +1,7 @@
 // Colours, faces and measures, and how they reach the application.
 #include "ui/widgets/theme/theme.h"
 
+#include "ui/widgets/theme/broadcast.h"
 #include "ui/widgets/theme/tekil_style.h"
 
 #include <QApplication>
@@ -117,11 +118,10 @@ void setCurrent(QWidget* tree, bool current)
         return;
     tree->setProperty(kNotCurrent, !current);
     tree->update();
-    for (QWidget* child : tree->findChildren<QWidget*>()) {
+    const QWidgetList children = tree->findChildren<QWidget*>();
+    for (QWidget* child : children)
         child->update();
-        QEvent changed(QEvent::StyleChange);
-        QCoreApplication::sendEvent(child, &changed);
-    }
+    broadcast(children, QEvent::StyleChange);
 }
 
 bool isCurrent(const QWidget* widget)

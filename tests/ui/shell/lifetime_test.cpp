@@ -1,0 +1,56 @@
+// Widgets that are deleted while something else still refers to them.
+#include "tests/support/test_main.h"
+#include "tests/support/ui_console.h"
+#include "ui/lists/filter_panel.h"
+#include "ui/lists/list_page.h"
+#include "ui/shell/appearance.h"
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace Qt::Literals::StringLiterals;
+
+class LifetimeTest : public ConsoleTest {
+    Q_OBJECT
+
+    // Deletes its rival when it gets a change event.
+    struct Rival : QWidget {
+        using QWidget::QWidget;
+        void changeEvent(QEvent* /*event*/) override { delete rival; }
+        QPointer<QWidget> rival;
+    };
+
+private Q_SLOTS:
+    void preferencesChangeWhileFiltersAreOpen()
+    {
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        auto* list = qobject_cast<ListPage*>(m_window->page());
+        list->showFiltered(u"state:unknown"_s);
+        list->filterBar()->panelButton()->click();
+        for (const Language language : {Language::Turkish, Language::English}) {
+            // A list that has been opened is a window of its own, which is deleted with the panel.
+            for (QComboBox* box : list->findChild<FilterPanel*>()->findChildren<QComboBox*>())
+                QVERIFY(box->view());
+            const QString before = textsUnder(list->findChild<FilterPanel*>());
+            setLanguage(language);
+            toggleZone();
+            toggleTheme();
+            QTRY_VERIFY(list->findChild<FilterPanel*>()->isVisible());
+            QVERIFY(textsUnder(list->findChild<FilterPanel*>()) != before);
+            QCOMPARE(list->filter(), u"state:unknown"_s);
+        }
+    }
+
+    void markingDataAsStaleSkipsDeletedWidgets()
+    {
+        QWidget tree;
+        auto* first = new Rival(&tree);
+        first->rival = new QWidget(&tree);
+        auto* last = new Rival(&tree);
+        last->rival = new QWidget(last);
+        setCurrent(&tree, false);
+        QVERIFY(!first->rival && !last->rival);
+    }
+};
+
+TEKIL_TEST(LifetimeTest)
+#include "lifetime_test.moc"
