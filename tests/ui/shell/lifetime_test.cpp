@@ -50,6 +50,18 @@ private Q_SLOTS:
         setCurrent(&tree, false);
         QVERIFY(!first->rival && !last->rival);
     }
+
+    void aPaymentsWindowDoesNotOutliveItsSession()
+    {
+        const QString id = QString::fromStdString(m_console->seed().payment("Unknown", "45982"));
+        m_window = m_console->signInAt(u"payments"_s, u"operations1"_s);
+        QPointer<QWidget> own;
+        connect(m_window->page(), &DeskPage::windowOpened, this, [&own](QWidget* window) { own = window; });
+        static_cast<payments::PaymentInspector*>(m_window->page()->inspector())->openInWindow(id);
+        QVERIFY(own);
+        Q_EMIT m_window->signInPage()->signOutWanted();
+        QVERIFY(!own);
+    }
 };
 
 TEKIL_TEST(LifetimeTest)

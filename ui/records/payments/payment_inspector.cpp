@@ -168,7 +168,8 @@ void PaymentInspector::openInWindow(const QString& operationId)
     window->setWindowTitle(tr("Payment %1").arg(operationId));
     window->resize(px(520), px(760));
     window->setInOwnWindow(true);
-    connect(m_session, &QObject::destroyed, window, &QWidget::close);
+    // Closing would delete it only later, and its timer could use the session until then.
+    connect(m_session, &QObject::destroyed, window, [window] { delete window; });
     auto* seconds = new QTimer(window);
     connect(seconds, &QTimer::timeout, window, &PaymentInspector::tick);
     // The session signals no changes while the main window is minimized.
