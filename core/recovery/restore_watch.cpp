@@ -27,7 +27,7 @@ Result<void> RestoreWatch::check(db::Connection& connection)
             return handled;
     m_incarnation = server->text(0, 1);
     m_checkedAt = bootTime();
-    m_wasSynchronous = server->boolean(0, 2);
+    m_synchronousChecks = server->boolean(0, 2) ? m_synchronousChecks + 1 : 0;
     return {};
 }
 
@@ -39,7 +39,7 @@ Result<void> RestoreWatch::checkNewServer(db::Connection& connection) const
     if (*hasLost || m_incarnation.empty())
         return {};
     const auto confirmed = connection.run(sql::recovery::confirmCommits,
-                                          db::Params().add(m_instance).add(m_wasSynchronous));
+                                          db::Params().add(m_instance).add(m_synchronousChecks >= 2));
     return confirmed ? Result<void>() : confirmed.error();
 }
 

@@ -35,7 +35,8 @@ private:
     OnNewServer m_onNewServer;
     std::string m_incarnation;
     std::chrono::nanoseconds m_checkedAt{};
-    bool m_wasSynchronous = false; // at the last check
+    // Checks in a row that found one standby, and that synchronous. Any other lacks the heartbeat between two of them.
+    std::int64_t m_synchronousChecks = 0;
 };
 
 } // namespace tekil::recovery

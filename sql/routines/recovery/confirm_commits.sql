@@ -1,6 +1,6 @@
 -- needs: audit/write_audit
 -- An engine ran through a failover and found all its commits. The pause ends when every engine has said so. One engine is
--- enough if the old primary replicated synchronously and this server was its streaming standby.
+-- enough if this server was the old primary's only standby, and synchronous. Of several, nothing shows which one it was.
 create or replace function tekil.confirm_commits(instance uuid, was_synchronous boolean) returns void
     language plpgsql security definer
     set search_path = pg_catalog

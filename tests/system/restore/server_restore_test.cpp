@@ -253,16 +253,19 @@ private Q_SLOTS:
     {
         QTest::addColumn<bool>("isSynchronous");
         QTest::addColumn<bool>("losesAnEngine");
+        QTest::addColumn<bool>("hasSecondStandby");
         QTest::addColumn<int>("status");
-        QTest::newRow("all engines confirm") << false << false << 201;
-        QTest::newRow("one engine cannot") << false << true << 503;
-        QTest::newRow("one is enough with a synchronous standby") << true << true << 201;
+        QTest::newRow("all engines confirm") << false << false << false << 201;
+        QTest::newRow("one engine cannot") << false << true << false << 503;
+        QTest::newRow("one is enough with a synchronous standby") << true << true << false << 201;
+        QTest::newRow("but not beside an asynchronous one") << true << true << true << 503;
     }
 
     void aFailoverPausesUnlessEnginesConfirmThatNothingWasLost()
     {
         QFETCH(bool, isSynchronous);
         QFETCH(bool, losesAnEngine);
+        QFETCH(bool, hasSecondStandby);
         QFETCH(int, status);
         ServerCopy primary = copy(Method::Snapshot);
         const ServerCopy standby(primary.host(), m_site->database().name(), Method::Standby);
@@ -274,6 +277,12 @@ private Q_SLOTS:
         configure(primary, isSynchronous ? "synchronous_standby_names = '*'" : "synchronous_standby_names = ''");
         QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select sync_state from pg_stat_replication"),
                                   isSynchronous ? "sync"s : "async"s, kWait);
+        std::optional<ServerCopy> second;
+        if (hasSecondStandby)
+            configure(second.emplace(primary.host(), m_site->database().name(), Method::Standby),
+                      "primary_conninfo = 'user=postgres host=" + primary.host() + "'");
+        QTRY_COMPARE_WITH_TIMEOUT(primary.sql("select count(*) from pg_stat_replication where state = 'streaming'"),
+                                  hasSecondStandby ? "2"s : "1"s, kWait);
         const std::string both = primary.dsn() + " host=" + primary.host() + "," + standby.host();
         const auto engine = m_site->start("api", {}, both), other = m_site->start("api", {}, both);
         QCOMPARE(withdraw(*engine, kNeither, "before").status, 201);
