@@ -24,9 +24,14 @@ Result<void> restrictConnections(db::Connection& owner, bool isNewDatabase)
     if (!logins)
         return logins.error();
     for (int row = 0; row < logins->count(); ++row)
-        spdlog::warn("the login {} is not an operator of this database{}", logins->text(row, 0),
-                     logins->boolean(row, 1) ? ", but can still read it; if it should not, revoke its CONNECT privilege"
-                                             : " and cannot connect; if it should, give it the CONNECT privilege");
+        if (logins->isNull(row, 0))
+            spdlog::warn("every login can connect to this database: make {}owner its owner, and repeat this command",
+                         *prefix);
+        else
+            spdlog::warn("the login {} is not an operator of this database{}", logins->text(row, 0),
+                         logins->boolean(row, 1)
+                             ? ", but can still read it; if it should not, revoke its CONNECT privilege"
+                             : " and cannot connect; if it should, give it the CONNECT privilege");
     return {};
 }
 

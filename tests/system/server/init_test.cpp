@@ -156,8 +156,15 @@ private Q_SLOTS:
         QVERIFY(readsPayments("ann", "tekil"));
 
         m_server->sql("revoke connect on database tekil from ann"); // as after loading a dump into a new database
-        QCOMPARE(tekild(dsn("tekil_owner"), {"server", "restored"}).exitCode, 0);
-        QVERIFY(readsPayments("ann", "tekil"));
+        m_server->sql("grant connect on database tekil to later"); // like an operator that the dump lacks
+        const Command restored = tekild(dsn("tekil_owner"), {"server", "restored"});
+        QCOMPARE(restored.exitCode, 0);
+        QVERIFY2(restored.errors.find("later is not an operator") != std::string::npos, restored.errors.c_str());
+        QVERIFY(readsPayments("ann", "tekil") && !readsPayments("trainee", "tekil"));
+
+        m_server->sql("alter database staging owner to postgres");
+        QVERIFY(tekild(dsn("tekil_owner", "staging"), {"migrate"}).errors.find("every login can connect")
+                != std::string::npos);
     }
 
     void anUnfitServerIsRefusedBeforeAnyChange()
