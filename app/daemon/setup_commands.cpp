@@ -8,6 +8,7 @@
 #include "core/base/password.h"
 #include "core/db/cell.h"
 #include "core/people/operators.h"
+#include "core/setup/account_grants.h"
 
 #include <CLI/CLI.hpp>
 
@@ -127,6 +128,18 @@ public:
     // Adds the options of a provider's credentials, proxy and rate limits.
     void addAccess() { m_access.addOptions(*m_command); }
     void sealsEventSecret() { m_complete = sealEventSecret; }
+    void warnsOfSharedAccount(const CLI::Option* account)
+    {
+        m_complete = [this, account](setup::Change&, db::Connection& owner, const TargetOptions&) -> Result<void> {
+            if (account->count() == 0 || account->as<std::string>() == "none")
+                return {};
+            // The change itself refuses another merchant's account.
+            if (const auto warning = setup::checkGrant(owner, m_name, std::stoll(account->as<std::string>()), false);
+                warning && !warning->empty())
+                std::fprintf(stderr, "tekild: warning: %s\n", warning->c_str());
+            return {};
+        };
+    }
     // The key names the database's cell, so it is made once the connection is open.
     void createsApiKey()
     {
@@ -250,8 +263,8 @@ void addMerchantCommands(const Noun& merchant)
 {
     merchant.addList();
     const auto set = merchant.add("set", "set", "Changes the named settings of a merchant.");
-    set->field("--default-account", "defaultAccountId", Type::NumberOrNone,
-               "The account to debit if a request names no other, or none");
+    set->warnsOfSharedAccount(set->field("--default-account", "defaultAccountId", Type::NumberOrNone,
+                                         "The account to debit if a request names no other, or none"));
     set->field("--allow-foreign-account", "allowForeignAccount", Type::Flag,
                "Accepts another merchant's account or wallet");
     set->field("--provider", "provider", Type::Text, "The provider to use if a request names none");

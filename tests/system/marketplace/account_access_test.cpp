@@ -68,12 +68,13 @@ private Q_SLOTS:
 
     void aCustomersAccountIsSharedWithAWarning()
     {
-        std::string errors;
-        QCOMPARE(
-            m_lab->tekild({"admin", "merchant", "grant", "--name", "kiosk", "--account", m_lab->account()}, &errors)
-                .exitCode,
-            0);
-        QVERIFY2(errors.find("merchant shop can debit account") != std::string::npos, errors.c_str());
+        for (const auto& [command, option] : {std::pair("grant", "--account"), {"set", "--default-account"}}) {
+            const std::string account = m_lab->openAccount("TRY", "1.00");
+            std::string errors;
+            QCOMPARE(
+                m_lab->tekild({"admin", "merchant", command, "--name", "kiosk", option, account}, &errors).exitCode, 0);
+            QVERIFY2(errors.find("merchant shop can debit account " + account) != std::string::npos, errors.c_str());
+        }
     }
 
     void noViewShowsAWalletsCustomerToSupportOrAdmins()
