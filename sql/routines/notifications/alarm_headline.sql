@@ -37,7 +37,7 @@ select * from (values
     ('long_transaction', 'A transaction has been open for more than 5 minutes', null),
     ('wal_archive', 'PostgreSQL cannot archive its WAL', null),
     ('doubtful_grant', 'Merchant %s can debit an account of another merchant', 'Accounts'),
-    ('outgoing_paused', 'Withdrawals and refunds are paused after a restore', null),
+    ('outgoing_paused', 'Withdrawals and refunds are paused after a restore, until an admin resumes them', null),
     ('audit_key', 'Engine %s lacks the key of the audit log', null),
     ('audit_head', 'Engine %s cannot confirm that the audit log is complete', null),
     ('connections', 'Engine %s is short of database connections', null),
