@@ -167,14 +167,17 @@ if(TEKIL_UI)
   tekil_tests(ui reports tekil_test_ui)
   add_dependencies(test_ui_reports tekild) # it verifies the signed export
   tekil_tests(ui setup tekil_test_ui)
-  tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # this and the next have a real engine
+  tekil_tests(ui first_run tekil_test_ui tekil_console_engine) # this and the next two have a real engine
+  tekil_tests(ui walk tekil_test_ui tekil_console_engine)
   tekil_tests(ui engine tekil_test_ui tekil_console_engine)
   add_dependencies(test_ui_engine tekild)
   add_dependencies(test_system_workspace tekil) # it ends the console's display
   tekil_tests(ui pages tekil_test_ui Qt6::Network)
   set_tests_properties(ui.pages PROPERTIES COST 1000)
-  set_tests_properties(ui.overview ui.actions PROPERTIES COST 500)
+  set_tests_properties(ui.overview ui.actions ui.walk PROPERTIES COST 500)
   set_tests_properties(ui.db ui.first_run ui.engine ui.messages PROPERTIES COST 400)
   set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell ui.reports ui.setup PROPERTIES COST 300)
+  # The long walk is one function.
+  set_tests_properties(ui.walk PROPERTIES TIMEOUT 3600 ENVIRONMENT_MODIFICATION QTEST_FUNCTION_TIMEOUT=set:3000000)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()
