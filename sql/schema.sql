@@ -1620,6 +1620,9 @@ CREATE TABLE outgoing_pause (
     since timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     -- After a failover: the engines that have yet to confirm their commits. Null if only an administrator can resume.
     awaited_engines uuid[],
+    -- This and last_merchant: where the sequences stood before they skipped ahead.
+    last_account bigint,
+    last_merchant bigint,
     CONSTRAINT outgoing_pause_pkey PRIMARY KEY (only_row),
     CONSTRAINT outgoing_pause_only_row_check CHECK (only_row)
 );
