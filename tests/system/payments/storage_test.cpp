@@ -73,6 +73,7 @@ private Q_SLOTS:
         const std::string backup = (lab.directory() / "backup").string();
         QCOMPARE(lab.tekild({"workspace", "backup", backup}).exitCode, 0);
         QCOMPARE(lab.tekild({"workspace", "restore", backup, "--replace"}).exitCode, 0);
+        QCOMPARE(lab.tekild({"server", "resume", "--reason", "nothing was lost"}).exitCode, 0);
         lab.restart();
 
         QCOMPARE(lab.post(before, "before").body, first.body);
