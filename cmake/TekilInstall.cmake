@@ -21,7 +21,9 @@ install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMI
 install(FILES README.md ARCHITECTURE.md CHANGELOG.md TYPE DOC)
 install(DIRECTORY docs TYPE DOC)
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
-install(FILES app/bank/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/app/bank")
+foreach(folder app/bank app/bench core/providers sql)
+  install(FILES ${folder}/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}")
+endforeach()
 
 install(CODE "
   set(bindir [[${CMAKE_INSTALL_BINDIR}]])
