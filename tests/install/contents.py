@@ -89,14 +89,15 @@ class Packages(unittest.TestCase):
             self.assertFalse((package / "usr/share/tekil").exists(), "under ~/.local, that is the default workspace")
         self.assertEqual(files(DOCS / "docs"), files(ROOT / "docs"))
 
-    def test_the_deployment_page_has_working_links_and_a_runbook_for_every_alarm(self):
-        page = (DOCS / "docs/deployment.md").read_text()
-        links = set(re.findall(r"\]\(([^)#]+)", page))
+    def test_the_deployment_pages_have_working_links_and_a_runbook_for_every_alarm(self):
+        pages = {name: (DOCS / f"docs/{name}.md").read_text()
+                 for name in ("deployment", "alarms", "backups", "restore", "upgrades", "providers", "scaling")}
+        links = set(re.findall(r"\]\((?!https:)([^)#]+)", "".join(pages.values())))
         self.assertEqual({link for link in links if not (DOCS / "docs" / link).exists()}, set())
         rules = (SERVER / "usr/share/tekil-server/tekil.rules.yml").read_text()
         alarms = set(re.findall(r'alarm="(\w+)"', rules) + re.findall(r"alert: (\w+)\n(?!.*alarm=)", rules))
         self.assertGreater(len(alarms), 20)
-        rows = "".join(re.findall(r"^\| [^|]+", page.partition("## Runbook")[2], re.M))
+        rows = "".join(re.findall(r"^\| [^|]+", pages["alarms"].partition("## Runbook")[2], re.M))
         self.assertEqual(alarms - set(re.findall(r"`(\w+)`", rows)), set())
 
     def test_the_manual_pages_name_every_option_and_command(self):

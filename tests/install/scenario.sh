@@ -41,7 +41,7 @@ install_server() {
   [[ $(dpkg-query -W) != *@(libqt6gui|libx11|postgresql-[0-9])* ]]
   [ "$(systemctl is-enabled tekild)" = disabled ]
   [[ $(as_user tekild run --demo 2>&1) = *'install the package postgresql'* ]]
-  cp /usr/share/doc/tekil-server/docs/{deployment,backups}.md /opt
+  cp /usr/share/doc/tekil-server/docs/{deployment,backups,restore,upgrades}.md /opt
   apt-get purge -y tekil-server
   follow Install
   page=/opt/backups.md follow 'One server'
@@ -153,14 +153,14 @@ deployment() {
   systemctl reload tekild
   eventually serves_certificate renewed.crt
 
-  follow 'Back up'
+  page=/opt/backups.md follow 'Take a dump'
   systemctl stop tekild
   pg_dropcluster --stop "$major" main
   pg_createcluster "$major" main
   follow 'TLS to PostgreSQL' # the new cluster has no certificate yet
-  follow Restore
+  page=/opt/restore.md follow 'From a dump'
   eventually pay https://localhost:8443 "$KEY" 3
-  follow 'Upgrade Tekil'
+  page=/opt/upgrades.md follow 'With stopped engines'
   eventually pay https://localhost:8443 "$KEY" 4
   [ "$(sql 'select count(*) from tekil.payment')" = 4 ]
   [ "$(curl -s http://127.0.0.1:8090/ledger/counts | jq .booked)" = 4 ]
@@ -193,7 +193,7 @@ backups() {
   runuser -u postgres -- pgbackrest --stanza=tekil check
   follow 'The drill'
   [ "$(sql 'select count(*) from tekil.payment')" = 6 ]
-  follow 'Restore to a point in time'
+  page=/opt/restore.md follow 'To a point in time'
   [ "$(sql 'select count(*) from tekil.payment')" = 5 ]
   eventually pay https://localhost:8443 "$(cat api-key)" 5
   systemctl stop tekild

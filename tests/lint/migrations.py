@@ -1,4 +1,4 @@
-"""New migrations can run beside the engines of the previous release. docs/upgrades.md explains each rule."""
+"""New migrations can run beside the engines of the previous release. sql/README.md explains each rule."""
 import re
 
 from tree import exists, files, finish, line_of, read, sql_code_of
