@@ -14,6 +14,9 @@ declare
     moment constant timestamptz := clock_timestamp();
     nobody constant uuid := '00000000-0000-0000-0000-000000000000';
 begin
+    if not exists (select from tekil.reconciliation_case) then
+        return;
+    end if;
     update tekil.reconciliation_case c set state = 'resolved', resolved_at = moment
      where c.state = 'open' and c.provider_id = close_explained_cases.provider_id
        and case c.kind
@@ -55,6 +58,9 @@ begin
                join tekil.settlement_file f on f.file_id = l.file_id
               where c.provider_id = close_explained_cases.provider_id and c.written_off_minor <> 0) t
      having count(*) > 0;
+    if not exists (select from tekil.case_booking b where b.provider_id = close_explained_cases.provider_id) then
+        return;
+    end if;
     -- A charge whose difference was booked has since been settled with its original amount.
     perform tekil.open_subject_cases(array[c.kind], array[c.operation_id], array[c.subject], null, array['settled after case ' || c.case_id],
                 array[jsonb_build_object('kind', 'sale', 'amountMinor', m.amount_minor, 'currency', c.currency)], nobody)

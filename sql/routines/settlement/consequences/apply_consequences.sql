@@ -12,6 +12,8 @@ as $$
 #variable_conflict use_column
 declare
     taken bigint[];
+    of_lines bigint[];
+    of_absences bigint[];
     loose bigint[];
     told tekil.settlement_verdict[];
     ending tekil.settlement_verdict[];
@@ -19,8 +21,10 @@ declare
     charged_back uuid[];
     withdrawals uuid[];
 begin
-    select coalesce(array_agg(t.consequence_id), '{}') into taken
-      from (select c.consequence_id from tekil.settlement_consequence c
+    select coalesce(array_agg(t.consequence_id), '{}'), array_agg(t.consequence_id) filter (where t.line_id is not null),
+           array_agg(t.consequence_id) filter (where t.line_id is null or t.refund_id is not null)
+      into taken, of_lines, of_absences
+      from (select c.consequence_id, c.line_id, c.refund_id from tekil.settlement_consequence c
              where c.state = 'pending' and c.next_at <= clock_timestamp()
                and (apply_consequences.file_id is null or c.file_id = apply_consequences.file_id)
              order by c.next_at, c.consequence_id limit most for update skip locked) t;
@@ -43,7 +47,7 @@ begin
         perform tekil.match_lines(loose, false);
         perform tekil.match_rest(loose);
     end if;
-    told := array(select j from tekil.judge_lines(taken) j union all select j from tekil.judge_absences(taken) j);
+    told := array(select j from tekil.judge_lines(of_lines) j union all select j from tekil.judge_absences(of_absences) j);
 
     perform tekil.take_back_deposits(array_agg(t.line_id))
        from unnest(told) t where t.facts ->> 'kind' = 'entry' and t.verdict = 'settled' having count(*) > 0;
@@ -65,7 +69,7 @@ begin
             array(select t.refund_id from unnest(ending) t where t.refund_id is not null) || withdrawals);
         -- It may have been sent once more, or found, before the locks were had.
         ending := array(select t from unnest(ending) t where t.verdict <> 'not_charged' order by t.consequence_id)
-                  || array(select j from tekil.judge_absences(array(select t.consequence_id from unnest(ending) t where t.verdict = 'not_charged')) j
+                  || array(select j from tekil.judge_absences((select array_agg(t.consequence_id) from unnest(ending) t where t.verdict = 'not_charged')) j
                             order by j.consequence_id);
         for at in 1 .. cardinality(ending) loop
             if ending[at].verdict in ('refunded', 'not_charged') then

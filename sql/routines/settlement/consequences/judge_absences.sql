@@ -3,7 +3,7 @@
 -- reports cover all the time in which it could have been, nothing may be under way, and the last word of a provider that can be
 -- asked is "not found", said after that time; until it is, it is to be asked.
 create or replace function tekil.judge_absences(consequence_ids bigint[]) returns setof tekil.settlement_verdict
-    language sql stable
+    language sql stable strict -- null for no ids saves planning it
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
     set enable_seqscan = off

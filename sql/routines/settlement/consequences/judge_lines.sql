@@ -2,7 +2,7 @@
 -- What follows from lines of settlement files, from rows alone: shown by a preview, and done by tekil.apply_consequences.
 -- A truth is what tells one fact of a case from another; the provider's reference, as where an engine finds the same.
 create or replace function tekil.judge_lines(consequence_ids bigint[]) returns setof tekil.settlement_verdict
-    language sql stable
+    language sql stable strict -- null for no ids saves planning it
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
     set enable_seqscan = off
@@ -122,12 +122,12 @@ as $$
           when l.currency = p.currency and l.amount_minor < s.money and f.imported_at > clock_timestamp() - interval '3 days'
                and (l.instalments > 1 or l.other_refs ? 'modification') then 'wait'
           when (l.currency, l.amount_minor) is distinct from (p.currency, s.money) then 'amount_mismatch'
-          else 'wait' end as verdict) w
+          else 'wait' end as verdict offset 0) w
       cross join lateral (select coalesce(l.unread_column, case
           when w.verdict in ('charged', 'late_capture') and l.other_refs ->> 'authCode' is null and exists (
               select from tekil.settlement_line x
                where x.line_id between l.line_id - 100 and l.line_id + 100 and x.file_id = l.file_id and x.kind = 'sale' and x.other_refs ? 'authCode')
-          then 'auth_code' end) as column_name) u
+          then 'auth_code' end) as column_name offset 0) u
       -- A row beside an unread column, or without the authorization code that its neighbours have, may be a decline. It opens a case, and waits until something else ends the operation.
       cross join lateral (select case
           when w.verdict not in ('charged', 'refunded', 'late_capture', 'refund_contradicted') then w.verdict
@@ -139,7 +139,7 @@ as $$
               then case when w.verdict in ('charged', 'refunded') then 'wait'
                         when coalesce(r.status, p.status) = 'Failed' then 'settled' else w.verdict end
           when w.verdict in ('charged', 'refunded') then 'unconfirmed_line'
-          else w.verdict end as verdict) v
+          else w.verdict end as verdict offset 0) v
      where c.consequence_id = any (consequence_ids) and c.line_id is not null
 $$;
 revoke all on function tekil.judge_lines(bigint[]) from public;

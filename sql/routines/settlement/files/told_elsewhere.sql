@@ -3,12 +3,15 @@
 -- known (a fee, the day on which it is paid out), so that the line itself is a new one. It is the same where the provider's
 -- reference of a charge, or the instant, is the same, and nothing that both tell differs. Equal lines are as many movements: its
 -- second line is told only by a file that has two.
--- Its text has no settings of its own, so that a statement over many lines takes it in.
+-- Its text has no settings of its own, so that a statement over many lines takes it in. The line is read once, as `given`:
+-- otherwise the planner copies all of its columns into each use, and planning takes twice as long.
 create or replace function tekil.told_elsewhere(told tekil.settlement_line) returns setof bigint
     language sql stable
 begin atomic
     select t.file_id
-      from (select o.file_id, greatest(count(*), max(o.occurrence)) as times,
+      from (select told_elsewhere.told offset 0) given (told)
+     cross join lateral
+           (select o.file_id, greatest(count(*), max(o.occurrence)) as times,
                    max(greatest(count(*), max(o.occurrence))) filter (where o.file_id = (told).file_id) over () as own
               from (select x.* from tekil.settlement_line x where x.payment_id = (told).payment_id
                     union all

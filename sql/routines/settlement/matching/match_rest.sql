@@ -3,7 +3,7 @@
 -- together, also from earlier files, each counted once however often it is exported; and a charge that the provider knows by another reference than it told us, where
 -- there is no better one.
 create or replace function tekil.match_rest(line_ids bigint[]) returns setof tekil.settlement_count
-    language sql
+    language sql strict -- null for no ids saves planning it
     set search_path = pg_catalog
     set plan_cache_mode = force_custom_plan
     set enable_seqscan = off

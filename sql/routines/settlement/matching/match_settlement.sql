@@ -31,8 +31,8 @@ begin
             end if;
         end loop;
     end if;
-    return query select * from tekil.match_rest(array(
-        select c.line_id from tekil.settlement_consequence c
+    return query select * from tekil.match_rest((
+        select array_agg(c.line_id) from tekil.settlement_consequence c
          where c.file_id = file and c.state in ('held', 'pending') and c.line_id is not null and not c.is_corrected));
     perform tekil.refuse_instalments(file);
     perform tekil.review_chargebacks(file);

@@ -13,8 +13,10 @@ declare
     nameless bigint[] := line_ids;
     day_from timestamptz;
     day_to timestamptz;
+    has_refunds boolean;
 begin
-    select min(l.event_at) - interval '1 day', max(l.event_at) + interval '1 day' into day_from, day_to
+    select min(l.event_at) - interval '1 day', max(l.event_at) + interval '1 day', bool_or(l.kind in ('refund', 'refund_reversal', 'void'))
+      into day_from, day_to, has_refunds
       from tekil.settlement_line l where l.line_id = any (line_ids);
     for pass in 1 .. 2 loop
         update tekil.settlement_line l set payment_id = f.operation_id, named_by = f.named_by
@@ -23,11 +25,15 @@ begin
         nameless := array(select l.line_id from tekil.settlement_line l where l.line_id = any (nameless) and l.payment_id is null);
         exit when cardinality(nameless) = 0;
     end loop;
-    perform tekil.name_dispute_lines(provider, nameless);
-    perform tekil.name_by_match(provider, nameless);
-    update tekil.settlement_line l set refund_id = f.refund_id, payment_id = f.operation_id, named_by = 'modification'
-      from tekil.find_refunds(provider, line_ids) f where l.line_id = f.line_id;
-    perform tekil.pair_refunds(line_ids);
+    if cardinality(nameless) > 0 then
+        perform tekil.name_dispute_lines(provider, nameless);
+        perform tekil.name_by_match(provider, nameless);
+    end if;
+    if has_refunds then
+        update tekil.settlement_line l set refund_id = f.refund_id, payment_id = f.operation_id, named_by = 'modification'
+          from tekil.find_refunds(provider, line_ids) f where l.line_id = f.line_id;
+        perform tekil.pair_refunds(line_ids);
+    end if;
 end
 $$;
 revoke all on function tekil.name_by_reference(bigint, bigint[]) from public;

@@ -14,8 +14,8 @@ begin
                   where l.provider_id = file.provider_id and l.withdrawal_id is null and l.kind in ('withdrawal', 'withdrawal_return')
                     and l.amount_minor <> 0) c
           where not exists (select from tekil.account a where a.kind = 'system' and a.provider_id = file.provider_id);
-        perform tekil.name_withdrawals(array(
-            select l.line_id from tekil.settlement_line l
+        perform tekil.name_withdrawals((
+            select array_agg(l.line_id) from tekil.settlement_line l
              where l.file_id = file.file_id
                and (l.kind in ('withdrawal', 'withdrawal_return', 'payout') or l.provider_type = 'payout_reversal')));
     elsif exists (select from tekil.withdrawal) then

@@ -3,7 +3,7 @@
 -- merchant's reference and the amount. Each gets a consequence, and so does a withdrawal line that names none.
 -- A line that was already cleared as something else is cleared again.
 create or replace function tekil.name_withdrawals(line_ids bigint[]) returns void
-    language sql security definer
+    language sql security definer strict -- null for no ids saves planning it
     set search_path = pg_catalog
 as $$
     with found as materialized (
