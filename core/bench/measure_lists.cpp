@@ -63,7 +63,7 @@ Result<void> fill(Site& site, std::int64_t payments)
 {
     db::ConnectionSettings settings;
     settings.statementTimeoutMs = 0;
-    settings.extra = {{"jit", "off"}, {"work_mem", "256MB"}, {"wal_compression", "off"}};
+    settings.extra = {{"work_mem", "256MB"}, {"wal_compression", "off"}};
     auto connection = db::Connection::open(site.adminDsn(), settings);
     if (const auto done = connection ? connection->run(sql::bench::seed::withoutTriggers) : connection.error(); !done)
         return done.error();

@@ -44,7 +44,7 @@ Result<void> seed(Site& site, const Seeding& seeding)
     db::ConnectionSettings settings;
     settings.applicationName = "tekil-bench seed";
     settings.statementTimeoutMs = 0;
-    settings.extra = {{"jit", "off"}, {"work_mem", "256MB"}, {"wal_compression", "off"}};
+    settings.extra = {{"work_mem", "256MB"}, {"wal_compression", "off"}};
     auto connection = db::Connection::open(site.adminDsn(), settings);
     if (!connection)
         return connection.error();

@@ -42,7 +42,7 @@ db::ConnectionSettings patient()
     settings.statementTimeoutMs = 0;
     settings.lockTimeoutMs = 0;
     settings.idleInTransactionTimeoutMs = 0;
-    settings.extra = {{"jit", "off"}, {"work_mem", "256MB"}};
+    settings.extra = {{"work_mem", "256MB"}};
     return settings;
 }
 

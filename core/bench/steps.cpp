@@ -23,8 +23,7 @@ const std::vector<std::pair<std::string, std::string>>& laneSettings()
     static const std::vector<std::pair<std::string, std::string>> settings{{"plan_cache_mode", "force_generic_plan"},
                                                                            {"enable_seqscan", "off"},
                                                                            {"enable_hashjoin", "off"},
-                                                                           {"enable_mergejoin", "off"},
-                                                                           {"jit", "off"}};
+                                                                           {"enable_mergejoin", "off"}};
     return settings;
 }
 

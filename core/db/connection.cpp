@@ -103,6 +103,7 @@ std::string settingsText(PGconn* conn, const ConnectionSettings& settings)
         {"standard_conforming_strings", "on"},
         {"DateStyle", "ISO, YMD"},
         {"bytea_output", "hex"},
+        {"jit", "off"}, // compiling a large plan takes longer than running it
         {"default_transaction_isolation", "read committed"},
         {"statement_timeout", std::to_string(settings.statementTimeoutMs)},
         {"lock_timeout", std::to_string(settings.lockTimeoutMs)},

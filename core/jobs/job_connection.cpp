@@ -22,8 +22,7 @@ db::ConnectionSettings batchSettings(const std::string& name, std::chrono::milli
                       {"cpu_index_tuple_cost", "1"},
                       {"enable_seqscan", "off"},
                       {"enable_hashjoin", "off"},
-                      {"enable_mergejoin", "off"},
-                      {"jit", "off"}};
+                      {"enable_mergejoin", "off"}};
     return settings;
 }
 

@@ -17,15 +17,13 @@ constexpr std::size_t kSubjectsPerSecond = 20;
 db::ConnectionSettings connectionSettings()
 {
     // Plans are cached while tables are still small, so they must use indexes whatever the statistics say.
-    return {.applicationName = "tekil metrics",
-            .connectTimeoutSeconds = 3,
-            .statementTimeoutMs = 3'000,
-            .lockTimeoutMs = 300,
-            .extra = {{"plan_cache_mode", "force_generic_plan"},
-                      {"enable_seqscan", "off"},
-                      {"enable_bitmapscan", "off"},
-                      {"jit", "off"}},
-            .preflight = db::checkEngineConnection};
+    return {
+        .applicationName = "tekil metrics",
+        .connectTimeoutSeconds = 3,
+        .statementTimeoutMs = 3'000,
+        .lockTimeoutMs = 300,
+        .extra = {{"plan_cache_mode", "force_generic_plan"}, {"enable_seqscan", "off"}, {"enable_bitmapscan", "off"}},
+        .preflight = db::checkEngineConnection};
 }
 
 std::optional<std::string> cumulativeArray(const Histogram& histogram)

@@ -42,7 +42,7 @@ db::ConnectionSettings historySettings()
 {
     db::ConnectionSettings settings = reconciliation::importSettings();
     settings.applicationName = "tekil demo";
-    settings.extra = {{"jit", "off"}, {"synchronous_commit", "off"}, {"work_mem", "64MB"}};
+    settings.extra = {{"synchronous_commit", "off"}, {"work_mem", "64MB"}};
     return settings;
 }
 
