@@ -1,6 +1,7 @@
 #include "app/daemon/target.h"
 
 #include "core/db/preflight.h"
+#include "core/workspace/workspace_files.h"
 
 #include <spdlog/spdlog.h>
 
@@ -58,7 +59,9 @@ Result<Target> Target::open(const TargetOptions& options, Missing missing)
         target.m_dsn = options.dsn;
         return target;
     }
-    if (missing == Missing::IsRefused)
+    // The status explains what is there instead. For a workspace, it would measure every file.
+    const auto kind = workspace::kindOf(workspaceDirectory(options));
+    if (missing == Missing::IsRefused && (!kind || *kind != workspace::DirectoryKind::Ours))
         if (const auto there = workspace::Workspace::status(workspaceDirectory(options)); !there)
             return there.error();
     auto workspace = workspace::Workspace::open(workspaceDirectory(options));

@@ -56,13 +56,18 @@ Result<void> checkServer(Connection& connection, const Rows& facts)
     return {};
 }
 
-Result<void> checkDatabase(Connection& connection, const Rows& facts)
+Result<void> checkEncoding(const Rows& facts)
 {
     if (facts.text(0, Encoding) != "UTF8")
         return refused("the database " + std::string(facts.text(0, Name)) + " has the encoding "
                        + std::string(facts.text(0, Encoding))
                        + ", not UTF8: create a new one with tekild server init --database NAME, or restore a dump "
                          "into a UTF8 database");
+    return {};
+}
+
+Result<void> checkRoles(Connection& connection)
+{
     const auto prefix = readRolePrefix(connection);
     const auto roles = prefix ? connection.run(sql::db::missingRoles, Params().add(*prefix), Mode::Reads)
                               : prefix.error();
@@ -101,9 +106,7 @@ Result<void> checkSchemaIsServed(Connection& connection, const Rows& facts)
                                                 + difference + "; run: tekild migrate"};
 }
 
-} // namespace
-
-Result<void> preflight(Connection& connection, Preflight stage)
+Result<void> runChecks(Connection& connection, Preflight stage, bool withRoles)
 {
     if (const int version = connection.serverVersion(); version != 0 && version < kOldestServer)
         return refused("the server runs PostgreSQL " + std::to_string(version / 10'000)
@@ -113,10 +116,19 @@ Result<void> preflight(Connection& connection, Preflight stage)
         return facts.error();
     Result<void> checked = checkServer(connection, *facts);
     if (checked && stage >= Preflight::Database)
-        checked = checkDatabase(connection, *facts);
+        checked = checkEncoding(*facts);
+    if (checked && stage >= Preflight::Database && withRoles)
+        checked = checkRoles(connection);
     if (checked && stage >= Preflight::Schema)
         checked = checkSchemaIsServed(connection, *facts);
     return checked;
+}
+
+} // namespace
+
+Result<void> preflight(Connection& connection, Preflight stage)
+{
+    return runChecks(connection, stage, true);
 }
 
 Result<void> checkDurability(Connection& connection)
@@ -144,7 +156,8 @@ Result<void> asUnavailable(const Result<void>& checked)
 
 Result<void> checkEngineConnection(Connection& connection)
 {
-    return asUnavailable(preflight(connection, Preflight::Schema));
+    // The engine checked the roles when it started. In a new session, that costs more than the other checks together.
+    return asUnavailable(runChecks(connection, Preflight::Schema, false));
 }
 
 } // namespace tekil::db

@@ -114,8 +114,9 @@ struct Engine::Impl {
             ownTasks.add(std::make_unique<jobs::DatabaseTask>(
                 jobs::DatabaseTask::Options{
                     .name = "secrets", .period = 1min, .niceness = niceness, .shared = &background},
-                [key = *options.secretsKey](db::Connection& connection) {
-                    return secrets::keepEncrypted(connection, key);
+                [this, key = *options.secretsKey](db::Connection& connection) {
+                    return std::exchange(secretsJustChecked, false) ? jobs::NextRun()
+                                                                    : secrets::keepEncrypted(connection, key);
                 }));
     }
 
@@ -125,7 +126,7 @@ struct Engine::Impl {
     std::optional<std::string> databaseProblem() const;
     bool databaseUp() const { return !databaseProblem(); }
     http::Response readiness() const;
-    Result<void> loadProviders();
+    Result<void> loadProviders(db::Connection connection);
     Result<void> listen();
     Result<void> listenToMerchants();
     void watchCertificate();
@@ -148,6 +149,7 @@ struct Engine::Impl {
     std::atomic<bool> registered = false;
     std::atomic<std::int64_t> heardAt = 0; // bootTime() of the last heartbeat that was written
     std::atomic<int> beats = 0;
+    bool secretsJustChecked = false; // the start found nothing left for the task's first run
     std::string toldRefusals;
     std::string toldStates; // of the chores' thread
     jobs::ConnectionPool background;
@@ -196,20 +198,18 @@ operations::Options Engine::Impl::pipelineOptions()
 }
 
 // Before the first request, so that a provider with unreadable credentials is refused before any claim.
-Result<void> Engine::Impl::loadProviders()
+Result<void> Engine::Impl::loadProviders(db::Connection connection)
 {
-    auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
-    if (!connection)
-        return connection.error();
-    if (auto added = providers::registerKinds(*connection); !added)
+    if (auto added = providers::registerKinds(connection); !added)
         return added;
     if (options.secretsKey) {
-        const auto published = secrets::publishKey(*connection, *options.secretsKey);
-        if (const auto next = published ? secrets::keepEncrypted(*connection, *options.secretsKey) : published.error();
-            !next)
+        const auto published = secrets::publishKey(connection, *options.secretsKey);
+        const auto next = published ? secrets::keepEncrypted(connection, *options.secretsKey) : published.error();
+        if (!next)
             return next.error();
+        secretsJustChecked = !next->has_value();
     }
-    return providers.refresh(*connection);
+    return providers.refresh(connection);
 }
 
 Result<void> Engine::Impl::listen()
@@ -472,22 +472,20 @@ Result<std::unique_ptr<Engine>> Engine::start(EngineOptions options)
     auto broker = messages::openBroker(options.broker);
     if (!broker)
         return broker.error();
-    {
-        auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
-        if (!connection)
-            return connection.error();
-        if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
-            return checked.error();
-        if (const auto checked = checkConnectionBudget(*connection, options); !checked)
-            return checked.error();
-        if (const auto checked = recovery::RestoreWatch(options.dsn, Uuid::next()).check(*connection); !checked)
-            return checked.error();
-    }
+    auto connection = db::Connection::open(options.dsn, {.applicationName = "tekil start"});
+    if (!connection)
+        return connection.error();
+    if (const auto checked = db::checkBeforeChange(*connection, db::Preflight::Schema); !checked)
+        return checked.error();
+    if (const auto checked = checkConnectionBudget(*connection, options); !checked)
+        return checked.error();
+    if (const auto checked = recovery::RestoreWatch(options.dsn, Uuid::next()).check(*connection); !checked)
+        return checked.error();
     auto sealer = audit::Sealer::open(options.audit);
     if (!sealer)
         return sealer.error();
     auto impl = std::make_unique<Impl>(std::move(options), *std::move(sealer), *std::move(broker));
-    const auto loaded = impl->loadProviders();
+    const auto loaded = impl->loadProviders(*std::move(connection));
     if (const auto listening = loaded ? impl->listen() : loaded; !listening) {
         impl->drain(0ms);
         return listening.error();

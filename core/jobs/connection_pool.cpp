@@ -10,6 +10,12 @@ ConnectionPool::ConnectionPool(const std::string& dsn, const db::ConnectionSetti
 {
     while (m_slots.size() < size)
         m_free.push_back(&m_slots.emplace_back(dsn, settings));
+    // A shared connection is used dozens of times a second, so it would plan every job eight times as the engine
+    // starts.
+    constexpr std::uint64_t kSkippedUses = 257;
+    if (size > 1)
+        for (Slot& slot : m_slots)
+            slot.uses = kSkippedUses;
 }
 
 Result<void> ConnectionPool::Slot::run(const Work& work)

@@ -21,6 +21,8 @@ constexpr std::chrono::milliseconds kLongestPause{500};
 // sooner, so that a row that stays locked does not hold back the others.
 constexpr int kMaxConflicts = 12;
 constexpr int kMaxConflictsTogether = 3;
+// For fewer rows, planning again costs more than a poor plan.
+constexpr std::uint64_t kRowsBeforeReplanning = 64;
 
 std::chrono::milliseconds jittered(std::chrono::milliseconds time)
 {
@@ -93,7 +95,7 @@ void LaneCore::pause(std::chrono::milliseconds time)
 void LaneCore::countCarried(std::size_t rows)
 {
     m_carried += rows;
-    if (m_carried < 2 * m_carriedAtPlan || !m_connection || !m_connection->healthy())
+    if (m_carried < std::max(2 * m_carriedAtPlan, kRowsBeforeReplanning) || !m_connection || !m_connection->healthy())
         return;
     m_carriedAtPlan = m_carried;
     if (const auto done = m_connection->run(sql::db::forgetPlans, {}, db::Mode::Reads); !done)
