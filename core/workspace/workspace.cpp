@@ -191,7 +191,9 @@ Result<void> Workspace::State::fill()
         return started;
     if (Result<void> roles = runRoles(); !roles)
         return roles;
-    Result<db::Connection> connection = db::Connection::open(conninfo("postgres", "postgres"), patient());
+    db::ConnectionSettings settings = patient();
+    settings.extra = {{"wal_compression", "off"}}; // every page of the template goes through the WAL
+    Result<db::Connection> connection = db::Connection::open(conninfo("postgres", "postgres"), settings);
     if (!connection)
         return connection.error();
     if (Result<db::Rows> made = connection->run(sql::db::databaseCreate); !made)
