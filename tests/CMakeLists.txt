@@ -83,6 +83,12 @@ foreach(script layers sources paths wording migrations selftest unity_selftest)
   set_tests_properties(lint.${script} PROPERTIES LABELS lint TIMEOUT 600)
 endforeach()
 
+add_test(NAME docs.links COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/links.py")
+if(TEKIL_UI)
+  add_test(NAME docs.commands
+    COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/docs/commands.py" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+endif()
+
 add_test(NAME install.setup COMMAND Python3::Interpreter -B "${CMAKE_CURRENT_SOURCE_DIR}/install/setup_test.py")
 
 add_test(NAME model.payment COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/model/check.sh")

@@ -306,7 +306,8 @@ void addParties(CLI::App& admin, Options& options, Command& chosen)
         ->capture_default_str();
     addP->add_option("--capability", o.capability,
                      "Whether a generic provider supports idempotency keys and status inquiries")
-        ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"}));
+        ->check(CLI::IsMember({"idempotent,inquiry", "inquiry,idempotent", "idempotent", "inquiry", "none"})
+                    .description("idempotent|inquiry|idempotent,inquiry|none"));
     addP->add_option("--timeout", o.timeout, "How long to wait for a response; 5s, or 30s for Stripe and iyzico");
     addP->add_option("--key-window", o.keyWindow, "How long the provider keeps an idempotency key")
         ->capture_default_str();

@@ -14,7 +14,7 @@ void updateProcessSeries(metrics::Registry& registry, const operations::Pipeline
     set({"tekil_requests_total", "Requests to the merchant API."}, api.requests());
     set({"tekil_payments_ended_total", "Payments Completed or Failed by this engine."},
         pipeline.context().traffic.ended());
-    set({"tekil_payments_in_flight", "Payments that this engine is working on."}, pipeline.context().inFlight.size());
+    set({"tekil_payments_in_flight", "Operations that this engine is working on."}, pipeline.context().inFlight.size());
     set({"tekil_overloaded", "Whether new payments are refused because the queues are too long."},
         pipeline.overloaded());
     set({"tekil_queue_delay_milliseconds", "Time that payments wait in the engine's queues."}, delayMs);
