@@ -13,6 +13,12 @@ namespace tekil::test {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+std::atomic<int> liveDatabases = 0;
+
+} // namespace
+
 TestCluster& TestCluster::instance()
 {
     static TestCluster cluster;
@@ -37,6 +43,9 @@ TestCluster::~TestCluster()
 void TestCluster::start()
 {
     m_server = postgres::startServer(m_directory + "/data", m_directory);
+    // The first session of a database writes its relation cache to a file, which copies then inherit.
+    runSql(dsn(kTemplateDatabase, "postgres"), "select 1");
+    closeSql(dsn(kTemplateDatabase, "postgres"));
 }
 
 void TestCluster::crash()
@@ -58,6 +67,7 @@ std::string TestCluster::dsn(std::string_view database, std::string_view user) c
 TestDatabase::TestDatabase(Content content)
 {
     static std::atomic<int> count = 0;
+    ++liveDatabases;
     m_name = "test_" + std::to_string(++count);
     runSql(TestCluster::instance().dsn("postgres", "postgres"),
            "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE "
@@ -68,6 +78,12 @@ TestDatabase::~TestDatabase()
 {
     closeSql(dsn("postgres"));
     runSql(TestCluster::instance().dsn("postgres", "postgres"), "DROP DATABASE " + m_name + " WITH (FORCE)");
+    // Operators' logins outlive their database, and each one that this role administers slows down the next.
+    if (--liveDatabases == 0)
+        runSql(TestCluster::instance().dsn("postgres", "postgres"),
+               "delete from pg_auth_members m using pg_roles r "
+               "where m.member = to_regrole('tekil_login_maker') and r.oid = m.roleid and r.rolcanlogin "
+               "and current_setting('server_version_num')::int < 160000");
 }
 
 std::string TestDatabase::dsn(std::string_view user) const

@@ -146,7 +146,8 @@ std::optional<int> Engine::terminate(std::chrono::milliseconds within)
 
 EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_directory(makeDirectory())
 {
-    if (options.environment.empty()) // otherwise the creation is part of the test
+    const auto isFault = [](const std::string& variable) { return variable.starts_with("TEKIL_FAULT="); };
+    if (std::ranges::all_of(options.environment, isFault)) // otherwise the creation is part of the test
         copyEmptyWorkspace(workspace());
     m_bankPort = options.providerPort;
     if (m_bankPort == 0) {
@@ -170,8 +171,9 @@ EngineLab::~EngineLab()
         m_engine->terminate();
     m_engine.reset();
     m_bank.reset();
-    tekild({"workspace", "stop"}); // where an engine was killed, its server is still there
     std::error_code ignored;
+    if (fs::exists(workspace() + "/data/postmaster.pid", ignored)) // a killed engine leaves its server running
+        tekild({"workspace", "stop"});
     fs::remove_all(m_directory, ignored);
 }
 

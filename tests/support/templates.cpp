@@ -43,7 +43,7 @@ void makeCluster(const fs::path& data)
     std::ofstream(data / "postgresql.conf", std::ios::app)
         << "fsync = off\nfull_page_writes = off\nlisten_addresses = ''\nport = 5432\nshared_buffers = 64MB\n"
            "max_connections = 100\nmin_wal_size = 32MB\nautovacuum = on\nlog_min_messages = warning\n"
-           "log_statement = none\nlc_messages = 'C'\ntimezone = 'UTC'\n";
+           "log_statement = none\nlc_messages = 'C'\ntimezone = 'UTC'\njit = off\nwal_init_zero = off\n";
     const std::unique_ptr<Process> server = startServer(data, data.parent_path());
     mustRun({templateMaker(), "database", data.parent_path(), kTemplateDatabase}, asSelf());
     stopServer(*server, SIGINT);
@@ -54,7 +54,9 @@ void makeWorkspace(const fs::path& directory)
     mustRun({templateMaker(), "workspace", directory}, asSelf());
     // These save processor time in short-lived servers, and change no result.
     std::ofstream(directory / "data/postgresql.auto.conf", std::ios::app)
-        << "shared_preload_libraries = plpgsql\nshared_buffers = 64MB\nwal_compression = off\n";
+        << "shared_preload_libraries = plpgsql\nshared_buffers = 32MB\nwal_compression = off\nwal_init_zero = off\njit "
+           "= off\n";
+    mustRun({postgresProgram("pg_resetwal"), "--wal-segsize=1", directory / "data"}); // 1 MB to copy instead of 32
 }
 
 // Copies this build's template of one kind, which the first program to need it makes. Another one may replace it at any

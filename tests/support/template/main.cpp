@@ -16,6 +16,37 @@ int fail(const Error& error)
     return 1;
 }
 
+// Migrations leave dead and unfrozen rows in the catalogs, which every copy would carry and clean up again.
+// Tekil's own tables stay as a new database has them.
+int compactCatalogs(const std::string& superuserDsn)
+{
+    const std::string catalogs
+        = " pg_proc, pg_attribute, pg_attrdef, pg_class, pg_constraint, pg_depend, pg_description, "
+          "pg_index, pg_rewrite, pg_shdepend, pg_trigger, pg_type";
+    Result<db::Connection> superuser = db::Connection::open(superuserDsn,
+                                                            {.statementTimeoutMs = 0, .lockTimeoutMs = 0});
+    if (!superuser)
+        return fail(superuser.error());
+    for (const std::string& text : {"vacuum full" + catalogs, "vacuum (freeze, analyze)" + catalogs})
+        if (Result<db::Rows> done = superuser->exec(text); !done)
+            return fail(done.error());
+    return 0;
+}
+
+// They are a third of a workspace's size, and only its creation uses them.
+int dropTemplateDatabases(const std::string& superuserDsn)
+{
+    Result<db::Connection> superuser = db::Connection::open(superuserDsn,
+                                                            {.statementTimeoutMs = 0, .lockTimeoutMs = 0});
+    if (!superuser)
+        return fail(superuser.error());
+    for (const char* text :
+         {"update pg_database set datistemplate = false", "drop database template0", "drop database template1"})
+        if (Result<db::Rows> done = superuser->exec(text); !done)
+            return fail(done.error());
+    return 0;
+}
+
 int make(const std::string& host, const std::string& database, const db::Schema& schema)
 {
     const std::string server = "host=" + host + " port=5432 ";
@@ -33,7 +64,7 @@ int make(const std::string& host, const std::string& database, const db::Schema&
         return fail(owner.error());
     if (Result<db::MigrationReport> migrated = db::migrate(*owner, schema); !migrated)
         return fail(migrated.error());
-    return 0;
+    return compactCatalogs(server + "user=postgres dbname=" + database);
 }
 
 } // namespace
@@ -46,7 +77,10 @@ int main(int argc, char** argv)
         return make(argv[2], argv[3], schema);
     if (verb == "workspace" && argc == 3) {
         const auto made = workspace::Workspace::open(argv[2]);
-        return made ? 0 : fail(made.error());
+        if (!made)
+            return fail(made.error());
+        const int failed = dropTemplateDatabases(made->dsn("postgres"));
+        return failed != 0 ? failed : compactCatalogs(made->dsn("postgres"));
     }
     std::fputs("usage: make_test_template database SOCKETDIR NAME | workspace DIR\n", stderr);
     return 2;

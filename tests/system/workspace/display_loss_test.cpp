@@ -18,6 +18,7 @@ private Q_SLOTS:
             QSKIP("this build has no console");
         const Place place;
         const std::filesystem::path workspace = place.root / "ws", log = workspace / "log/tekil.log";
+        copyEmptyWorkspace(workspace);
         const auto stopLeftovers = qScopeGuard(
             [&] { place.tekild({"workspace", "stop", "--workspace", workspace.string()}); });
         Process server({"Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-noreset", "-screen", "0", "1440x900x24"});

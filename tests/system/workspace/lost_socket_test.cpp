@@ -28,6 +28,7 @@ private Q_SLOTS:
         postgres::giveToOwner(place.root);
         postgres::giveToOwner(runtime);
         fs::permissions(runtime.parent_path(), static_cast<fs::perms>(parentMode));
+        copyEmptyWorkspace(workspace);
         const ProcessOptions user{.user = postgres::asOwner().user,
                                   .environment = {"XDG_RUNTIME_DIR=" + runtime.string()}};
         Process engine({buildDirectory() + "/bin/tekild", "run", "--workspace", workspace, "--listen", "127.0.0.1:0",

@@ -3,6 +3,7 @@
 
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
+#include "tests/support/templates.h"
 
 #include <QtGlobal>
 
@@ -103,6 +104,12 @@ public:
         return Engine::start(
             {"--workspace", workspace.string(), "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"}, {}, m_log,
             why);
+    }
+    // For tests that need a workspace, but not its creation.
+    std::unique_ptr<Engine> startCopy(const std::filesystem::path& workspace)
+    {
+        copyEmptyWorkspace(workspace);
+        return start(workspace);
     }
     // `tekild run` to its end: for what must be refused.
     std::string refusal(const std::filesystem::path& workspace, const ProcessOptions& options = {}) const

@@ -46,7 +46,7 @@ private Q_SLOTS:
         Place place;
         const fs::path workspace = place.root / "ws";
         const Texts upgrade{"workspace", "upgrade", "--workspace", workspace.string()};
-        const auto engine = place.start(workspace);
+        const auto engine = place.startCopy(workspace);
         std::string errors;
         QCOMPARE(place.tekild(upgrade, &errors).exitCode, 1);
         QVERIFY(isOneLine(errors) && has(errors, "stop that program first"));
@@ -225,7 +225,7 @@ private Q_SLOTS:
     {
         Place place;
         const fs::path workspace = place.root / "w";
-        auto engine = place.start(workspace);
+        auto engine = place.startCopy(workspace);
         QVERIFY(engine && engine->terminate() == 0);
         const std::string own = contentOf(workspace / "data" / "PG_VERSION");
         for (const char* const major : {"14", "99"}) {
@@ -245,7 +245,7 @@ private Q_SLOTS:
     {
         Place place;
         const fs::path workspace = place.root / "Ayşe's shop";
-        const auto engine = place.start(workspace);
+        const auto engine = place.startCopy(workspace);
         QVERIFY(engine && engine->terminate() == 0);
         std::ofstream(workspace / "data" / "PG_VERSION") << "98\n";
         std::ofstream(place.root / "pg_ctl") << "#!/bin/sh\necho 'pg_ctl (PostgreSQL) 99.1'\n";
@@ -270,7 +270,7 @@ private Q_SLOTS:
     {
         Place place;
         const fs::path workspace = place.root / "w";
-        auto engine = place.start(workspace);
+        auto engine = place.startCopy(workspace);
         QVERIFY(engine);
         asOwner(engine->dsn(), "insert into tekil.schema_version (version, name, checksum) values (9999, 'x', 'x')");
         QVERIFY(engine->terminate() == 0);
@@ -283,7 +283,7 @@ private Q_SLOTS:
     {
         Place place;
         const fs::path workspace = place.root / "w";
-        auto engine = place.start(workspace);
+        auto engine = place.startCopy(workspace);
         QVERIFY(engine);
         asOwner(engine->dsn(), "update tekil.routine_digest set digest = 'older'");
         const std::string why = place.refusal(workspace);
@@ -303,7 +303,7 @@ private Q_SLOTS:
     {
         Place place;
         const fs::path workspace = place.root / "w";
-        auto engine = place.start(workspace);
+        auto engine = place.startCopy(workspace);
         QVERIFY(engine);
         const std::string dsn = engine->dsn();
         const std::size_t host = dsn.find("host=") + 5;
@@ -344,7 +344,7 @@ private Q_SLOTS:
             ~Unmount() { umount2(disk.c_str(), MNT_DETACH); }
         } const unmount{disk};
         const fs::path workspace = disk / "w";
-        auto engine = place.start(workspace);
+        auto engine = place.startCopy(workspace);
         QVERIFY(engine && engine->terminate() == 0);
         std::ofstream(disk / "filler") << std::string(400 << 20, 'x');
         const std::string why = place.refusal(workspace);
