@@ -6,6 +6,8 @@ namespace tekil::test {
 
 void settle()
 {
+    const QWidgetList widgets = QApplication::topLevelWidgets(); // visits every widget, so only once
+    const QList<QPointer<QWidget>> windows(widgets.begin(), widgets.end());
     const auto isIdle = [](QWidget* widget) {
         const auto* window = qobject_cast<ui::MainWindow*>(widget);
         return !window || !window->session() || window->session()->isIdle();
@@ -13,7 +15,7 @@ void settle()
     int idleTurns = 0; // an answer may start the next read from a queued call
     QVERIFY(QTest::qWaitFor(
         [&] {
-            idleTurns = std::ranges::all_of(QApplication::topLevelWidgets(), isIdle) ? idleTurns + 1 : 0;
+            idleTurns = std::ranges::all_of(windows, isIdle) ? idleTurns + 1 : 0;
             return idleTurns > 3;
         },
         kWait));

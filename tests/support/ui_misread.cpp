@@ -4,6 +4,12 @@
 #include "tests/support/ui_contrast.h"
 
 #include <QRegularExpression>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSplitter>
+#include <QStackedWidget>
+
+#include <typeinfo>
 
 namespace tekil::test {
 
@@ -16,6 +22,17 @@ bool isCutFigure(const PaintedText& painted)
 {
     static const QRegularExpression cut(u"(?:\\A|\\s)[−-]?[0-9][0-9.,]*…"_s);
     return !painted.isMono && cut.match(painted.text).hasMatch();
+}
+
+// Each rendering makes Qt visit every widget of the window, so containers are left out.
+bool paintsNoText(const QWidget& widget)
+{
+    const std::type_info& type = typeid(widget);
+    if (const auto* area = qobject_cast<const QAbstractScrollArea*>(widget.parentWidget());
+        area && area->viewport() == &widget)
+        return typeid(*area) == typeid(QScrollArea);
+    return type == typeid(QWidget) || type == typeid(QFrame) || type == typeid(QScrollArea)
+           || type == typeid(QScrollBar) || type == typeid(QSplitter) || type == typeid(QStackedWidget);
 }
 
 QStringList misreadIn(QWidget& widget)
@@ -37,7 +54,7 @@ QStringList misreadIn(QWidget& widget)
 QStringList misreadTexts(QWidget& widget)
 {
     QList<QWidget*> all = widget.findChildren<QWidget*>();
-    all.removeIf([&widget](const QWidget* one) { return !one->isVisibleTo(&widget); });
+    all.removeIf([&widget](const QWidget* one) { return !one->isVisibleTo(&widget) || paintsNoText(*one); });
     all.prepend(&widget);
     QStringList wrong;
     for (QWidget* one : all)
