@@ -322,6 +322,7 @@ private:
     }
     bool waitFor(const std::string& query) const;
     bool waitUntilKilled();
+    void endLeaseOfTheDead() const;
     bool waitUntilStopped() const;
 
     const Banks& m_banks;
@@ -395,7 +396,18 @@ std::string Run::firstEngine()
     if (m_scenario.pauses())
         return waitUntilStopped() ? "" : kNotReached;
     m_firstReply = m_asked.get();
+    if (m_scenario.crashes())
+        endLeaseOfTheDead();
     return {};
+}
+
+// Only while nothing was sent. After that, the lease also covers the request on its way, so real time has to pass.
+void Run::endLeaseOfTheDead() const
+{
+    m_site.sql(
+        "update tekil.idempotency_record r set locked_until = clock_timestamp() where r.idempotency_key = '" + m_key
+        + "' and r.status = 'Processing' and r.lease_epoch = 1 and not exists (select from tekil.provider_attempt a "
+          "where a.operation_id = r.operation_id)");
 }
 
 // An engine that has answered and lives on has lost its payment to another one before it came to the place.
