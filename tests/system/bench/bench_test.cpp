@@ -1,6 +1,7 @@
 // tekil-bench: a short measurement tells what the bank booked, leaves nothing behind, and refuses what makes no sense.
 #include "core/base/json.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
@@ -27,7 +28,7 @@ class Place {
 public:
     Place()
     {
-        std::string pattern = "/tmp/tekil-bench-test-XXXXXX";
+        std::string pattern = scratchDirectory() + "/tekil-bench-test-XXXXXX";
         if (mkdtemp(pattern.data()) == nullptr)
             qFatal("no directory");
         m_path = pattern;
@@ -157,10 +158,12 @@ void BenchTest::aScenarioReportsItsFigure_data()
 {
     QTest::addColumn<QString>("command");
     QTest::addColumn<QString>("name");
+    QTest::newRow("refunds") << "refunds --payments 20" << "refundsPerSecond";
+    if (!isExhaustive())
+        return;
     QTest::newRow("storm") << "storm" << "keys";
     QTest::newRow("checkouts") << "checkouts --payments 20 --rounds 1" << "openCheckouts";
     QTest::newRow("captures") << "captures --payments 20" << "capturesPerSecond";
-    QTest::newRow("refunds") << "refunds --payments 20" << "refundsPerSecond";
     QTest::newRow("transfers") << "transfers --payments 20" << "transfersPerSecond";
     QTest::newRow("soak") << "soak --rate 100 --rounds 2" << "postgresMemoryIn2";
     QTest::newRow("lists") << "lists --payments 2000" << "slowest";

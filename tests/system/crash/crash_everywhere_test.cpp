@@ -2,6 +2,7 @@
 // takes over or is started; the client retries with its key. Each scenario has an operation and an engine of its own,
 // so that exactly this operation is at exactly that place. Every kind of operation plays the same scenarios.
 #include "tests/support/crash_sample.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -27,6 +28,7 @@ namespace {
 
 constexpr std::size_t kWorkers = 16;
 constexpr std::size_t kStride = 37; // a prime, so that a sample has every provider and behaviour
+constexpr std::size_t kQuickStride = 251; // also a prime
 constexpr int kTries = 4; // where a machine is so slow that a lease ends before its payment comes to the place
 constexpr const char* kNotReached = "the place was never reached";
 constexpr auto kPatience = 120s; // for one scenario's end, on a machine that does other work
@@ -616,7 +618,9 @@ QStringList CrashEverywhereTest::doubled() const
 void CrashEverywhereTest::play(std::vector<Scenario> scenarios, const Site* shared)
 {
     const bool withSurvivor = shared != nullptr;
-    scenarios = crashSample(ofEveryKind(scenarios), kStride);
+    scenarios = ofEveryKind(scenarios);
+    const bool isShort = isExhaustive() || scenarios.size() < 2 * kQuickStride;
+    scenarios = crashSample(scenarios, isShort ? kStride : kQuickStride);
     m_played += scenarios.size();
     // Without a survivor, a scenario starts three engines. Too many starve PostgreSQL until new connections time out.
     const std::size_t workerCount = std::min(withSurvivor ? kWorkers : kWorkers / 2, scenarios.size());

@@ -1,4 +1,5 @@
 // What a workspace refuses, in one line that says what to do, with everything left as it was; and what it copes with.
+#include "tests/support/exhaustive.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/system/workspace/place.h"
@@ -154,6 +155,9 @@ private Q_SLOTS:
     void pathsThatPeopleUseWork_data()
     {
         QTest::addColumn<QString>("name");
+        QTest::newRow("all at once") << QStringLiteral("Ayşe'nin 'iş' dizini ıİşŞğĞüÜöÖçÇ ") + QString(150, u'l');
+        if (!isExhaustive())
+            return;
         QTest::newRow("spaces") << QStringLiteral("my own work space");
         QTest::newRow("quote") << QStringLiteral("Ayşe'nin 'iş' dizini");
         QTest::newRow("Turkish") << QStringLiteral("ıİşŞğĞüÜöÖçÇ");
@@ -196,7 +200,8 @@ private Q_SLOTS:
     void firstStartsAtOnceMakeOneWorkspace_data()
     {
         QTest::addColumn<int>("count");
-        QTest::newRow("two") << 2;
+        if (isExhaustive())
+            QTest::newRow("two") << 2;
         QTest::newRow("five") << 5;
     }
     void firstStartsAtOnceMakeOneWorkspace()

@@ -1,5 +1,6 @@
 // Every page in every state it can be in: full, empty, failed, stale, with names as long as they may be; in a small
 // window and in a usual one; with large figures. Nothing is cut off, and each state says in words what it is.
+#include "tests/support/exhaustive.h"
 #include "tests/support/proxy.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
@@ -147,7 +148,12 @@ private Q_SLOTS:
                                                    .arg(QString::fromStdString(m_console->database().name())));
         if (static_cast<State>(state) == State::Failed)
             breakReading();
-        for (DeskPage* page : window->pages()) {
+        // The sample has every page in two of the states.
+        QList<DeskPage*> pages;
+        for (qsizetype i = 0; i < window->pages().size(); ++i)
+            if (isSampled(i + state, 3))
+                pages << window->pages().at(i);
+        for (DeskPage* page : pages) {
             window->showPage(page->id());
             settle();
         }
@@ -158,7 +164,7 @@ private Q_SLOTS:
         QStringList cut;
         for (const QSize size : {QSize(1280, 720), QSize(1440, 900)}) {
             window->resize(size);
-            for (DeskPage* page : window->pages()) {
+            for (DeskPage* page : pages) {
                 window->showPage(page->id());
                 settle();
                 const QString where
@@ -175,7 +181,8 @@ private Q_SLOTS:
     void longValuesFitInEveryTabAndRecord_data()
     {
         QTest::addColumn<Language>("language");
-        QTest::newRow("English") << Language::English;
+        if (isExhaustive()) // the Turkish texts are longer
+            QTest::newRow("English") << Language::English;
         QTest::newRow("Turkish") << Language::Turkish;
     }
     void longValuesFitInEveryTabAndRecord()
