@@ -3,6 +3,7 @@
 
 #include "core/base/clock.h"
 #include "core/base/uuid.h"
+#include "ui/db/last_call.h"
 #include "ui/db/worker.h"
 
 #include <QJsonDocument>
@@ -62,7 +63,7 @@ Acts::Acts(const Profile& profile, const QString& password, QObject* parent)
 Acts::~Acts()
 {
     m_worker->disconnect(this);
-    QMetaObject::invokeMethod(m_worker, &ActWorker::end, Qt::QueuedConnection);
+    queueLastCall(m_worker, &ActWorker::end);
 }
 
 QString Acts::submit(const Act& act, QObject* context, Then then)

@@ -4,6 +4,7 @@
 #include "core/base/clock.h"
 #include "core/base/uuid.h"
 #include "sql_console.h"
+#include "ui/db/last_call.h"
 #include "ui/db/list_query.h"
 #include "ui/db/worker.h"
 
@@ -229,7 +230,7 @@ FileSender::~FileSender()
     m_worker->disconnect(this);
     m_worker->stop(m_id);
     m_worker->wire().breakOff();
-    QMetaObject::invokeMethod(m_worker, &FileWorker::end, Qt::QueuedConnection);
+    queueLastCall(m_worker, &FileWorker::end);
 }
 
 void FileSender::send(const QString& path)

@@ -2,6 +2,7 @@
 #include "ui/db/session.h"
 
 #include "core/base/clock.h"
+#include "ui/db/last_call.h"
 #include "ui/db/problem.h"
 
 #include <algorithm>
@@ -60,13 +61,13 @@ Session::~Session()
 {
     m_listener->disconnect(this);
     m_listener->wire().breakOff();
-    QMetaObject::invokeMethod(m_listener, &Listener::end, Qt::QueuedConnection);
+    queueLastCall(m_listener, &Listener::end);
     for (const Waiting& one : std::as_const(m_waiting))
         one.cancelled->store(true);
     for (Worker* one : m_workers) {
         one->disconnect(this);
         one->wire().breakOff();
-        QMetaObject::invokeMethod(one, &Worker::end, Qt::QueuedConnection);
+        queueLastCall(one, &Worker::end);
     }
 }
 

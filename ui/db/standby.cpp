@@ -1,5 +1,7 @@
 #include "ui/db/standby.h"
 
+#include "ui/db/last_call.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -51,7 +53,7 @@ Standby::~Standby()
     for (Worker* worker : {m_primary, m_standby}) {
         worker->disconnect(this);
         worker->wire().breakOff();
-        QMetaObject::invokeMethod(worker, &Worker::end, Qt::QueuedConnection);
+        queueLastCall(worker, &Worker::end);
     }
 }
 

@@ -1,5 +1,6 @@
 #include "ui/db/task.h"
 
+#include "ui/db/last_call.h"
 #include "ui/db/session.h"
 
 namespace tekil::ui {
@@ -108,17 +109,13 @@ Task::Task(const Session& session, Work work)
     const bool triesStandby = session.standbyState().kind == StandbyState::Kind::Reading;
     auto* worker = new QObject;
     startThread(worker, u"task"_s);
-    QMetaObject::invokeMethod(
-        worker,
-        [context = m_context, work = std::move(work), triesStandby] {
-            const Result<void> result = context->run(work, triesStandby);
-            const std::lock_guard lock(context->m_mutex);
-            if (Task* task = context->m_task)
-                QMetaObject::invokeMethod(
-                    task, [task, result] { Q_EMIT task->finished(result); }, Qt::QueuedConnection);
-            QThread::currentThread()->quit();
-        },
-        Qt::QueuedConnection);
+    queueLastCall(worker, [context = m_context, work = std::move(work), triesStandby](QObject*) {
+        const Result<void> result = context->run(work, triesStandby);
+        const std::lock_guard lock(context->m_mutex);
+        if (Task* task = context->m_task)
+            QMetaObject::invokeMethod(task, [task, result] { Q_EMIT task->finished(result); }, Qt::QueuedConnection);
+        QThread::currentThread()->quit();
+    });
 }
 
 Task::~Task()
