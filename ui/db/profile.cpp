@@ -67,10 +67,11 @@ void putUnlessGiven(Words& words, const QString& word, const QString& value)
 // pg_stat_activity.
 void putSessionSettings(Words& words, const QString& purpose, Access access)
 {
+    constexpr int kActionTimeoutMs = 20'000; // for bulk actions, and below the silence after which Acts disconnects
     const QString settings = u"-c default_transaction_read_only=%1 -c statement_timeout=%2 -c lock_timeout=2000"
                              " -c idle_in_transaction_session_timeout=20000 -c client_min_messages=error -c jit=off"_s
                                  .arg(access == Access::Acts ? u"off"_s : u"on"_s)
-                                 .arg(kStatementTimeoutMs);
+                                 .arg(access == Access::Acts ? kActionTimeoutMs : kStatementTimeoutMs);
     words[u"options"_s] = (words.value(u"options"_s) + u' ' + settings).trimmed();
     words[u"application_name"_s] = u"tekil console, "_s + purpose;
     putUnlessGiven(words, u"connect_timeout"_s, QString::number(kConnectTimeoutSeconds));

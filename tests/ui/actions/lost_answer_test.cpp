@@ -126,6 +126,17 @@ private Q_SLOTS:
                  id.toStdString());
     }
 
+    void anActionMayTakeLongerThanARead()
+    {
+        const Act act = request();
+        slowDown(std::to_string(kStatementTimeoutMs / 1'000) + ".1");
+        auto kind = ActState::Kind::Sending;
+        acts().submit(act, this, [&](const ActState& state) { kind = state.kind; });
+        QTRY_VERIFY(kind != ActState::Kind::Sending);
+        QCOMPARE(kind, ActState::Kind::Answered);
+        QCOMPARE(requests(), "1");
+    }
+
     void withoutAConnectionNothingIsSent()
     {
         const Act act = request();

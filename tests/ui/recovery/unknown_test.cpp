@@ -630,7 +630,7 @@ private Q_SLOTS:
         signIn();
         QTRY_VERIFY_WITH_TIMEOUT(!page()->reading().causes.isEmpty(), kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading().all.payments, 1501, kWait);
-        QCOMPARE(page()->model()->rowCount(), 200);
+        QTRY_COMPARE(page()->model()->rowCount(), 200);
         QTest::mouseClick(causeRow(0), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(page()->acts()->button(u"take"_s)->text(), u"Assign oldest 1,000 to me"_s, kWait);
         GuiWatchdog watchdog;
