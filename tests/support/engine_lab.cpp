@@ -4,6 +4,8 @@
 #include "core/base/uuid.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
+#include "tests/support/site.h"
 #include "tests/support/sql_pool.h"
 #include "tests/support/templates.h"
 
@@ -39,12 +41,6 @@ std::string program(const char* name)
     return buildDirectory() + "/bin/" + name;
 }
 
-std::string contentOf(const fs::path& file)
-{
-    std::ifstream in(file);
-    return {std::istreambuf_iterator<char>(in), {}};
-}
-
 std::string memberOf(std::string_view json, std::string_view name)
 {
     const auto value = parseJson(json);
@@ -73,16 +69,6 @@ bool startsWithIgnoringCase(std::string_view text, std::string_view start)
         if (lower(text[i]) != lower(start[i]))
             return false;
     return true;
-}
-
-fs::path makeDirectory()
-{
-    std::string pattern = scratchDirectory() + "/tekil-test-" + std::to_string(getpid())
-                          + "-XXXXXX"; // TestCluster removes leftovers
-    if (mkdtemp(pattern.data()) == nullptr)
-        die("cannot create " + pattern);
-    fs::permissions(pattern, fs::perms(0755)); // the workspace's owner must enter it
-    return pattern;
 }
 
 constexpr auto kPatience = 40s; // longer than any wait a merchant may ask for
@@ -144,7 +130,7 @@ std::optional<int> Engine::terminate(std::chrono::milliseconds within)
     return m_process->wait(within);
 }
 
-EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_directory(makeDirectory())
+EngineLab::EngineLab(const LabOptions& options) : m_options(options), m_directory(makeScratchDirectory())
 {
     const auto isFault = [](const std::string& variable) { return variable.starts_with("TEKIL_FAULT="); };
     if (std::ranges::all_of(options.environment, isFault)) // otherwise the creation is part of the test
@@ -270,18 +256,7 @@ std::string EngineLab::addMerchant(const std::string& name, const std::string& a
 Reply EngineLab::send(std::string_view method, std::string_view target, const Texts& headers, std::string_view body,
                       std::uint16_t port) const
 {
-    std::string request = std::string(method) + " " + std::string(target) + " HTTP/1.1\r\nHost: shop.example\r\n";
-    for (const std::string& line : headers)
-        request += line + "\r\n";
-    if (!body.empty() || method == "POST")
-        request += "Content-Length: " + std::to_string(body.size()) + "\r\n";
-    request += "\r\n" + std::string(body);
-    RawClient client(port != 0 ? port : m_engine->port());
-    if (!client.isConnected())
-        return {};
-    client.send(request);
-    const std::string message = client.message(kPatience);
-    return {statusOf(message), bodyOf(message), message.substr(0, message.find("\r\n\r\n"))};
+    return exchange(port != 0 ? port : m_engine->port(), method, target, headers, body, kPatience);
 }
 
 Reply EngineLab::post(std::string_view body, std::string_view key, const Texts& moreHeaders) const

@@ -2,10 +2,9 @@
 #include "tests/support/payment_seed.h"
 
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
 
 #include <cstdio>
-#include <fstream>
-#include <iterator>
 
 namespace tekil::test {
 
@@ -15,8 +14,7 @@ const std::string kInstance = "'00000000-0000-7000-8000-0000000000ff'";
 
 std::string claimStatement()
 {
-    std::ifstream file(sourceDirectory() + "/sql/queries/operations/claim.sql");
-    return {std::istreambuf_iterator<char>(file), {}};
+    return contentOf(sourceDirectory() + "/sql/queries/operations/claim.sql");
 }
 
 } // namespace

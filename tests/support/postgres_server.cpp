@@ -1,6 +1,7 @@
 #include "tests/support/postgres_server.h"
 
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
 
 #include <libpq-fe.h>
 #include <pwd.h>
@@ -10,7 +11,6 @@
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
-#include <fstream>
 #include <thread>
 
 namespace tekil::test::postgres {
@@ -80,8 +80,7 @@ std::unique_ptr<Process> startServer(const fs::path& data, const fs::path& socke
             break;
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
-    std::ifstream log(options.errorFile);
-    die("the server does not start:\n" + std::string(std::istreambuf_iterator<char>(log), {}));
+    die("the server does not start:\n" + contentOf(options.errorFile));
 }
 
 void stopServer(Process& server, int signal)
@@ -92,11 +91,10 @@ void stopServer(Process& server, int signal)
 
 fs::path makeTemporary()
 {
-    std::string pattern = scratchDirectory() + "/" + std::string(kPrefix) + std::to_string(getpid()) + "-XXXXXX";
-    if (mkdtemp(pattern.data()) == nullptr)
-        die("cannot create " + pattern);
-    giveToOwner(pattern);
-    return pattern;
+    fs::path directory = makeScratchDirectory();
+    fs::permissions(directory, fs::perms::owner_all); // its server trusts every login
+    giveToOwner(directory);
+    return directory;
 }
 
 void removeLeftovers()

@@ -2,6 +2,7 @@
 
 #include "core/base/json.h"
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
 
 #include <atomic>
 #include <charconv>
@@ -135,12 +136,8 @@ void makeClusterDurable()
     TestCluster::instance().crashAndRestart();
 }
 
-Site::Site(const Banks& banks, const SiteOptions& options)
+Site::Site(const Banks& banks, const SiteOptions& options) : m_directory(makeScratchDirectory())
 {
-    std::string pattern = "/tmp/tekil-site-XXXXXX";
-    if (mkdtemp(pattern.data()) == nullptr)
-        die("cannot create " + pattern);
-    m_directory = pattern;
     std::ofstream(m_directory / "lease.toml") << "lease = \"" << kLease << "\"\n";
     std::ofstream(m_directory / "long-lease.toml") << "lease = \"30s\"\n";
     sql(kJournalOutbox);

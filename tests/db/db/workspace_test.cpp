@@ -1,6 +1,7 @@
 // The local workspace: who creates, joins, stops and refuses, also when processes die. Other users are forked children.
 #include "core/db/preflight.h"
 #include "core/workspace/workspace.h"
+#include "tests/support/scratch.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -29,21 +30,11 @@ constexpr std::array<sql::Migration, 2> kSteps{{
 }};
 
 // A directory that any account can enter, taken away at the end.
-struct Place {
-    fs::path root;
-    Place()
-    {
-        std::string pattern = "/tmp/tekil-w-XXXXXX";
-        if (mkdtemp(pattern.data()) == nullptr || chmod(pattern.c_str(), 0755) != 0)
-            qFatal("no temporary directory");
-        root = pattern;
-    }
+struct Place : test::ScratchDirectory {
     ~Place()
     {
         [[maybe_unused]] const Result<void> stopped = Workspace::stop(
             directory()); // where a killed user left it running
-        std::error_code ignored;
-        fs::remove_all(root, ignored);
     }
     fs::path directory() const { return root / "w"; }
     WorkspaceOptions options(std::size_t steps = 1) const

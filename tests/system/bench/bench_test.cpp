@@ -3,6 +3,7 @@
 #include "tests/support/engine_lab.h"
 #include "tests/support/exhaustive.h"
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -22,31 +23,6 @@ std::string program()
 {
     return buildDirectory() + "/bin/tekil-bench";
 }
-
-// A directory that the workspace's owner can enter, gone with the test.
-class Place {
-public:
-    Place()
-    {
-        std::string pattern = scratchDirectory() + "/tekil-bench-test-XXXXXX";
-        if (mkdtemp(pattern.data()) == nullptr)
-            qFatal("no directory");
-        m_path = pattern;
-        fs::permissions(m_path, fs::perms(0755));
-    }
-    Place(const Place&) = delete;
-    Place& operator=(const Place&) = delete;
-    ~Place()
-    {
-        std::error_code ignored;
-        fs::remove_all(m_path, ignored);
-    }
-    std::string path() const { return m_path.string(); }
-    bool isEmpty() const { return fs::is_empty(m_path); }
-
-private:
-    fs::path m_path;
-};
 
 // A figure's text in the JSON answer; "" where there is none.
 std::string figure(const std::string& output, std::string_view name)
@@ -83,25 +59,25 @@ private Q_SLOTS:
 
 void BenchTest::aShortMeasurementHoldsAndLeavesNothing()
 {
-    const Place place;
-    const Ended ended = runToEnd({program(), "--directory", place.path(), "sustained", "--seconds", "2", "--rate",
-                                  "200", "--accounts", "50", "--merchants", "5", "--json"},
+    const ScratchDirectory place;
+    const Ended ended = runToEnd({program(), "--directory", place.root, "sustained", "--seconds", "2", "--rate", "200",
+                                  "--accounts", "50", "--merchants", "5", "--json"},
                                  {.errorFile = ""});
     QCOMPARE(ended.exitCode, 0);
     QCOMPARE(figure(trimmed(ended.output), "payments"), std::string("400"));
     QCOMPARE(figure(trimmed(ended.output), "backlog"), std::string("0"));
     QVERIFY(!figure(trimmed(ended.output), "completed").empty());
     QCOMPARE(figure(trimmed(ended.output), "completed"), figure(trimmed(ended.output), "bankBooked"));
-    QVERIFY(place.isEmpty());
+    QVERIFY(fs::is_empty(place.root));
 }
 
 void BenchTest::givenTargetsAreMeasuredAgainstTheBanksLedger()
 {
     EngineLab lab;
-    const Place place;
+    const ScratchDirectory place;
     std::string dsn = lab.engine().dsn();
     dsn.replace(dsn.find("tekil_engine"), std::string_view("tekil_engine").size(), "tekil_owner");
-    const Ended ended = runToEnd({program(), "--directory", place.path(), "--dsn", dsn, "--http",
+    const Ended ended = runToEnd({program(), "--directory", place.root, "--dsn", dsn, "--http",
                                   "http://127.0.0.1:" + std::to_string(lab.engine().port()), "--bank", lab.bankUrl(),
                                   "sustained", "--seconds", "2", "--rate", "200", "--accounts", "20", "--merchants",
                                   "2", "--json"},
@@ -116,13 +92,13 @@ void BenchTest::givenTargetsAreMeasuredAgainstTheBanksLedger()
 void BenchTest::noFigureIsToldWhileAPaymentHasNotEnded()
 {
     EngineLab lab;
-    const Place place;
+    const ScratchDirectory place;
     // One payment hangs at the bank for longer than the measurement waits for it.
     lab.script(R"({"rules":[{"when":{"amount":"77.77"},"do":"pending"}]})");
     QCOMPARE(lab.post(payment("77.77"), freshKey(), {"Prefer: respond-async"}).status, 202);
     std::string dsn = lab.engine().dsn();
     dsn.replace(dsn.find("tekil_engine"), std::string_view("tekil_engine").size(), "tekil_owner");
-    const Ended ended = runToEnd({program(), "--directory", place.path(), "--dsn", dsn, "--http",
+    const Ended ended = runToEnd({program(), "--directory", place.root, "--dsn", dsn, "--http",
                                   "http://127.0.0.1:" + std::to_string(lab.engine().port()), "--bank", lab.bankUrl(),
                                   "idle", "--payments", "5", "--rounds", "1", "--accounts", "5", "--patience", "1",
                                   "--json"},
@@ -135,12 +111,12 @@ void BenchTest::noFigureIsToldWhileAPaymentHasNotEnded()
 
 void BenchTest::anInterruptedMeasurementLeavesNothing()
 {
-    const Place place;
-    Process bench({program(), "--directory", place.path(), "sustained", "--seconds", "600", "--accounts", "10"},
+    const ScratchDirectory place;
+    Process bench({program(), "--directory", place.root, "sustained", "--seconds", "600", "--accounts", "10"},
                   {.errorFile = ""});
     // Once its engine says that it is ready, everything runs.
     const auto engineRuns = [&place] {
-        for (const auto& entry : fs::directory_iterator(place.path()))
+        for (const auto& entry : fs::directory_iterator(place.root))
             if (fs::exists(entry.path() / "engine.log"))
                 return true;
         return false;
@@ -151,7 +127,7 @@ void BenchTest::anInterruptedMeasurementLeavesNothing()
     QVERIFY(engineRuns());
     bench.send(SIGINT);
     QVERIFY(bench.wait(60s) == 1);
-    QVERIFY(place.isEmpty());
+    QVERIFY(fs::is_empty(place.root));
 }
 
 void BenchTest::aScenarioReportsItsFigure_data()
@@ -175,8 +151,8 @@ void BenchTest::aScenarioReportsItsFigure()
 {
     QFETCH(QString, command);
     QFETCH(QString, name);
-    const Place place;
-    Texts arguments{program(), "--directory", place.path()};
+    const ScratchDirectory place;
+    Texts arguments{program(), "--directory", place.root};
     for (const QString& word :
          (command + QLatin1String(" --seconds 1 --connections 16 --accounts 20 --merchants 2 --json")).split(u' '))
         arguments.push_back(word.toStdString());

@@ -3,6 +3,7 @@
 
 #include "tests/support/engine_lab.h"
 #include "tests/support/paths.h"
+#include "tests/support/scratch.h"
 #include "tests/support/templates.h"
 
 #include <QtGlobal>
@@ -20,13 +21,6 @@
 #include <string>
 
 namespace tekil::test {
-
-inline std::string contentOf(const std::filesystem::path& file)
-{
-    std::ostringstream content;
-    content << std::ifstream(file).rdbuf();
-    return content.str();
-}
 
 inline bool has(const std::string& text, const std::string& part)
 {
@@ -65,23 +59,12 @@ inline int numberIn(const std::string& json, const std::string& member)
     return at == std::string::npos ? -1 : std::atoi(json.c_str() + at + member.size() + 3);
 }
 
-class Place {
+class Place : public ScratchDirectory {
 public:
-    Place()
-    {
-        std::string pattern = scratchDirectory() + "/tekil-place-XXXXXX";
-        if (mkdtemp(pattern.data()) == nullptr || chmod(pattern.c_str(), 0755) != 0)
-            qFatal("no temporary directory");
-        root = pattern;
-    }
-    Place(const Place&) = delete;
-    Place& operator=(const Place&) = delete;
     ~Place()
     {
         for (const std::string& workspace : m_used)
             tekild({"workspace", "stop", "--workspace", workspace});
-        std::error_code ignored;
-        std::filesystem::remove_all(root, ignored);
     }
 
     Ended tekild(Texts arguments, std::string* errors = nullptr, ProcessOptions options = {}) const
@@ -127,11 +110,9 @@ public:
         return tekild({"workspace", "status", "--json", "--workspace", workspace.string()}).output;
     }
 
-    std::filesystem::path root;
-
 private:
-    Texts m_used;
-    std::filesystem::path m_log;
+    Texts m_used = {};
+    std::filesystem::path m_log = {};
 };
 
 inline std::string ownerDsn(std::string dsn)

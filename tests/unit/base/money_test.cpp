@@ -1,5 +1,6 @@
 // Money and currencies: exact for every value, refused where exactness would be lost, the same in every locale.
 #include "core/base/money.h"
+#include "tests/support/both_locales.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -35,24 +36,10 @@ Currency currency(const char* code)
 
 } // namespace
 
-// Every test runs under the C locale and under the Turkish one, whose comma and dotless i must change nothing.
-class MoneyTest : public QObject {
+class MoneyTest : public test::BothLocalesTest {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase_data()
-    {
-        QTest::addColumn<QByteArray>("locale");
-        QTest::newRow("C") << QByteArray("C");
-        QTest::newRow("tr_TR.UTF-8") << QByteArray("tr_TR.UTF-8");
-    }
-    void init()
-    {
-        QFETCH_GLOBAL(QByteArray, locale);
-        QVERIFY2(std::setlocale(LC_ALL, locale.constData()) != nullptr, "generate the locale tr_TR.UTF-8");
-    }
-    void cleanup() { std::setlocale(LC_ALL, "C"); }
-
     void everyAmountBelowAThousandComesBackExactly_data();
     void everyAmountBelowAThousandComesBackExactly();
     void fewerDecimalsThanTheCurrencyHasAreTheSameValue();

@@ -4,6 +4,7 @@
 #include "core/base/duration.h"
 #include "core/base/payment_state.h"
 #include "core/base/result.h"
+#include "tests/support/both_locales.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -14,24 +15,10 @@
 
 using namespace tekil;
 
-// Every test runs under the C locale and under the Turkish one.
-class WordsTest : public QObject {
+class WordsTest : public test::BothLocalesTest {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase_data()
-    {
-        QTest::addColumn<QByteArray>("locale");
-        QTest::newRow("C") << QByteArray("C");
-        QTest::newRow("tr_TR.UTF-8") << QByteArray("tr_TR.UTF-8");
-    }
-    void init()
-    {
-        QFETCH_GLOBAL(QByteArray, locale);
-        QVERIFY2(std::setlocale(LC_ALL, locale.constData()) != nullptr, "generate the locale tr_TR.UTF-8");
-    }
-    void cleanup() { std::setlocale(LC_ALL, "C"); }
-
     void aDurationIsAWholeNumberAndItsUnit_data();
     void aDurationIsAWholeNumberAndItsUnit();
     void theDigestIsThatOfTheStandard();

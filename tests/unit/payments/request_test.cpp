@@ -1,5 +1,6 @@
 // A merchant's request: what is read, what is refused by the member's name, and what its fingerprint depends on.
 #include "core/payments/request.h"
+#include "tests/support/both_locales.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -28,24 +29,10 @@ constexpr std::string_view kFull
 
 } // namespace
 
-// Every test runs under the C locale and under the Turkish one.
-class RequestTest : public QObject {
+class RequestTest : public test::BothLocalesTest {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase_data()
-    {
-        QTest::addColumn<QByteArray>("locale");
-        QTest::newRow("C") << QByteArray("C");
-        QTest::newRow("tr_TR.UTF-8") << QByteArray("tr_TR.UTF-8");
-    }
-    void init()
-    {
-        QFETCH_GLOBAL(QByteArray, locale);
-        QVERIFY2(std::setlocale(LC_ALL, locale.constData()) != nullptr, "generate the locale tr_TR.UTF-8");
-    }
-    void cleanup() { std::setlocale(LC_ALL, "C"); }
-
     void amountsAreReadExactly_data();
     void amountsAreReadExactly();
     void everyMemberIsReadAndAnAbsentOneStaysAbsent();
