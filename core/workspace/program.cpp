@@ -1,6 +1,7 @@
 #include "core/workspace/program.h"
 
 #include "core/process/child.h"
+#include "core/process/postgres_heap.h"
 
 #include <unistd.h>
 
@@ -18,7 +19,7 @@ Result<ProgramEnd> runProgram(const Program& program, std::chrono::seconds limit
     std::vector<std::string> command = program.arguments;
     command.insert(command.begin(), program.file.string());
     process::Child child({.command = command,
-                          .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C", "TZ=UTC"},
+                          .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C", "TZ=UTC", process::kPostgresHeap},
                           .inheritsEnvironment = false,
                           .account = program.account,
                           .directory = program.directory.string(),

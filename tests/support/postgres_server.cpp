@@ -1,5 +1,6 @@
 #include "tests/support/postgres_server.h"
 
+#include "core/process/postgres_heap.h"
 #include "tests/support/paths.h"
 #include "tests/support/scratch.h"
 
@@ -66,8 +67,8 @@ std::unique_ptr<Process> startServer(const fs::path& data, const fs::path& socke
 {
     ProcessOptions options = asOwner();
     options.errorFile = (socketDirectory / "server.log").string();
-    // Tests open many short connections. Huge pages for the heap and a preloaded PL/pgSQL make each one cheaper.
-    options.environment = {"GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=2097152"};
+    options.environment = {process::kPostgresHeap};
+    // Tests open many short connections, and a preloaded PL/pgSQL makes each one cheaper.
     auto server = std::make_unique<Process>(std::vector<std::string>{postgresProgram("postgres"), "-D", data.string(),
                                                                      "-k", socketDirectory.string(), "-c",
                                                                      "shared_preload_libraries=plpgsql"},

@@ -1,5 +1,6 @@
 #include "tests/support/server_copy.h"
 
+#include "core/process/postgres_heap.h"
 #include "tests/support/paths.h"
 
 #include <QTest>
@@ -11,7 +12,7 @@ namespace tekil::test {
 
 namespace {
 
-const ProcessOptions kAsPostgres{.user = "postgres", .directory = "/"};
+const ProcessOptions kAsPostgres{.user = "postgres", .environment = {process::kPostgresHeap}, .directory = "/"};
 
 void run(const std::vector<std::string>& command, const ProcessOptions& options = kAsPostgres)
 {
