@@ -4,6 +4,32 @@
 
 namespace tekil::operations {
 
+namespace {
+
+// A queued operation can be taken as soon as its accept commits, which may be before the accepting thread has let go of
+// it.
+constexpr int kHandOverChecks = 50;
+constexpr std::chrono::milliseconds kHandOverPause{20};
+
+void enter(Context& context, Flow& flow, const OperationPtr& operation, std::int64_t providerId, Stage stage,
+           int checksLeft)
+{
+    if (!context.inFlight.add(operation)) { // still held under its old lease, which the holder will find lost
+        if (checksLeft > 0)
+            context.loop.after(kHandOverPause, [=, &context, &flow] {
+                if (!context.isDraining && !context.halted())
+                    enter(context, flow, operation, providerId, stage, checksLeft - 1);
+            });
+        return;
+    }
+    context.inFlight.assign(operation, providerId);
+    if (operation->submission().key.starts_with("§")) // tekil.internal_key: no other engine remembers it
+        context.watch.remember(operation);
+    flow.advance(operation, stage);
+}
+
+} // namespace
+
 void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
 {
     const auto method = openToken(resumed.method, context.options.secretsKey);
@@ -37,12 +63,9 @@ void resume(Context& context, Flow& flow, Resumed resumed, Stage stage)
     call.lacksToken = !method || !buyer;
     call.isOverdue = resumed.isOverdue;
     call.ifNotFound = resumed.ifNotFound;
-    if (!context.inFlight.add(operation))
-        return; // still held under its old lease, which the holder will find lost
-    context.inFlight.assign(operation, resumed.providerId);
-    if (operation->submission().key.starts_with("§")) // tekil.internal_key: no other engine remembers it
-        context.watch.remember(operation);
-    flow.advance(operation, stage);
+    const bool isHandedOver = context.options.queuesPayments && resumed.sent == 0
+                              && resumed.origin != Origin::LateInquiry;
+    enter(context, flow, operation, resumed.providerId, stage, isHandedOver ? kHandOverChecks : 0);
 }
 
 } // namespace tekil::operations
