@@ -30,6 +30,7 @@ private Q_SLOTS:
     void whatWasAttachedIsNeededWhereAFileIs();
     void everyRefusalIsGivenOnce();
     void anActIsAuditedWithItsActor();
+    void aRequestIsFoundByItsOwnId();
     void listsAreReadInTheOrderOfTheirIndex();
     void anActSeesWhatIsNow();
 };
@@ -320,6 +321,19 @@ void DeskTest::everyRefusalIsGivenOnce()
         if (!seen.contains(std::string(each)))
             never += std::string(each) + " ";
     QCOMPARE(never, std::string());
+}
+
+void DeskTest::aRequestIsFoundByItsOwnId()
+{
+    ActionDesk desk("noted");
+    desk.call("ops1",
+              "request_action(gen_random_uuid(), 'reverse_payment', '" + desk.paid.id.text()
+                  + "', (p ->> 'objectVersion')::bigint, p ->> 'effectHash', 100, 'customer_request', 'ticket', '{}')"
+                    " from console.preview_action('reverse_payment', '"
+                  + desk.paid.id.text() + "', 100, '{}') p");
+    desk.call("ops1", "note(gen_random_uuid(), 'request', '" + desk.sql("select request_id from tekil.action_request")
+                          + "', 'urgent')");
+    QCOMPARE(desk.sql("select note from tekil.desk_note where kind = 'request'"), "urgent");
 }
 
 void DeskTest::anActIsAuditedWithItsActor()
