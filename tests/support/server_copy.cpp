@@ -2,8 +2,10 @@
 
 #include "core/process/postgres_heap.h"
 #include "tests/support/paths.h"
+#include "tests/support/sql_pool.h"
 
 #include <QTest>
+#include <libpq-fe.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -20,9 +22,12 @@ void run(const std::vector<std::string>& command, const ProcessOptions& options 
         qFatal("%s failed", command.front().c_str());
 }
 
-Ended query(const std::string& dsn, const std::string& text)
+bool accepts(const std::string& dsn)
 {
-    return runToEnd({postgresProgram("psql"), "-XAtq", "-d", dsn, "-c", text});
+    PGconn* const connection = PQconnectdb(dsn.c_str());
+    const bool isOpen = PQstatus(connection) == CONNECTION_OK;
+    PQfinish(connection);
+    return isOpen;
 }
 
 } // namespace
@@ -35,17 +40,19 @@ ServerCopy::ServerCopy(const std::string& source, std::string database, Method m
     if (method == Method::Dump || method == Method::Empty)
         run({postgresProgram("initdb"), "-N", "-D", data, "-U", "postgres", "-A", "trust", "--locale=C.UTF-8"});
     else
-        run({postgresProgram("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N"});
+        run({postgresProgram("pg_basebackup"), "-h", source, "-U", "postgres", "-D", data, "-c", "fast", "-N",
+             "--no-manifest"});
     if (method == Method::NewTimeline)
         run({"/usr/bin/touch", data + "/recovery.signal"});
     if (method == Method::Standby)
         run({"/usr/bin/touch", data + "/standby.signal"});
     m_server = std::make_unique<Process>(std::vector<std::string>{postgresProgram("postgres"), "-D", data, "-k", host(),
-                                                                  "--listen_addresses=", "--restore_command=false"},
+                                                                  "--listen_addresses=", "--restore_command=false",
+                                                                  "--jit=off"},
                                          kAsPostgres);
     const std::string superuser = "host=" + host() + " user=postgres dbname=postgres"
                                   + (method == Method::Standby ? "" : " target_session_attrs=read-write");
-    if (!QTest::qWaitFor([&] { return query(superuser, "select").exitCode == 0; }, 60'000))
+    if (!QTest::qWaitFor([&] { return accepts(superuser); }, 60'000))
         qFatal("the copy does not start");
     if (method == Method::Dump) {
         run({postgresProgram("pg_dumpall"), "-h", source, "-U", "postgres", "--exclude-database=tekil_template", "-f",
@@ -62,10 +69,7 @@ std::string ServerCopy::dsn(const std::string& user) const
 
 std::string ServerCopy::sql(const std::string& text, const std::string& user) const
 {
-    const Ended ended = query(dsn(user), text);
-    if (ended.exitCode != 0)
-        qFatal("failed: %s", text.c_str());
-    return ended.output.substr(0, ended.output.find('\n'));
+    return runSql(dsn(user), text);
 }
 
 Ended ServerCopy::tekild(std::vector<std::string> arguments) const

@@ -40,7 +40,7 @@ std::string runSql(const std::string& dsn, const std::string& text)
         std::fprintf(stderr, "QFATAL : %s: %s\n", text.c_str(), PQerrorMessage(connection));
         std::abort();
     }
-    std::string first = PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "";
+    std::string first = PQntuples(result) > 0 && PQnfields(result) > 0 ? PQgetvalue(result, 0, 0) : "";
     PQclear(result);
     if (const std::lock_guard lock(poolMutex); PQtransactionStatus(connection) == PQTRANS_IDLE)
         pool.emplace(dsn, connection);

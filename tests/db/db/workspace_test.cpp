@@ -1,6 +1,7 @@
 // The local workspace: who creates, joins, stops and refuses, also when processes die. Other users are forked children.
 #include "core/db/preflight.h"
 #include "core/workspace/workspace.h"
+#include "tests/support/process.h"
 #include "tests/support/scratch.h"
 #include "tests/support/test_main.h"
 
@@ -43,6 +44,18 @@ struct Place : test::ScratchDirectory {
         options.schema = {std::span(kSteps).first(steps), {}, "d", embeddedSchema().bootstrapRoles};
         options.runtimeDirectory = root;
         return options;
+    }
+};
+
+// With a copy of a stopped workspace at schema version 1, for tests that are not about its creation.
+struct FilledPlace : Place {
+    FilledPlace()
+    {
+        static const test::ScratchDirectory original;
+        if (fs::is_empty(original.root) && !Workspace::open(original.root / "w", options()))
+            qFatal("cannot create a workspace");
+        if (test::runToEnd({"/bin/cp", "-a", original.root / "w", directory()}).exitCode != 0)
+            qFatal("cannot copy the workspace");
     }
 };
 
@@ -179,7 +192,7 @@ private Q_SLOTS:
 
     void peopleNeedTheirPassword()
     {
-        const Place place;
+        const FilledPlace place;
         Result<Workspace> workspace = Workspace::open(place.directory(), place.options());
         QVERIFY(workspace.ok());
         QCOMPARE(read(workspace->dsn("postgres"), "CREATE ROLE desk1 LOGIN PASSWORD 'secret words'"), std::string());
@@ -269,7 +282,7 @@ private Q_SLOTS:
 
     void aLeftOverPidFileOfAnotherProcessHurtsNobody()
     {
-        const Place place;
+        const FilledPlace place;
         QVERIFY(Workspace::open(place.directory(), place.options()).ok());
         {
             std::ofstream pid(place.directory() / "data" / "postmaster.pid");
@@ -284,7 +297,7 @@ private Q_SLOTS:
 
     void anUpgradeWritesABackupFirst()
     {
-        const Place place;
+        const FilledPlace place;
         QVERIFY(Workspace::open(place.directory(), place.options(1)).ok());
         Result<Workspace> workspace = Workspace::open(place.directory(), place.options(2));
         QVERIFY2(workspace.ok(), workspace.ok() ? "" : workspace.error().detail.c_str());
@@ -330,7 +343,7 @@ private Q_SLOTS:
 
     void anotherPostgresqlMajorIsRefusedAndLeftAsItIs()
     {
-        const Place place;
+        const FilledPlace place;
         QVERIFY(Workspace::open(place.directory(), place.options()).ok());
         std::string own;
         std::ifstream(place.directory() / "data" / "PG_VERSION") >> own;
@@ -406,7 +419,7 @@ private Q_SLOTS:
 
     void aWorkspaceWithoutItsMarkerIsNeverTakenForAnUnfinishedOne()
     {
-        const Place place;
+        const FilledPlace place;
         QVERIFY(Workspace::open(place.directory(), place.options()).ok());
         fs::remove(place.directory() / "tekil-workspace.json");
         QVERIFY(contains(refusal(place.directory(), place.options()), "not a Tekil workspace"));

@@ -36,8 +36,10 @@ std::string check(Books& books)
 // Funds the account that many times, with entries that are an hour old and a millisecond apart.
 void addHistory(Books& books, int transactions)
 {
-    books.sql("select tekil.fund_account(gen_random_uuid(), " + std::to_string(books.account)
-              + ", 1, 'test') from generate_series(1, " + std::to_string(transactions) + ")");
+    // In one transaction, each update of the balance would read all of its earlier versions.
+    for (int left = transactions; left > 0; left -= 50)
+        books.sql("select tekil.fund_account(gen_random_uuid(), " + std::to_string(books.account)
+                  + ", 1, 'test') from generate_series(1, " + std::to_string(std::min(left, 50)) + ")");
     books.sql(
         "begin; set local session_replication_role = replica; update tekil.ledger_entry e set posted_at = now() - "
         "interval '1 hour' + n.place * interval '1 ms' from (select transaction_id, row_number() over (order by "

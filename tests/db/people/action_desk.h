@@ -85,7 +85,8 @@ public:
     explicit ActionDesk(std::string prefix, std::int64_t paidMinor = 10'000)
         : RefundBooks(paidMinor), m_prefix(std::move(prefix))
     {
-        static const std::string verifier = passwordVerifier("correct-horse-9").value(); // slow by design
+        // One iteration, because the server runs them all for each new role. The test cluster asks for no password.
+        const std::string key = std::string(43, 'A') + "=", verifier = "SCRAM-SHA-256$1:AAAA$" + key + ":" + key;
         for (const auto& [name, role] :
              {std::pair("ops1", "operations"), std::pair("ops2", "operations"), std::pair("fin1", "finance"),
               std::pair("fin2", "finance"), std::pair("fin3", "finance"), std::pair("sup1", "support"),

@@ -3,6 +3,7 @@
 
 #include "core/db/connection.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/sql_pool.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -28,21 +29,16 @@ public:
         std::ofstream(lab.directory() / "lease.toml") << "lease = \"2s\"\n";
     }
 
-    Result<db::Connection> signIn(const std::string& login) const
+    std::string dsnOf(const std::string& login) const
     {
         std::string dsn = std::regex_replace(lab.engine().dsn(), std::regex("passfile=('[^']*'|\\S+)"), "");
         dsn = std::regex_replace(dsn, std::regex("user=\\S+"), "user=" + login);
-        return db::Connection::open(dsn + " password=" + m_passwords.at(login));
+        return dsn + " password=" + m_passwords.at(login);
     }
+    Result<db::Connection> signIn(const std::string& login) const { return db::Connection::open(dsnOf(login)); }
     QJsonObject call(const std::string& login, const std::string& function) const
     {
-        auto connection = signIn(login);
-        if (!connection)
-            qFatal("%s", connection.error().detail.c_str());
-        const auto rows = connection->exec("select console." + function);
-        if (!rows)
-            qFatal("%s: %s", function.c_str(), rows.error().detail.c_str());
-        const std::string_view text = rows->text(0, 0);
+        const std::string text = runSql(dsnOf(login), "select console." + function);
         return QJsonDocument::fromJson(QByteArray(text.data(), static_cast<qsizetype>(text.size()))).object();
     }
     QJsonObject request(const std::string& login, const std::string& kind, const std::string& payment,

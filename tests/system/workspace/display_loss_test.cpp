@@ -24,13 +24,13 @@ private Q_SLOTS:
         Process server({"Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-noreset", "-screen", "0", "1440x900x24"});
         const std::optional<std::string> display = server.readLine();
         QVERIFY(display);
-        Process console({program, "--demo", "--workspace", workspace.string(), "--listen", "127.0.0.1:0",
-                         "--admin-listen", "127.0.0.1:0"},
-                        {.environment = {"DISPLAY=:" + *display, "QT_QPA_PLATFORM=xcb",
-                                         "XDG_CONFIG_HOME=" + (place.root / "config").string()},
-                         .errorFile = ""});
+        Process console(
+            {program, "--workspace", workspace.string(), "--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:0"},
+            {.environment = {"DISPLAY=:" + *display, "QT_QPA_PLATFORM=xcb",
+                             "XDG_CONFIG_HOME=" + (place.root / "config").string()},
+             .errorFile = ""});
         QTRY_VERIFY2_WITH_TIMEOUT(contentOf(log).find("the engine accepts payments") != std::string::npos,
-                                  contentOf(log).c_str(), 300'000); // seeding the demo on a busy machine
+                                  contentOf(log).c_str(), 300'000);
         QVERIFY(std::filesystem::exists(workspace / "data/postmaster.pid"));
         server.send(SIGTERM);
         QCOMPARE(console.wait().value_or(-1), 0);

@@ -68,6 +68,7 @@ private Q_SLOTS:
         ConsoleTest::init();
         m_payment = QString::fromStdString(m_console->seed().payment("Completed", "45982"));
         m_console->sql(
+            "set local default_toast_compression = lz4;"
             "update tekil.outbox_message set state = 'parked', tries = 5, last_error = 'the body is too large',"
             " body = repeat('x', 10000000) where sequence = 1;"
             "insert into tekil.queue_message values ('<b>id</b> 1', null, '<h1>no JSON', 'parked', 1, "
