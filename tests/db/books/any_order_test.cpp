@@ -1,6 +1,7 @@
 // Property: any order and repetition of events, files, fetches and voids gives the same balances.
 #include "core/fetch/fetch_step.h"
 #include "tests/db/books/shop_books.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -160,7 +161,7 @@ private Q_SLOTS:
     void theBalancesAreTheSame_data() // NOLINT(readability-identifier-naming): QTest's name
     {
         QTest::addColumn<int>("seed");
-        const int seeds = std::max(6, qEnvironmentVariableIntValue("TEKIL_SEEDS"));
+        const int seeds = std::max(isExhaustive() ? 6 : 2, qEnvironmentVariableIntValue("TEKIL_SEEDS"));
         for (int seed = 1; seed <= seeds; ++seed)
             QTest::addRow("seed %d", seed) << seed;
     }

@@ -1,6 +1,7 @@
 // What one line of a file means among all the others: told again with more in it, one of two equal refunds, settled in
 // another currency, taken in part. Whatever their order, lines settle the same.
 #include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -238,7 +239,7 @@ void LinesTest::linesInAnyOrderSettleTheSame()
 {
     std::mt19937 random(7); // NOLINT(cert-msc51-cpp): the same orders each time
     std::string first;
-    for (int round = 0; round < 8; ++round) {
+    for (int round = 0; round < (isExhaustive() ? 8 : 3); ++round) {
         init();
         std::vector<BankLine> lines{SettlementBooks::lineOf(m_books->paid, "CAP-1"),
                                     {"CAP-2", m_books->paid.id.text(), 10'000}, // charged twice

@@ -2,6 +2,7 @@
 // who sees every payment that it would end.
 #include "tests/db/people/action_desk.h"
 #include "tests/db/reconciliation/settlement_books.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -146,9 +147,11 @@ void ReleaseTest::aLargeFileIsTakenBackInPortions()
 {
     ActionDesk desk("rel6");
     const Wanted unknown = desk.unknown("u", 5'000);
-    constexpr int kLines = 20'005;
+    const int portion = isExhaustive() ? 20'000 : 500, count = portion + 5;
+    desk.sql(desk.sql("select replace(pg_get_functiondef('tekil.withdraw_rejected'::regproc), ':= 20000;', ':= "
+                      + std::to_string(portion) + ";')"));
     std::vector<BankLine> lines;
-    while (lines.size() < kLines - 1)
+    while (std::ssize(lines) < count - 1)
         lines.push_back({"X-" + std::to_string(lines.size()), "", 300});
     lines.push_back(SettlementBooks::lineOf(unknown, "B-7"));
     const auto brought = bring(desk, lines);
@@ -169,7 +172,7 @@ void ReleaseTest::aLargeFileIsTakenBackInPortions()
                 desk.sql(std::string("analyze tekil.") + table);
             }
     });
-    QCOMPARE(bring(desk, lines).inserted, kLines);
+    QCOMPARE(bring(desk, lines).inserted, count);
     maintenance.request_stop();
     maintenance.join();
     QCOMPARE(desk.complaints(), std::string());

@@ -5,6 +5,7 @@
 #include "core/base/json.h"
 #include "core/base/money.h"
 #include "core/providers/event_signature.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/lab_traffic.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -23,7 +24,7 @@ using namespace std::string_literals;
 
 namespace {
 
-constexpr int kDays = 30;
+const int kDays = isExhaustive() ? 30 : 12;
 constexpr std::uint64_t kSeed = 20'270'131;
 constexpr const char* kSecret = "the event secret of this marketplace";
 constexpr const char* kCollection = ""; // a withdrawal's default account

@@ -4,6 +4,7 @@
 #include "core/base/uuid.h"
 #include "core/db/connection.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <fstream>
@@ -97,11 +98,12 @@ private Q_SLOTS:
     // payments force one order each.
     void anEventThatRacesTheResponseCompletesThePaymentOnce()
     {
-        constexpr int kClients = 8, kEach = 125;
+        constexpr int kClients = 8;
+        const int each = isExhaustive() ? 125 : 15;
         std::unique_ptr<EventLab> lab;
         std::vector<BankCharge> charges;
         std::vector<std::jthread> calls;
-        std::mt19937 random(static_cast<unsigned>(kEach));
+        std::mt19937 random(static_cast<unsigned>(each));
         {
             const RawServer provider([&](RawClient& peer) {
                 const auto request = parseJson(bodyOf(peer.message()));
@@ -135,16 +137,16 @@ private Q_SLOTS:
             clients.reserve(kClients);
             for (int client = 0; client < kClients; ++client)
                 clients.emplace_back([&] {
-                    for (int i = 0; i < kEach; ++i)
+                    for (int i = 0; i < each; ++i)
                         untilServed([&, body = payment("10.00"), key = freshKey()] {
                             return lab->post(body, key, {"Prefer: wait=30"}).status;
                         });
                 });
         }
         calls.clear();
-        QVERIFY(lab->hasApplied(kClients * kEach));
-        QCOMPARE(lab->messages("PaymentCompleted"), std::to_string(kClients * kEach));
-        QCOMPARE(lab->count("ledger_transaction where operation_id is not null"), kClients * kEach);
+        QVERIFY(lab->hasApplied(kClients * each));
+        QCOMPARE(lab->messages("PaymentCompleted"), std::to_string(kClients * each));
+        QCOMPARE(lab->count("ledger_transaction where operation_id is not null"), kClients * each);
         QCOMPARE(lab->count("reconciliation_case"), 0);
         QCOMPARE(lab->sql("select string_agg(distinct outcome, ', ') from tekil.provider_event"),
                  "captured done, captured lost");

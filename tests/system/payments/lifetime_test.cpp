@@ -1,5 +1,6 @@
 // Engines that end, are killed, lose their database or share it: nothing is lost and nothing is charged twice.
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -114,7 +115,8 @@ void LifetimeTest::sigkillLosesNothing_data()
 {
     QTest::addColumn<int>("afterMs");
     for (const int ms : {0, 5, 15, 40, 100, 400})
-        QTest::addRow("after %d ms", ms) << ms;
+        if (isExhaustive() || ms == 15 || ms == 400)
+            QTest::addRow("after %d ms", ms) << ms;
 }
 
 // Every answer that a client got stands; every key tells one operation; none is charged twice.

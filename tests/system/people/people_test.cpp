@@ -1,6 +1,7 @@
 // Two people over the wire: what they decide is executed once by whatever engine is left, wherever one is killed.
 #include "core/db/connection.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 #include "tests/system/people/office.h"
 
@@ -184,13 +185,16 @@ void PeoplePathTest::aRequestThatCannotRunHoldsNoOtherBack()
 void PeoplePathTest::aKilledExecutorRefundsOnce_data()
 {
     QTest::addColumn<QByteArray>("place");
+    int number = qEnvironmentVariableIntValue("TEKIL_CRASH_SAMPLE");
     for (const char* place : {"action.take.before", "action.take.after", "action.execute.before",
                               "action.execute.after", "action.follow.before", "action.follow.after", "takeover.before",
                               "takeover.after", "attempt.before", "attempt.after", "finish.before", "finish.after"})
-        QTest::newRow(place) << QByteArray(place).append(":crash");
+        if (isSampled(number++, 5))
+            QTest::newRow(place) << QByteArray(place).append(":crash");
     // When the refund is over, and its end is what is followed.
     for (const char* place : {"action.follow.before", "action.follow.after"})
-        QTest::addRow("%s, later", place) << QByteArray(place).append(":crash:6");
+        if (isSampled(number++, 5))
+            QTest::addRow("%s, later", place) << QByteArray(place).append(":crash:6");
 }
 
 void PeoplePathTest::aKilledExecutorRefundsOnce()

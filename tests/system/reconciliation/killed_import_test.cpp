@@ -1,5 +1,6 @@
 // An import that is killed in its middle leaves nothing, and the next one does it whole.
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
@@ -13,7 +14,7 @@ using namespace tekil::test;
 
 namespace {
 
-constexpr int kLines = 30'000; // three batches
+const int kLines = isExhaustive() ? 30'000 : 20'000; // batches of 10,000
 constexpr auto kPatience = std::chrono::minutes(5); // on a busy machine, an import gets a tenth of a core
 
 // An account's statement: nothing follows from its entries, so that what is there is the import's alone.

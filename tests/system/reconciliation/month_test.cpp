@@ -3,6 +3,7 @@
 // with evidence has ended, every planted discrepancy is one case, nothing else is, and the books agree with the bank's.
 #include "core/base/clock.h"
 #include "tests/support/engine_lab.h"
+#include "tests/support/exhaustive.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -21,7 +22,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int kDays = 30;
+const int kDays = isExhaustive() ? 30 : 15;
 constexpr auto kDay = 1'500ms;
 constexpr int kMostQuietDays = 80; // at the end, until all time is covered in which a charge may have been booked
 constexpr int kCalm = 8; // payments a day that meet no fault

@@ -1,4 +1,5 @@
 // Real restores and failovers of a PostgreSQL server, while the providers keep what they were sent.
+#include "tests/support/exhaustive.h"
 #include "tests/support/server_copy.h"
 #include "tests/support/site.h"
 #include "tests/support/test_main.h"
@@ -93,6 +94,17 @@ class ServerRestoreTest : public QObject {
         QVERIFY2(verified.exitCode == 0, verified.output.c_str());
     }
 
+    static void addMethods(Method sample)
+    {
+        QTest::addColumn<Method>("method");
+        QTest::addColumn<bool>("isReported");
+        for (const auto& [name, method] : {std::pair("new timeline", Method::NewTimeline),
+                                           {"dump", Method::Dump},
+                                           {"snapshot, server restored", Method::Snapshot}})
+            if (method == sample || isExhaustive())
+                QTest::newRow(name) << method << (method == Method::Snapshot);
+    }
+
 private Q_SLOTS:
     void initTestCase() { makeClusterDurable(); }
     void init()
@@ -103,15 +115,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_site.reset(); }
 
-    void aRestoreSendsNothingTwice_data()
-    {
-        QTest::addColumn<Method>("method");
-        QTest::addColumn<bool>("isReported");
-        QTest::newRow("new timeline") << Method::NewTimeline << false;
-        QTest::newRow("dump") << Method::Dump << false;
-        QTest::newRow("snapshot, server restored") << Method::Snapshot << true;
-    }
-
+    void aRestoreSendsNothingTwice_data() { addMethods(Method::NewTimeline); }
     void aRestoreSendsNothingTwice()
     {
         QFETCH(Method, method);
@@ -179,7 +183,7 @@ private Q_SLOTS:
         checkLedger(restored);
     }
 
-    void aRestorePaysNoWithdrawalTwice_data() { aRestoreSendsNothingTwice_data(); }
+    void aRestorePaysNoWithdrawalTwice_data() { addMethods(Method::Snapshot); }
     void aRestorePaysNoWithdrawalTwice()
     {
         QFETCH(Method, method);
@@ -213,7 +217,7 @@ private Q_SLOTS:
         checkLedger(restored);
     }
 
-    void aRestorePausesOutgoingMoneyAndReusesNoNumber_data() { aRestoreSendsNothingTwice_data(); }
+    void aRestorePausesOutgoingMoneyAndReusesNoNumber_data() { addMethods(Method::Dump); }
     void aRestorePausesOutgoingMoneyAndReusesNoNumber()
     {
         QFETCH(Method, method);

@@ -1,5 +1,6 @@
 // Walks every page and every form of the console as somebody does who hears it, has no mouse, or sees little: each stop
 // has a name, Tab meets all of them in the order of reading, no key means two things, and every text stands out.
+#include "tests/support/exhaustive.h"
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_application.h"
@@ -205,19 +206,20 @@ class WalkTest : public ConsoleTest {
     Q_OBJECT
 
     QStringList m_complaints;
+    int m_looks = 0; // a sample of them includes the dark theme
 
     void look(QWidget& window, const QString& where)
     {
         settle();
         QStringList found = lastingFaults(
             [&] { return namelessIn(window) + clashesIn(window) + brokenOrderIn(window); });
-        for (const Theme theme : {Theme::Light, Theme::Dark}) {
-            if (currentTheme() != theme)
-                toggleTheme();
-            QTest::qWait(50);
+        found += lastingFaults([&] { return paleIn(window); });
+        if (isSampled(m_looks++, 4)) {
+            toggleTheme();
+            QCoreApplication::processEvents();
             found += lastingFaults([&] { return paleIn(window); });
+            toggleTheme();
         }
-        toggleTheme();
         found.removeDuplicates();
         for (const QString& one : found)
             m_complaints << where + u": "_s + one;
