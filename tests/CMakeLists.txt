@@ -6,7 +6,7 @@ add_compile_options(-O0)
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 tekil_precompile(pch_test HEADERS QTest QJsonArray QJsonDocument QJsonObject LIBRARIES tekil_base Qt6::Test)
 add_library(tekil_test_support STATIC EXCLUDE_FROM_ALL support/test_main.cpp support/raw_http.cpp support/cluster.cpp support/process.cpp support/proxy.cpp support/paths.cpp support/sql_pool.cpp support/server_copy.cpp
-  support/postgres_server.cpp support/scratch.cpp support/templates.cpp support/both_locales.h)
+  support/postgres_server.cpp support/database_reuse.cpp support/scratch.cpp support/templates.cpp support/both_locales.h)
 set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
   TEKIL_SOURCE_DIR="${CMAKE_SOURCE_DIR}" TEKIL_BUILD_DIR="${CMAKE_BINARY_DIR}")
 target_link_libraries(tekil_test_support PUBLIC tekil_process Qt6::Core Qt6::Test PRIVATE PostgreSQL::PostgreSQL)
@@ -57,6 +57,10 @@ function(tekil_tests need noun)
   # As a Turkish user runs them: i and I, comma and dot, a zone that is not UTC. Sanitizer builds keep the default.
   if(need MATCHES "unit|ui" AND NOT TEKIL_SANITIZE)
     list(APPEND environment LC_ALL=tr_TR.UTF-8 TZ=Europe/Istanbul)
+  endif()
+  # See support/database_reuse.h. The programs that are left out test the schema, or copy the whole server.
+  if(need MATCHES "db|ui" AND NOT noun MATCHES "^(db|schema|storage|jobs|engine)$")
+    list(APPEND environment TEKIL_TEST_REUSE=1)
   endif()
   if(need STREQUAL "ui")
     target_link_libraries(${name} PRIVATE tekil_test_application)

@@ -1,5 +1,6 @@
 #include "tests/support/cluster.h"
 
+#include "tests/support/database_reuse.h"
 #include "tests/support/postgres_server.h"
 #include "tests/support/sql_pool.h"
 #include "tests/support/templates.h"
@@ -68,16 +69,24 @@ TestDatabase::TestDatabase(Content content)
 {
     static std::atomic<int> count = 0;
     ++liveDatabases;
+    std::string original = content == Content::Schema ? kTemplateDatabase : "template0";
+    if (content == Content::Schema && reusesDatabases()) {
+        m_name = takeResetDatabase();
+        if (!m_name.empty())
+            return;
+        original = reusableTemplate();
+    }
     m_name = "test_" + std::to_string(++count);
     runSql(TestCluster::instance().dsn("postgres", "postgres"),
-           "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE "
-               + (content == Content::Schema ? kTemplateDatabase : "template0"));
+           "CREATE DATABASE " + m_name + " OWNER tekil_owner STRATEGY FILE_COPY TEMPLATE " + original);
 }
 
 TestDatabase::~TestDatabase()
 {
-    closeSql(dsn("postgres"));
-    runSql(TestCluster::instance().dsn("postgres", "postgres"), "DROP DATABASE " + m_name + " WITH (FORCE)");
+    if (!reusesDatabases() || !resetForReuse(m_name)) {
+        closeSql(dsn(""));
+        runSql(TestCluster::instance().dsn("postgres", "postgres"), "DROP DATABASE " + m_name + " WITH (FORCE)");
+    }
     // Operators' logins outlive their database, and each one that this role administers slows down the next.
     if (--liveDatabases == 0)
         runSql(TestCluster::instance().dsn("postgres", "postgres"),

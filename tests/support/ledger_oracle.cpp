@@ -1,6 +1,7 @@
 #include "tests/support/ledger_oracle.h"
 
 #include "core/base/json.h"
+#include "tests/support/sql_pool.h"
 
 #include <libpq-fe.h>
 
@@ -56,13 +57,18 @@ std::string withoutPoint(std::string text)
 using Row = std::vector<std::string>; // NULL is the empty text
 
 struct Closer {
-    void operator()(PGconn* connection) const { PQfinish(connection); }
+    std::string dsn;
+    void operator()(PGconn* connection) const
+    {
+        PQclear(PQexec(connection, "rollback"));
+        returnConnection(dsn, connection);
+    }
 };
 
 // One snapshot for all reads, so that an engine at work does not look inconsistent.
 class Reader {
 public:
-    explicit Reader(const std::string& dsn) : m_connection(PQconnectdb(dsn.c_str()))
+    explicit Reader(const std::string& dsn) : m_connection(borrowConnection(dsn), Closer{dsn})
     {
         read("begin isolation level repeatable read read only");
     }

@@ -13,14 +13,17 @@ namespace {
 std::mutex poolMutex;
 auto& pool = *new std::multimap<std::string, PGconn*>; // never destroyed, because static fixtures use it at exit
 
-PGconn* take(const std::string& dsn)
+} // namespace
+
+PGconn* borrowConnection(const std::string& dsn)
 {
     std::unique_lock lock(poolMutex);
     const auto idle = pool.extract(dsn);
     lock.unlock();
     if (idle) { // the reset also shows whether its server is still there
         PGresult* const reset = PQexec(
-            idle.mapped(), "reset session authorization; reset role; reset all; deallocate all; discard temp");
+            idle.mapped(),
+            "reset session authorization; reset role; reset all; deallocate all; discard temp; discard sequences");
         const bool works = PQresultStatus(reset) == PGRES_COMMAND_OK;
         PQclear(reset);
         if (works)
@@ -30,11 +33,9 @@ PGconn* take(const std::string& dsn)
     return PQconnectdb(dsn.c_str());
 }
 
-} // namespace
-
 std::string runSql(const std::string& dsn, const std::string& text)
 {
-    PGconn* const connection = take(dsn);
+    PGconn* const connection = borrowConnection(dsn);
     PGresult* const result = PQexec(connection, text.c_str());
     if (PQresultStatus(result) != PGRES_COMMAND_OK && PQresultStatus(result) != PGRES_TUPLES_OK) {
         std::fprintf(stderr, "QFATAL : %s: %s\n", text.c_str(), PQerrorMessage(connection));
@@ -42,11 +43,25 @@ std::string runSql(const std::string& dsn, const std::string& text)
     }
     std::string first = PQntuples(result) > 0 && PQnfields(result) > 0 ? PQgetvalue(result, 0, 0) : "";
     PQclear(result);
+    returnConnection(dsn, connection);
+    return first;
+}
+
+void returnConnection(const std::string& dsn, PGconn* connection)
+{
     if (const std::lock_guard lock(poolMutex); PQtransactionStatus(connection) == PQTRANS_IDLE)
         pool.emplace(dsn, connection);
     else
         PQfinish(connection);
-    return first;
+}
+
+std::string pooledBackends()
+{
+    const std::lock_guard lock(poolMutex);
+    std::string pids;
+    for (const auto& [dsn, connection] : pool)
+        pids += "," + std::to_string(PQbackendPID(connection));
+    return pids;
 }
 
 void closeSql(const std::string& dsnPrefix)

@@ -1,6 +1,7 @@
 // The owner's commands on accounts: money is moved and accounts are closed once for each id, and never where they may
 // not.
 #include "tests/db/payments/books.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -151,6 +152,7 @@ void AccountsTest::transfersThatCrossNeverDeadlock_data()
 // B86: A to B and B to A at once, of more than one shard has.
 void AccountsTest::transfersThatCrossNeverDeadlock()
 {
+    const NewDatabases forTheirStatistics;
     QFETCH(int, mode);
     Books books(100'000);
     const std::int64_t other = openAnother(books);

@@ -2,6 +2,7 @@
 #include "core/messages/webhook_endpoints.h"
 #include "core/messages/webhook_sender.h"
 #include "tests/db/messages/outbox.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 #include "tests/support/webhook_receiver.h"
 
@@ -35,6 +36,8 @@ std::int64_t rowsRead(db::Connection& connection, const std::string& table)
 
 class PlansTest : public QObject {
     Q_OBJECT
+
+    const NewDatabases m_forTheirStatistics;
 private Q_SLOTS:
     void theRelayReadsOneBatch()
     {

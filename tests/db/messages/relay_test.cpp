@@ -1,5 +1,6 @@
 // The relay: order, concurrent relays, failures at each step, poison messages and old snapshots.
 #include "tests/db/messages/outbox.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
 #include <future>
@@ -220,6 +221,7 @@ private Q_SLOTS:
     // B107. It counts index entries, not time.
     void mostPollsSkipTheRowsThatAnOldSnapshotKeeps()
     {
+        const NewDatabases forTheirStatistics;
         constexpr int kDeadRows = 30'000, kPolls = 40;
         Outbox outbox;
         const Uuid old = outbox.complete();

@@ -1,5 +1,6 @@
 // Stored, plotted and exported values against known traffic.
 #include "tests/db/metrics/two_engines.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
 #include <future>
@@ -200,6 +201,7 @@ private Q_SLOTS:
 
     void samplingDoesNotReadOldPayments()
     {
+        const NewDatabases forTheirStatistics;
         Books books(1'000'000);
         for (int i = 0; i < 40; ++i)
             books.finish(

@@ -8,6 +8,7 @@
 #include "core/payments/request.h"
 #include "core/providers/provider_store.h"
 #include "sql_queries.h"
+#include "tests/db/payments/kept_session.h"
 #include "tests/support/cluster.h"
 #include "tests/support/ledger_oracle.h"
 
@@ -62,7 +63,7 @@ struct Ending {
 
 class Books {
 public:
-    explicit Books(std::int64_t balanceMinor) : owner(connectTo(database, "tekil_owner")), engine(connectTo(database))
+    explicit Books(std::int64_t balanceMinor) : owner(must(ownerSession.open())), engine(must(engineSession.open()))
     {
         account = openCustomerAccount(owner, "TRY", "A payer");
         if (balanceMinor > 0 && !ledger::fundAccount(owner, Uuid::next(), account, balanceMinor, "test"))
@@ -75,6 +76,12 @@ public:
                                                       .limit = {},
                                                       .ratePerSecond = {}}))
                        .id;
+    }
+
+    ~Books()
+    {
+        ownerSession.keep(owner);
+        engineSession.keep(engine);
     }
 
     static db::Params claimParams(std::int64_t merchantId, const std::vector<Wanted>& batch, Uuid instanceId)
@@ -224,6 +231,7 @@ public:
     }
 
     const TestDatabase database;
+    KeptSession ownerSession{database, "tekil_owner"}, engineSession{database, "tekil_engine"};
     db::Connection owner; // sets up; the engine's role may not
     db::Connection engine;
     const Uuid instance = Uuid::next();

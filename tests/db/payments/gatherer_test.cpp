@@ -3,6 +3,7 @@
 // bank.
 #include "tests/db/payments/answer_cutter.h"
 #include "tests/db/payments/pipeline_desk.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -121,6 +122,7 @@ void GathererTest::whatGathersWhileABatchRunsIsTheNextBatch()
 // A statement that was planned for tables with one row must not read them whole for each row of a batch later on.
 void GathererTest::aBatchReadsWhatItNeedsHoweverSmallTheTablesWere()
 {
+    const NewDatabases forTheirStatistics;
     constexpr int kPayments = 600;
     Desk desk(10'000'000);
     QCOMPARE(desk.till->pay({.invoice = "the first"}).status, 201);

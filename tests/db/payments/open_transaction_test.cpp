@@ -1,6 +1,7 @@
 // An old open transaction keeps every version of an account's row. A payment must not read them all.
 #include "core/jobs/job_connection.h"
 #include "tests/db/payments/books.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/test_main.h"
 
 #include <QTest>
@@ -30,6 +31,8 @@ int pagesReadByPayment(Books& books, int number)
 
 class OpenTransactionTest : public QObject {
     Q_OBJECT
+
+    const NewDatabases m_forTheirStatistics;
 
 private Q_SLOTS:
     void aPaymentReadsOnlyTheNewestVersionsOfItsAccounts()

@@ -21,13 +21,12 @@ class AliasesTest : public QObject, BookingFixture {
     }
     void reportStripe(const std::string& category, const std::string& amount, const std::string& charge)
     {
-        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
-        must(SettlementBooks::importWith(importer,
-                                         "balance_transaction_id,created_utc,available_on_utc,currency,gross,fee,net,"
-                                         "reporting_category,charge_id\ntxn_"
-                                             + category + charge + ",2026-03-05 14:07:09,2026-03-07 00:00:00,try,"
-                                             + amount + ",0.00," + amount + "," + category + "," + charge + "\n",
-                                         {.provider = m_desk->sql("select name from tekil.provider")}));
+        must(importInto(*m_desk,
+                        "balance_transaction_id,created_utc,available_on_utc,currency,gross,fee,net,"
+                        "reporting_category,charge_id\ntxn_"
+                            + category + charge + ",2026-03-05 14:07:09,2026-03-07 00:00:00,try," + amount + ",0.00,"
+                            + amount + "," + category + "," + charge + "\n",
+                        {.provider = m_desk->sql("select name from tekil.provider")}));
         apply();
     }
     std::string matched() const

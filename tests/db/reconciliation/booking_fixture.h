@@ -52,9 +52,7 @@ protected:
     }
     void settle(const std::vector<BankLine>& lines)
     {
-        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
-        must(SettlementBooks::importWith(importer, bankFile(lines),
-                                         {.provider = m_desk->sql("select name from tekil.provider")}));
+        must(importInto(*m_desk, bankFile(lines), {.provider = m_desk->sql("select name from tekil.provider")}));
         apply();
     }
     void apply() { must(reconciliation::applyConsequences(m_desk->engine, m_desk->instance)); }

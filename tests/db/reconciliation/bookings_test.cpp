@@ -216,8 +216,7 @@ private Q_SLOTS:
                  "shop (API)"s);
         QCOMPARE(m_desk->sql("select kind from tekil.outbox_message where body ~ 'reversedAt'"), "RefundFailed"s);
 
-        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
-        must(SettlementBooks::importWith(importer, bankFile({line("CAP-1", 5'000)})));
+        must(importInto(*m_desk, bankFile({line("CAP-1", 5'000)})));
         m_desk->sql("update tekil.settlement_line set kind = 'refund_reversal'"); // a kind that this format lacks
         apply();
         QCOMPARE(m_desk->sql("select count(*) from tekil.reconciliation_case"), "2"s);

@@ -171,10 +171,8 @@ void CaseEndsTest::aFileThatWaitsIsNoReasonToGiveMoneyBack()
     ActionDesk desk("end10");
     import(desk, bankFile({SettlementBooks::lineOf(desk.paid, "CAP-1")}));
     import(desk, dispute(desk, "Chargeback", "act_1", "-100.00"));
-    auto importer = must(reconciliation::connectForImport(desk.database.dsn("tekil_engine")));
-    const auto waiting = must(
-        SettlementBooks::importWith(importer, bankFile({SettlementBooks::lineOf(desk.paid, "pay_1")}),
-                                    {.name = "by-hand.csv", .channel = reconciliation::Channel::Hand}));
+    const auto waiting = must(importInto(desk, bankFile({SettlementBooks::lineOf(desk.paid, "pay_1")}),
+                                         {.name = "by-hand.csv", .channel = reconciliation::Channel::Hand}));
     QVERIFY(waiting.held);
     must(reconciliation::applyConsequences(desk.engine, desk.instance));
     QCOMPARE(chargedBack(desk), std::string("10000"));

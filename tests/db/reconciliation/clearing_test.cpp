@@ -32,8 +32,7 @@ class ClearingTest : public QObject {
     }
     void load(const std::string& content, const std::string& name)
     {
-        auto importer = must(connectForImport(m_books->database.dsn("tekil_engine")));
-        QCOMPARE(must(SettlementBooks::importWith(importer, content, {.name = name})).state, ImportState::Imported);
+        QCOMPARE(must(importInto(*m_books, content, {.name = name})).state, ImportState::Imported);
         apply();
     }
     // Each row is "category,gross,fee,net,source,order".
@@ -152,10 +151,8 @@ private Q_SLOTS:
     // The migration leaves the lines of an earlier release like this.
     void linesOfAnEarlierReleaseArePostedOnce()
     {
-        auto importer = must(connectForImport(m_books->database.dsn("tekil_engine")));
-        must(SettlementBooks::importWith(importer,
-                                         "balance_transaction_id,created_utc,currency,reporting_category,gross,"
-                                         "fee,net\ntxn_1,2026-04-01 10:00:00,try,other_adjustment,-5.00,0.50,-5.50\n"));
+        must(importInto(*m_books, "balance_transaction_id,created_utc,currency,reporting_category,gross,"
+                                  "fee,net\ntxn_1,2026-04-01 10:00:00,try,other_adjustment,-5.00,0.50,-5.50\n"));
         m_books->sql("select tekil.clear_lines(f, array(select line_id from tekil.settlement_line), 'engine') from "
                      "tekil.settlement_file f");
         for (int pass = 0; pass < 2; ++pass) {

@@ -28,8 +28,7 @@ class EvidenceTest : public QObject {
 
     static void upload(const Books& books, const BankLine& line)
     {
-        auto importer = must(reconciliation::connectForImport(books.database.dsn()));
-        must(SettlementBooks::importWith(importer, bankFile({line}), {.hold = true}));
+        must(importInto(books, bankFile({line}), {.hold = true}));
     }
 
 private Q_SLOTS:

@@ -182,8 +182,7 @@ private Q_SLOTS:
     {
         chargeTwice();
         book();
-        auto importer = must(reconciliation::connectForImport(m_desk->database.dsn()));
-        must(SettlementBooks::importWith(importer, bankFile({line("CAP-2", -35'100)})));
+        must(importInto(*m_desk, bankFile({line("CAP-2", -35'100)})));
         m_desk->sql("set session_replication_role = replica; update tekil.settlement_line set kind = 'chargeback' "
                     "where kind = 'refund'");
         apply();

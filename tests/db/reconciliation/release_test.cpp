@@ -26,9 +26,8 @@ Ask toApply(std::int64_t fileId)
 Result<reconciliation::ImportReport> tryBring(const ActionDesk& desk, const std::vector<BankLine>& lines,
                                               const std::string& name = "day.csv", bool preview = false)
 {
-    auto importer = must(reconciliation::connectForImport(desk.database.dsn("tekil_engine")));
-    return SettlementBooks::importWith(importer, bankFile(lines),
-                                       {.name = name, .channel = reconciliation::Channel::Hand, .preview = preview});
+    return importInto(desk, bankFile(lines),
+                      {.name = name, .channel = reconciliation::Channel::Hand, .preview = preview});
 }
 
 reconciliation::ImportReport bring(const ActionDesk& desk, const std::vector<BankLine>& lines)

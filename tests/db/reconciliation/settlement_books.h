@@ -63,11 +63,12 @@ class SettlementBooks : public RefundBooks {
 public:
     using Counts = std::map<std::string, std::int64_t>;
 
-    SettlementBooks()
-        : RefundBooks(10'000), importer(must(reconciliation::connectForImport(database.dsn("tekil_engine"))))
+    SettlementBooks() : RefundBooks(10'000), importer(must(importerSession.open()))
     {
         sql("update tekil.provider set settlement_grace = '0'");
     }
+
+    ~SettlementBooks() { importerSession.keep(importer); }
 
     // A payment whose answer nobody saw, and that nothing is under way for any more.
     Wanted unknown(const std::string& invoice, std::int64_t amountMinor)
@@ -148,14 +149,24 @@ public:
             "state = 'open'");
     }
 
+    KeptSession importerSession{database, "tekil_engine", reconciliation::importSettings()};
     db::Connection importer;
 };
 
 // The same for books without an importer of their own.
+inline Result<reconciliation::ImportReport> importInto(const Books& books, const std::string& content,
+                                                       reconciliation::ImportOptions options = {})
+{
+    KeptSession session(books.database, "tekil_engine", reconciliation::importSettings());
+    auto importer = must(session.open());
+    auto report = SettlementBooks::importWith(importer, content, std::move(options));
+    session.keep(importer);
+    return report;
+}
+
 inline void import(RefundBooks& books, const std::string& content)
 {
-    auto importer = must(reconciliation::connectForImport(books.database.dsn("tekil_engine")));
-    must(SettlementBooks::importWith(importer, content));
+    must(importInto(books, content));
     must(reconciliation::applyConsequences(books.engine, books.instance));
 }
 

@@ -554,9 +554,8 @@ void UploadsTest::aNewProfileChangesNothingForFilesThatWereRead()
     const auto ownFile = [&](const Wanted& wanted) {
         return "Islem,Brut,Para,Kimlik,Zaman\nsatis,50.00,TRY," + wanted.id.text() + ",2026-03-05T14:07:09Z\n";
     };
-    auto importer = must(reconciliation::connectForImport(desk.database.dsn("tekil_engine")));
     const auto fromFolder = [&](const std::string& content) {
-        return SettlementBooks::importWith(importer, content, {.channel = reconciliation::Channel::Folder});
+        return importInto(desk, content, {.channel = reconciliation::Channel::Folder});
     };
     const Wanted first = desk.unknown("a", 5'000), second = desk.unknown("b", 5'000), third = desk.unknown("c", 5'000);
     QVERIFY(!fromFolder(ownFile(first)).ok());

@@ -275,9 +275,8 @@ void WriteOffTest::aStatementThatAPersonBroughtCountsOnceAnotherOneHasSeenIt()
 {
     ActionDesk desk("wof8");
     import(desk, payoutFile({{"TX000117", 3'000}}));
-    auto importer = must(reconciliation::connectForImport(desk.database.dsn("tekil_engine")));
-    const auto held = must(SettlementBooks::importWith(importer, statementOf({{"09.03.2026", "TX000117", 3'000}}),
-                                                       {.channel = reconciliation::Channel::Hand}));
+    const auto held = must(
+        importInto(desk, statementOf({{"09.03.2026", "TX000117", 3'000}}), {.channel = reconciliation::Channel::Hand}));
     Ask ask = about("apply_settlement", std::to_string(held.fileId));
     ask.reasonCode = "proved";
     const QJsonObject seen = desk.preview(desk.as("ops1"), ask);

@@ -1,6 +1,7 @@
 // The payment list's filters over segments: they find what a walk through the table finds, and read little of it.
 #include "sql_console.h"
 #include "tests/support/cluster.h"
+#include "tests/support/database_reuse.h"
 #include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/records/payments/payment_filter.h"
@@ -18,6 +19,8 @@ using namespace Qt::Literals::StringLiterals;
 
 class FilterCostTest : public QObject {
     Q_OBJECT
+
+    const NewDatabases m_forTheirStatistics;
 
     static constexpr int kPage = 20;
     static constexpr std::int64_t kMostRowsRead = 1'200; // of 10,000
