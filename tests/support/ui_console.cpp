@@ -1,6 +1,7 @@
 // Payments are made by the engine's routines, requests by people's.
 #include "tests/support/ui_console.h"
 
+#include "tests/support/exhaustive.h"
 #include "ui/pages/all_pages.h"
 #include "ui/shell/appearance.h"
 
@@ -9,6 +10,26 @@
 namespace tekil::test {
 
 using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+// The pages of TEKIL_TEST_PAGES, or all. A maker has no id, so the program's first window has every page.
+QVector<ui::MakePage> pagesUnderTest()
+{
+    QVector<ui::MakePage> makers = ui::allPages();
+    static const QStringList wanted = qEnvironmentVariable("TEKIL_TEST_PAGES").split(u',', Qt::SkipEmptyParts);
+    static QSet<qsizetype> unwanted;
+    for (qsizetype i = 0; i < makers.size() && !wanted.isEmpty() && !isExhaustive(); ++i)
+        makers[i] = [i, make = makers[i]](ui::Session* session) -> ui::DeskPage* {
+            ui::DeskPage* page = unwanted.contains(i) ? nullptr : make(session);
+            if (page && !wanted.contains(page->id()))
+                unwanted << i;
+            return page;
+        };
+    return makers;
+}
+
+} // namespace
 
 WholeConsole::WholeConsole()
 {
@@ -53,7 +74,7 @@ ui::MainWindow* WholeConsole::signIn(const QString& login, const QString& connin
     place.conninfo = conninfo.isEmpty() ? conninfoOf(m_database) : conninfo;
     place.name = u"pay-core@db1"_s;
     place.environment = ui::Environment::Demo;
-    m_windows << new ui::MainWindow(place, login, nullptr, ui::allPages());
+    m_windows << new ui::MainWindow(place, login, nullptr, pagesUnderTest());
     window()->resize(1440, 900);
     window()->show();
     window()->signInPage()->passwordField()->setText(u"right"_s);
