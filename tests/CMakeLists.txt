@@ -75,7 +75,7 @@ function(tekil_tests need noun)
   if(arg_PARTS)
     foreach(part RANGE 1 ${arg_PARTS})
       add_test(NAME ${need}.${noun}.${part} COMMAND ${name})
-      set_tests_properties(${need}.${noun}.${part} PROPERTIES LABELS ${need} TIMEOUT 1500 COST 1000
+      set_tests_properties(${need}.${noun}.${part} PROPERTIES LABELS ${need} TIMEOUT 1500
         ENVIRONMENT "${environment};TEKIL_TEST_PART=${part};TEKIL_TEST_PARTS=${arg_PARTS}")
     endforeach()
   else()
@@ -129,7 +129,7 @@ tekil_tests(db ledger tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db people tekil_people tekil_notifications tekil_secrets tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db refunds tekil_recovery tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db audit tekil_audit tekil_payments tekil_ledger tekil_people tekil_test_lab)
-tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 3)
+tekil_tests(db reconciliation tekil_fetch tekil_reconciliation tekil_people tekil_recovery tekil_payments tekil_ledger tekil_test_lab ZLIB::ZLIB PARTS 2)
 tekil_tests(db books tekil_actions tekil_fetch tekil_reconciliation tekil_people tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db messages tekil_messages tekil_payments tekil_ledger tekil_test_lab)
 tekil_tests(db overview tekil_payments tekil_ledger tekil_test_lab)
@@ -156,15 +156,6 @@ foreach(noun crash weather)
   set_tests_properties(system.${noun} PROPERTIES TIMEOUT 3600
     ENVIRONMENT "QTEST_DISABLE_STACK_DUMP=1;QTEST_FUNCTION_TIMEOUT=3000000")
 endforeach()
-# The longest start first.
-set_tests_properties(system.payments system.workspace PROPERTIES COST 1000)
-set_tests_properties(system.crash system.refunds system.weather system.bench model.payment
-  PROPERTIES COST 900)
-set_tests_properties(system.providers system.messages system.reconciliation system.people system.marketplace PROPERTIES COST 800)
-set_tests_properties(system.amqp system.cache system.metrics system.restore system.server system.audit db.payments db.db db.ledger PROPERTIES COST 500)
-# These mostly wait, so they should overlap with busy tests and not run last.
-set_tests_properties(unit.http db.refunds db.storage db.messages db.metrics PROPERTIES COST 400)
-set_tests_properties(unit.reconciliation db.people db.outgoing db.audit db.overview PROPERTIES COST 300)
 if(TEKIL_UI)
   tekil_tests(ui widgets tekil_test_ui)
   tekil_tests(ui db tekil_test_ui)
@@ -186,10 +177,20 @@ if(TEKIL_UI)
   add_dependencies(test_ui_engine tekild)
   add_dependencies(test_system_workspace tekil) # it ends the console's display
   tekil_tests(ui pages tekil_test_ui Qt6::Network PARTS 3)
-  set_tests_properties(ui.overview ui.actions ui.walk PROPERTIES COST 500)
-  set_tests_properties(ui.db ui.first_run ui.engine ui.messages PROPERTIES COST 400)
-  set_tests_properties(ui.ledger ui.payments ui.reconciliation ui.recovery ui.shell ui.reports ui.setup PROPERTIES COST 300)
   # The long walk is one function.
   set_tests_properties(ui.walk PROPERTIES TIMEOUT 3600 ENVIRONMENT_MODIFICATION QTEST_FUNCTION_TIMEOUT=set:3000000)
   target_compile_options(test_ui_pages PRIVATE -UQT_NETWORK_LIB) # QTest must read as it does in the precompiled header
 endif()
+
+# The order in which programs start: the longest first, and those that mostly wait beside those that compute.
+set(cost 1000)
+foreach(name system.payments db.reconciliation.1 system.workspace ui.pages.1 system.metrics db.reconciliation.2 system.providers
+    ui.pages.2 system.server db.payments system.reconciliation ui.pages.3 system.restore ui.overview system.crash db.books
+    system.people ui.shell system.amqp ui.reconciliation system.messages ui.reports db.outgoing ui.actions system.marketplace
+    ui.payments system.cache db.people ui.walk ui.db ui.setup ui.recovery system.audit db.db db.ledger ui.ledger system.refunds
+    model.payment system.bench db.storage system.weather unit.http db.stages db.metrics ui.first_run ui.engine db.audit)
+  math(EXPR cost "${cost} - 1")
+  if(TEST ${name})
+    set_tests_properties(${name} PROPERTIES COST ${cost})
+  endif()
+endforeach()
