@@ -98,6 +98,9 @@ private Q_SLOTS:
         const auto engine = m_site->start();
         m_site->sql("insert into tekil.schema_version (version, name, checksum) values (9000, 'later', '')");
         endConnections("tekil%");
+        // Until a heartbeat has found the connections closed, the engine still reports that it is ready.
+        const std::string beats = m_site->sql("select beats + 3 from tekil.engine_instance");
+        QTRY_COMPARE(m_site->sql("select beats >= " + beats + " from tekil.engine_instance"), "t");
         recovers(*engine);
         m_site->sql("update tekil.schema_version set oldest_program = 8999 where version = 9000");
         QTRY_VERIFY_WITH_TIMEOUT(isUnreadyFor(*engine, "schema 9000, which needs a program built for schema 8999"),
