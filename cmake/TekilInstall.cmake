@@ -21,7 +21,8 @@ install(DIRECTORY packaging/cluster DESTINATION "${tekil_data}" USE_SOURCE_PERMI
 install(FILES README.md ARCHITECTURE.md CHANGELOG.md TYPE DOC)
 install(DIRECTORY docs TYPE DOC)
 install(DIRECTORY resources/help resources/settlement DESTINATION "${CMAKE_INSTALL_DOCDIR}/resources" PATTERN schema27 EXCLUDE)
-foreach(folder app/bank app/bench core/providers sql)
+foreach(folder app/bank app/bench core/providers core/reconciliation/readers sql sql/routines/settlement/payouts
+    sql/routines/settlement/staging)
   install(FILES ${folder}/README.md DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}")
 endforeach()
 
