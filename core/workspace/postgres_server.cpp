@@ -371,7 +371,11 @@ bool PostgresServer::hasLostSocket() const
     const auto isMissing = [](const std::string& path) { return access(path.c_str(), F_OK) != 0 && errno == ENOENT; };
     const std::string socket = file->socketDirectory / ".s.PGSQL.5432";
     // A server with a private /tmp still has the socket that this process cannot see.
-    return isMissing(socket) && isMissing("/proc/" + std::to_string(file->pid) + "/root" + socket) && isAlive();
+    if (!isMissing(socket) || !isMissing("/proc/" + std::to_string(file->pid) + "/root" + socket))
+        return false;
+    // A server that is stopping removes its socket just before it exits.
+    const Result<std::string> state = readFile(m_cluster / "postmaster.pid", m_account);
+    return state && state->find("\nstopping") == std::string::npos && isAlive();
 }
 
 bool PostgresServer::isReady(std::chrono::milliseconds limit) const
