@@ -95,8 +95,10 @@ ApprovalsPage::ApprovalsPage(Session* session)
             focusContent();
     });
     connect(detail(), &RequestDetail::refusedUnseen, this, [this](const QString& id, const ActState& state) {
-        const ActMessage message = messageOf(state);
-        Q_EMIT newsCame({id, message.kind, state.what + u": "_s + message.sentence, message.whatToDo});
+        const auto texts = [state] {
+            return QStringList{state.what + u": "_s + messageOf(state).sentence, messageOf(state).whatToDo};
+        };
+        Q_EMIT newsCame({id, messageOf(state).kind, texts().at(0), texts().at(1), texts});
     });
     m_newsSinceUs = QSettings().value(newsKey(session->facts()), qlonglong(session->serverNowUs())).toLongLong();
     start();
@@ -151,8 +153,9 @@ void ApprovalsPage::tellNews(const QVector<RequestNews>& news)
     for (const RequestNews& one : news) {
         const RequestHead& head = one.request.head;
         m_newsSinceUs = std::max(m_newsSinceUs, one.atUs);
+        const auto texts = [one] { return QStringList{newsSentence(one.request), stateSentence(one.request)}; };
         if (!isVisible() || detail()->recordId() != head.id)
-            Q_EMIT newsCame({head.id, bandOf(head.state), newsSentence(one.request), stateSentence(one.request)});
+            Q_EMIT newsCame({head.id, bandOf(head.state), texts().at(0), texts().at(1), texts});
     }
     if (!news.isEmpty())
         QSettings().setValue(newsKey(session()->facts()), qlonglong(m_newsSinceUs));

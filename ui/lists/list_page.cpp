@@ -2,6 +2,7 @@
 
 #include "ui/exports/export_dialog.h"
 #include "ui/shell/act_words.h"
+#include "ui/shell/rail_entries.h"
 #include "ui/widgets/tables/amount_sums.h"
 #include "ui/widgets/tables/record_view.h"
 #include "ui/widgets/text/format.h"
@@ -111,14 +112,19 @@ void ListPage::buildLayout()
         m_splitter->setSizes({std::max(1, QSettings().value(setting, px(m_spec.listWidth)).toInt()), px(1000)});
         connect(m_splitter, &QSplitter::splitterMoved, this,
                 [this, setting] { QSettings().setValue(setting, m_splitter->sizes().value(0)); });
-        (new QHBoxLayout(this))->addWidget(m_splitter);
-        layout()->setContentsMargins(0, 0, 0, 0);
+        auto* whole = new QVBoxLayout(this);
+        whole->setContentsMargins(0, 0, 0, 0);
+        whole->setSpacing(0);
+        if (sharesRailEntry(m_spec.id)) // its tabs need the whole width
+            whole->addWidget(m_header.widget);
+        whole->addWidget(m_splitter, 1);
         m_header.columns->hide();
     }
     m_column = new QVBoxLayout(list);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
-    m_column->addWidget(m_header.widget);
+    if (!m_header.widget->parent())
+        m_column->addWidget(m_header.widget);
     buildFilters();
     m_column->addWidget(m_table, 1);
     m_column->addWidget(m_result);
@@ -156,12 +162,25 @@ void ListPage::connectDetail()
     connect(m_table, &RecordTable::currentChanged, this, [this](const QString& id) {
         if (!id.isEmpty())
             showRecord(id);
+        // A row that only returns to the list does not reopen a closed panel.
+        if (std::exchange(m_currentId, id) != id && !id.isEmpty() && isVisible())
+            showInspector(true);
         updateActions();
     });
+    connect(m_table, &RecordTable::selectionChanged, this, [this](const QStringList& ids) {
+        if (ids.isEmpty() && !m_table->isSelectionAway())
+            showInspector(false);
+    });
+    for (const RecordView* view : {m_table->mainView(), m_table->frozenView()})
+        connect(view, &QAbstractItemView::clicked, this, [this] { // the current row may be clicked again
+            if (m_splitter || showsInspector() || m_table->selectedRows().isEmpty())
+                return;
+            showRecord(m_table->currentId());
+            showInspector(true);
+        });
     connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
         showRecord(id);
-        if (!m_splitter)
-            Q_EMIT inspectorWanted(true);
+        showInspector(true);
     });
     const DetailView* detail = m_spec.detail;
     connect(m_table, &RecordTable::windowWanted, detail,
@@ -171,6 +190,12 @@ void ListPage::connectDetail()
     connect(detail, &DetailView::recordWanted, this, &DeskPage::recordWanted);
     connect(detail, &DetailView::listWanted, this, &DeskPage::listWanted);
     connect(detail, &DetailView::windowOpened, this, &DeskPage::windowOpened);
+}
+
+void ListPage::showInspector(bool shown)
+{
+    if (!m_splitter && shown != showsInspector())
+        Q_EMIT inspectorWanted(shown);
 }
 
 QString ListPage::filter() const
@@ -252,7 +277,8 @@ void ListPage::goTo(const PagePlace& place)
 
 void ListPage::requery()
 {
-    m_started = true;
+    if (std::exchange(m_started, true) && filter() != m_model->query().filter)
+        showInspector(false); // its record belongs to the previous list
     m_table->setEmptyText(emptyText());
     m_model->setQuery({filter(), m_table->sortColumn(), m_table->sortOrder()});
 }
@@ -345,9 +371,7 @@ void ListPage::submit(const Act& act, std::function<void(const ActState&)> then)
 
 void ListPage::showResult(MessageBand::Kind kind, const QString& sentence, const QString& nextStep)
 {
-    m_result->setKind(kind);
-    m_result->setText(sentence, nextStep);
-    m_result->show();
+    m_result->showResult(kind, sentence, nextStep);
 }
 
 QString ListPage::staleText() const

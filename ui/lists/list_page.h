@@ -113,6 +113,7 @@ private:
     void buildTable();
     void buildFilters();
     void connectDetail();
+    void showInspector(bool shown);
     void addShortcut(const QString& key, const std::function<void()>& handler);
     void refreshIfShown();
     void updateTexts();
@@ -132,7 +133,7 @@ private:
     FilterBar* m_filterBar = nullptr;
     ScopeChips* m_scopes = nullptr;
     QTimer m_update; // a refresh reports each changed cell; the state follows once
-    QString m_sentId;
+    QString m_sentId, m_currentId;
     std::int64_t m_fullRefreshUs = 0;
     bool m_isFullRefreshDue = false; // it was put off; a tick catches up, even if nothing else changes
     bool m_started = false;

@@ -2,13 +2,33 @@
 
 namespace tekil::ui {
 
+namespace {
+
+// In a narrow row the buttons keep only their icons, which leaves the room to the tabs.
+class HeaderRow : public QWidget {
+public:
+    void fit()
+    {
+        for (Button* button : buttons)
+            button->setText(isVisible() && width() < px(800) ? QString() : button->accessibleName());
+    }
+    QVector<Button*> buttons;
+
+protected:
+    void resizeEvent(QResizeEvent*) override { fit(); }
+    void showEvent(QShowEvent*) override { fit(); }
+};
+
+} // namespace
+
 PageHeader::PageHeader(DeskPage* page)
-    : widget(new QWidget), row(new QHBoxLayout(widget)), title(new Label({}, Face::Title, QFont::Bold)),
+    : widget(new HeaderRow), row(new QHBoxLayout(widget)), title(new PageTitle),
       subtitle(new Label({}, Face::Body, QFont::Normal, Ink::Second)), columns(new Button({})),
       exportButton(new Button({}))
 {
     row->setContentsMargins(px(16), px(12), px(16), px(8));
-    row->setSpacing(px(12));
+    row->setSpacing(px(8));
+    row->addStrut(px(28));
     row->addWidget(title);
     subtitle->setElided(true);
     row->addWidget(subtitle, 1);
@@ -16,14 +36,18 @@ PageHeader::PageHeader(DeskPage* page)
     row->addWidget(exportButton);
     columns->setLineIcon(Icon::Columns);
     row->addWidget(columns);
+    static_cast<HeaderRow*>(widget)->buttons = {exportButton, columns};
     QObject::connect(columns, &Button::clicked, page, &DeskPage::showColumns);
 }
 
 void PageHeader::retranslate(const QString& pageTitle) const
 {
     title->setText(pageTitle);
-    exportButton->setText(DeskPage::tr("Export"));
-    columns->setText(DeskPage::tr("Columns"));
+    exportButton->setAccessibleName(DeskPage::tr("Export"));
+    columns->setAccessibleName(DeskPage::tr("Columns"));
+    for (Button* button : {exportButton, columns})
+        button->setToolTip(button->accessibleName());
+    static_cast<HeaderRow*>(widget)->fit();
 }
 
 } // namespace tekil::ui

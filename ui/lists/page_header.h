@@ -1,7 +1,7 @@
 // The title row of a page.
 #pragma once
 
-#include "ui/shell/desk_page.h"
+#include "ui/shell/page_title.h"
 
 #include <QHBoxLayout>
 
@@ -13,7 +13,8 @@ struct PageHeader {
 
     QWidget* widget; // for the page to place
     QHBoxLayout* row;
-    Label *title, *subtitle;
+    PageTitle* title;
+    Label* subtitle;
     Button* columns;
     Button* exportButton; // the page connects it
 };

@@ -30,14 +30,23 @@ void TabbedPage::setTabs(const QVector<DeskPage*>& pages)
         m_pages->addWidget(page);
         m_inspectors->addWidget(page->inspector());
         connect(page, &DeskPage::statusChanged, this, &DeskPage::statusChanged);
-        connect(page, &DeskPage::inspectorWanted, this, &DeskPage::inspectorWanted);
+        connect(page, &DeskPage::inspectorWanted, this, [this, page](bool shown) {
+            if (page == current())
+                Q_EMIT inspectorWanted(shown);
+        });
         connect(page, &DeskPage::recordWanted, this, &DeskPage::recordWanted);
         connect(page, &DeskPage::listWanted, this, &DeskPage::listWanted);
         connect(page, &DeskPage::windowOpened, this, &DeskPage::windowOpened);
     }
+    connect(this, &DeskPage::inspectorWanted, this, [this](bool shown) {
+        if (current()->showsInspector() != shown)
+            Q_EMIT current()->inspectorWanted(shown);
+    });
     connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
         m_pages->setCurrentIndex(tab);
         m_inspectors->setCurrentIndex(tab);
+        if (current()->showsInspector() != showsInspector())
+            Q_EMIT inspectorWanted(current()->showsInspector());
         m_header.columns->setVisible(qobject_cast<ListPage*>(current()) != nullptr);
         m_header.exportButton->setHidden(m_header.columns->isHidden());
         if (!m_tabs->hasFocus())

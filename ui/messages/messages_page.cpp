@@ -14,7 +14,6 @@ MessagesPage::MessagesPage(Session* session)
     static_cast<QVBoxLayout*>(layout())->insertWidget(1, m_summary);
     setTabs({m_parked, m_waiting});
     connect(m_summary, &MessageSummary::listWanted, this, &MessagesPage::showFiltered);
-    connect(tabs(), &QTabBar::currentChanged, this, [this] { Q_EMIT inspectorWanted(false); });
     connect(this, &DeskPage::statusChanged, this, [this] {
         header().subtitle->setText(static_cast<ListPage*>(current())->header().subtitle->text()); // "as of", if stale
     });

@@ -1,4 +1,4 @@
-// One at a time, the one whose end is not known first, then the oldest.
+// One at a time, the one whose end is not known first, then problems, then the oldest. A success expires.
 #include "ui/shell/act_band.h"
 
 #include "ui/shell/act_words.h"
@@ -23,9 +23,13 @@ void ActBand::showNext()
     const QVector<ActState> all = m_acts->unsettled();
     setVisible(!all.isEmpty());
     if (all.isEmpty())
-        return;
-    const auto doubtful = std::find_if(all.begin(), all.end(), [](const ActState& one) { return !one.isOver(); });
-    const ActState& shown = doubtful == all.end() ? all.front() : *doubtful;
+        return expiry()->stop();
+    const auto rank = [](const ActState& one) { return !one.isOver() ? 0 : isSuccess(messageOf(one).kind) ? 2 : 1; };
+    const ActState& shown = *std::ranges::min_element(all, {}, rank);
+    if (rank(shown) < 2)
+        expiry()->stop();
+    else if (shown.id != m_shown || !expiry()->isActive())
+        expiry()->start();
     m_shown = shown.id;
     const ActMessage message = messageOf(shown);
     setKind(message.kind);

@@ -16,6 +16,7 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void expire() override { m_acts->dismiss(m_shown); }
 
 private:
     void showNext();

@@ -18,7 +18,7 @@ void AlarmNotifier::update(const QString& database, const QVector<Alarm>& alarms
             continue;
         m_announced[database] << alarm.name();
         if (!before.contains(alarm.name()))
-            Q_EMIT raised(alarmTitle(alarm, nowUs), alarmDetail(alarm, nowUs) + u'\n' + alarmNextStep(alarm));
+            Q_EMIT raised(liveAlarmTitle(alarm, nowUs), alarmDetail(alarm, nowUs) + u'\n' + alarmNextStep(alarm));
     }
 }
 

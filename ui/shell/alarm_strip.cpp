@@ -85,7 +85,7 @@ void AlarmLine::paintEvent(QPaintEvent*)
     const int size = px(16);
     drawShape(painter, QRect(px(4), (height() - size) / 2, size, size), m_shape, Strength::Subject, t);
     const int left = px(4) + size + px(6), beside = titleWidth() + px(2);
-    const bool isStacked = beside + QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_advice) > width() - px(4);
+    const bool isStacked = beside + QFontMetrics(faceFont(Face::Second)).horizontalAdvance(m_detail) > width() - px(4);
     painter.setFont(titleFont());
     painter.setPen(t.ink);
     painter.drawText(QPoint(left, isStacked ? px(13) : baselineOf(rect())), text());
@@ -175,7 +175,7 @@ void AlarmStrip::take(const Answer& answer)
     m_isAsking = false;
     if (!answer.failed()) { // what failed is asked again; what is known stays until then
         m_isRead = true;
-        m_alarms = alarmsOf(answer.rows.front());
+        m_alarms = byCause(alarmsOf(answer.rows.front()));
         callOut();
         showAlarms();
     }
@@ -203,9 +203,19 @@ QVector<Alarm> AlarmStrip::shown() const
 {
     QVector<Alarm> open;
     for (const Alarm& alarm : m_alarms)
-        if (alarm.standing == Alarm::Standing::Open && open.size() < kShown)
+        if (alarm.standing == Alarm::Standing::Open && !alarm.isEffect && open.size() < kShown)
             open << alarm;
     return open;
+}
+
+QVector<Alarm> AlarmStrip::groupOf(const Alarm& alarm) const
+{
+    QVector<Alarm> group{alarm};
+    const qsizetype at = std::ranges::find(m_alarms, alarm.name(), &Alarm::name) - m_alarms.begin();
+    for (qsizetype i = at + 1; !alarm.isEffect && i < m_alarms.size() && m_alarms.at(i).isEffect; ++i)
+        if (m_alarms.at(i).standing == Alarm::Standing::Open)
+            group << m_alarms.at(i);
+    return group;
 }
 
 QString AlarmStrip::whyNotNow() const
@@ -236,9 +246,15 @@ void AlarmStrip::showAlarms()
     m_none->setVisible(open.isEmpty());
     for (std::size_t i = 0; i < m_slots.size(); ++i) {
         const Slot& place = m_slots.at(i);
-        if (const auto at = static_cast<qsizetype>(i); at < open.size())
-            place.line->setWords(shapeOf(open.at(at)), alarmTitle(open.at(at), now), alarmNextStep(open.at(at)),
-                                 alarmDetail(open.at(at), now));
+        if (const auto at = static_cast<qsizetype>(i); at < open.size()) {
+            const QVector<Alarm> group = groupOf(open.at(at));
+            QStringList parts;
+            for (const Alarm& effect : group.mid(1))
+                parts << liveAlarmTitle(effect, now);
+            parts << alarmNextStep(group.front()) << alarmDetail(group.front(), now);
+            place.line->setWords(shapeOf(std::ranges::min(group, {}, &Alarm::priority)),
+                                 liveAlarmTitle(group.front(), now), parts.front(), parts.mid(1).join(u" · "_s));
+        }
         place.acknowledge->setText(tr("Acknowledge"));
         place.acknowledge->setEnabled(why.isEmpty());
         place.acknowledge->setToolTip(why);
@@ -273,7 +289,7 @@ void AlarmStrip::fit()
         const bool fits = exists && (i == 0 || left >= 0);
         m_slots.at(i).line->setVisible(fits);
         m_slots.at(i).acknowledge->setVisible(fits);
-        fitting += fits ? 1 : 0;
+        fitting += fits ? groupOf(open.at(static_cast<qsizetype>(i))).size() : 0;
     }
     m_shelve->setVisible(!open.isEmpty());
     QStringList rest;
@@ -291,9 +307,12 @@ QMenu* AlarmStrip::allMenu()
     m_menu->clear();
     const std::int64_t now = m_session->serverNowUs();
     const bool may = whyNotNow().isEmpty();
+    bool isAnswered = false;
     for (const Alarm& alarm : std::as_const(m_alarms)) {
         const QString standing = standingWords(alarm, now);
-        const QString title = alarmTitle(alarm, now);
+        const QString title = (alarm.isEffect ? u"    → "_s : QString()) + liveAlarmTitle(alarm, now);
+        if (!standing.isEmpty() && !alarm.isEffect && !std::exchange(isAnswered, true))
+            m_menu->addSeparator();
         QMenu* about = m_menu->addMenu(
             QString(standing.isEmpty() ? title : title + u" – "_s + standing).replace(u'&', u"&&"_s));
         about->setIcon(
@@ -325,15 +344,19 @@ void AlarmStrip::shelveFirst()
 
 void AlarmStrip::acknowledge(const Alarm& alarm)
 {
-    submit(acknowledgeAct(alarm, m_session->serverNowUs()));
+    for (const Alarm& one : groupOf(alarm))
+        submit(acknowledgeAct(one, m_session->serverNowUs()));
 }
 
 void AlarmStrip::shelve(const Alarm& alarm)
 {
     const std::int64_t now = m_session->serverNowUs();
-    auto* dialog = new ShelveDialog(this, alarmTitle(alarm, now));
+    auto* dialog = new ShelveDialog(this, liveAlarmTitle(alarm, now));
     connect(dialog, &ShelveDialog::shelved, this,
-            [this, alarm, now](int minutes, const QString& reason) { submit(shelveAct(alarm, minutes, reason, now)); });
+            [this, group = groupOf(alarm), now](int minutes, const QString& reason) {
+                for (const Alarm& one : group)
+                    submit(shelveAct(one, minutes, reason, now));
+            });
     dialog->open();
 }
 

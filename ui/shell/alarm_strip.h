@@ -1,5 +1,5 @@
-// The strip of alarms at the window's foot: always there, whatever page is open. The three most urgent that nobody has
-// answered, then the oldest; behind a button all, with who said what.
+// The strip of alarms at the window's foot: always there, whatever page is open. It shows up to three open alarms, an
+// outage first with its effects. A menu has all of them.
 #pragma once
 
 #include "ui/db/session.h"
@@ -76,6 +76,7 @@ private:
     void showAlarms();
     void fit();
     void callOut();
+    QVector<Alarm> groupOf(const Alarm& alarm) const; // itself and its open effects
     QString whyNotNow() const;
     void acknowledge(const Alarm& alarm);
     void shelve(const Alarm& alarm);

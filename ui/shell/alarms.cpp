@@ -11,6 +11,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace tekil::ui {
 
 using namespace Qt::Literals::StringLiterals;
@@ -34,11 +36,22 @@ bool isAboutEvaluation(const Alarm& alarm)
     return alarm.kind == u"metric"_s && alarm.subject == u"evaluation"_s;
 }
 
-QString metricAlarmTitle(const Alarm& alarm)
+bool isOutage(const Alarm& alarm)
 {
-    if (isAboutEvaluation(alarm))
-        return Words::tr("Alarms are not being evaluated");
-    QString title = metricTitle(alarm.subject) + u' ' + valueText(alarm.thousandths, unitOf(alarm.subject));
+    return alarm.kind == u"provider"_s || alarm.kind == u"provider_refusing"_s;
+}
+
+bool isEffectOf(const Alarm& cause, const Alarm& alarm)
+{
+    if (!isOutage(cause) || (cause.standing != Alarm::Standing::Open && alarm.standing == Alarm::Standing::Open))
+        return false;
+    if (alarm.kind == u"metric"_s)
+        return alarm.subject != u"reconcile_age"_s && alarm.cause == u"provider:"_s + cause.subject;
+    return alarm.subject == cause.subject && (alarm.kind == u"provider_refusing"_s || alarm.kind == u"fetch_failing"_s);
+}
+
+QString withCause(const QString& title, const Alarm& alarm)
+{
     if (alarm.cause.isEmpty())
         return title;
     const QString name = alarm.cause.section(u':', 1);
@@ -152,6 +165,20 @@ QVector<Alarm> alarmsOf(const Rows& rows)
     return alarms;
 }
 
+QVector<Alarm> byCause(QVector<Alarm> alarms)
+{
+    std::ranges::stable_sort(alarms, {}, [](const Alarm& one) {
+        return std::tuple(one.standing != Alarm::Standing::Open, one.kind != u"provider"_s, !isOutage(one));
+    });
+    for (auto cause = alarms.begin(); cause != alarms.end();) {
+        const auto others = std::stable_partition(cause + 1, alarms.end(),
+                                                  [cause](const Alarm& one) { return isEffectOf(*cause, one); });
+        while (++cause != others)
+            cause->isEffect = true;
+    }
+    return alarms;
+}
+
 Act acknowledgeAct(const Alarm& alarm, std::int64_t nowUs)
 {
     return {statement(sqlAlarms::acknowledge, {{u":kind"_s, alarm.kind}, {u":subject"_s, alarm.subject}}),
@@ -180,8 +207,11 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
         return known->title;
     const QString age = formatter().age(std::max<std::int64_t>(0, nowUs - alarm.sinceUs));
     const auto items = static_cast<int>(std::min<std::int64_t>(alarm.thousandths / 1'000, 1'000'000));
+    if (isAboutEvaluation(alarm))
+        return Words::tr("Alarms are not being evaluated");
     if (alarm.kind == u"metric"_s)
-        return metricAlarmTitle(alarm);
+        return withCause(metricTitle(alarm.subject) + u' ' + valueText(alarm.thousandths, unitOf(alarm.subject)),
+                         alarm);
     if (alarm.kind == u"books"_s)
         return Words::tr("The ledger is out of balance");
     if (alarm.kind == u"unknown"_s)
@@ -244,12 +274,19 @@ QString alarmTitle(const Alarm& alarm, std::int64_t nowUs)
     return alarm.kind + u": "_s + alarm.subject;
 }
 
+QString liveAlarmTitle(const Alarm& alarm, std::int64_t nowUs)
+{
+    if (alarm.kind != u"metric"_s || isAboutEvaluation(alarm))
+        return alarmTitle(alarm, nowUs);
+    const QString title = Words::tr("%1 above %2", "a metric, its threshold")
+                              .arg(metricTitle(alarm.subject), thresholdText(alarm.subject, alarm.threshold));
+    return alarm.isEffect ? title : withCause(title, alarm);
+}
+
 QString alarmDetail(const Alarm& alarm, std::int64_t nowUs)
 {
     QString since = Words::tr("since %1").arg(momentText(alarm.sinceUs, nowUs));
     const auto items = static_cast<int>(std::min<std::int64_t>(alarm.thousandths / 1'000, 1'000'000));
-    if (alarm.kind == u"metric"_s && !isAboutEvaluation(alarm))
-        return Words::tr("threshold %1").arg(thresholdText(alarm.subject, alarm.threshold)) + u" · "_s + since;
     if (alarm.kind == u"books"_s)
         return Words::tr("%n findings", nullptr, items) + u" · "_s + since;
     if (alarm.kind == u"unknown"_s)
@@ -355,7 +392,7 @@ AlarmPlace placeOf(const Alarm& alarm)
     if (alarm.kind == u"case"_s)
         return {u"reconciliation"_s, alarm.subject};
     if (alarm.kind == u"provider"_s)
-        return {u"payments"_s, u"state:unknown provider:"_s + alarm.subject};
+        return {u"unknown"_s, u"provider:"_s + alarm.subject};
     if (alarm.kind == u"notification_failing"_s)
         return {u"setup"_s, u"tab:channel"_s};
     if (alarm.kind == u"fetch_rejected"_s)

@@ -19,6 +19,7 @@ struct Alarm {
     Standing standing = Standing::Open;
     QString answeredBy, reason; // empty where nobody has answered
     std::int64_t answeredUs = 0, untilUs = 0;
+    bool isEffect = false; // of the outage that stands before it in the list
 
     QString name() const { return kind + QChar(u' ') + subject; }
     friend bool operator==(const Alarm&, const Alarm&) = default;
@@ -26,12 +27,16 @@ struct Alarm {
 
 Query alarmsQuery();
 QVector<Alarm> alarmsOf(const Rows& rows); // the most urgent first, then the oldest
+// Outages first, each followed by its effects; acknowledged and snoozed alarms last.
+QVector<Alarm> byCause(QVector<Alarm> alarms);
 
 Act acknowledgeAct(const Alarm& alarm, std::int64_t nowUs);
 Act shelveAct(const Alarm& alarm, int minutes, const QString& reason, std::int64_t nowUs);
 
 Shape shapeOf(const Alarm& alarm);
 QString alarmTitle(const Alarm& alarm, std::int64_t nowUs);  // "Oldest unknown 26 h 40 min"
+// The same without a metric's reading, which is older than the one that a chart shows.
+QString liveAlarmTitle(const Alarm& alarm, std::int64_t nowUs);
 QString alarmDetail(const Alarm& alarm, std::int64_t nowUs); // "limit 24 h · 3 payments"
 QString alarmNextStep(const Alarm& alarm);
 // "acknowledged by operations1 at 14:03:09"; empty where it is open.

@@ -4,6 +4,11 @@
 
 namespace tekil::ui {
 
+DeskPage::DeskPage(QWidget* parent) : QWidget(parent)
+{
+    connect(this, &DeskPage::inspectorWanted, this, [this](bool shown) { m_showsInspector = shown; });
+}
+
 void DeskPage::paintEvent(QPaintEvent*)
 {
     QPainter(this).fillRect(rect(), tokensFor(this).base);

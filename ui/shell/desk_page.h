@@ -37,6 +37,8 @@ struct News {
     QString id; // of the record, for DeskPage::open
     MessageBand::Kind kind = MessageBand::Kind::Quiet;
     QString sentence, whatToDo;
+    std::function<QStringList()> translate
+        = {}; // both texts in the current language; without it, a change drops the news
 };
 
 // What would become of files that are held over the window.
@@ -60,13 +62,14 @@ struct PagePlace {
 class DeskPage : public QWidget {
     Q_OBJECT
 public:
-    using QWidget::QWidget;
+    explicit DeskPage(QWidget* parent = nullptr);
 
     virtual QString id() const = 0;
-    virtual QString word() const = 0; // in the rail
+    virtual QString word() const = 0; // in the rail, or on its tab
     virtual Icon icon() const { return Icon::None; }
 
     virtual QWidget* inspector() { return nullptr; } // the window owns it; null: the page has the whole width
+    bool showsInspector() const { return m_showsInspector; } // the last inspectorWanted(); false at first
     virtual QStringList statusParts() const = 0; // "26 of ~2,418 payments", "1 selected: 1,000.00 TRY"
     virtual void focusContent() = 0;
     virtual void refreshNow() = 0;
@@ -100,13 +103,16 @@ Q_SIGNALS:
     void statusChanged();
     void badgeChanged();
     void windowOpened(QWidget* window); // a record in a window of its own: it hides while the person is locked out
-    void inspectorWanted(bool shown); // a record was opened, or its inspector closed
+    void inspectorWanted(bool shown); // a record was selected or opened; or none is, or its inspector was closed
     void listWanted(const QString& pageId, const QString& filter); // another page's list, narrowed
     void newsCame(const tekil::ui::News& news);
     void recordWanted(const QString& pageId, const QString& recordId); // a record on its own page
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+
+private:
+    bool m_showsInspector = false;
 };
 
 // Makes one page of a session; the window owns it.

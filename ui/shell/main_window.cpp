@@ -7,6 +7,7 @@
 #include "ui/shell/desk_page.h"
 #include "ui/shell/find_box.h"
 #include "ui/shell/help_window.h"
+#include "ui/shell/page_title.h"
 #include "ui/shell/reading_order.h"
 #include "ui/shell/setup/first_run_page.h"
 #include "ui/shell/setup/password_dialog.h"
@@ -38,21 +39,6 @@ constexpr int kFoldBelow = 1360;
 constexpr int kInspector = 472, kInspectorLeast = 400, kInspectorMost = 640;
 constexpr int kSteps = 50; // of the way back
 constexpr std::int64_t kLongReadUs = 1'000'000; // a list that takes longer is told, and can be stopped
-
-// Pages that belong together stand together in the rail.
-int railGroupOf(const QString& page)
-{
-    static const QVector<QStringList> groups{
-        {u"overview"_s},
-        {u"unknown"_s, u"approvals"_s, u"reconciliation"_s},
-        {u"payments"_s, u"accounts"_s, u"disputes"_s, u"transfers"_s, u"messages"_s, u"customers"_s},
-        {u"engines"_s, u"metrics"_s, u"insights"_s},
-        {u"handover"_s, u"days"_s, u"reports"_s, u"audit"_s}};
-    for (int i = 0; i < groups.size(); ++i)
-        if (groups.at(i).contains(page))
-            return i;
-    return static_cast<int>(groups.size());
-}
 
 } // namespace
 
@@ -93,6 +79,7 @@ MainWindow::MainWindow(const SignInPlace& place, const QString& login, EmbeddedE
 MainWindow::~MainWindow()
 {
     // The pages wait for answers of the session: they go first.
+    m_entries.clear();
     delete m_frame;
 }
 
@@ -183,25 +170,14 @@ void MainWindow::begin()
     addShortcuts();
     fit();
     retitle();
-    showPage(page(m_firstPage) ? m_firstPage : landingPage());
-    m_firstPage.clear();
+    for (const QString& id :
+         {m_pages.front()->id(), firstPageOf(m_session->facts().role), std::exchange(m_firstPage, {})})
+        if (page(id))
+            m_page = page(id);
+    showPage(m_page->id());
     showStanding();
-    DeskPage* payments = page(u"payments"_s);
-    if (!m_openFirst.isEmpty() && payments)
-        payments->open(std::exchange(m_openFirst, {}));
-}
-
-// Each role begins where its work waits.
-QString MainWindow::landingPage() const
-{
-    const QString& role = m_session->facts().role;
-    const QString wanted = role == u"operations"_s ? u"unknown"_s
-                           : role == u"finance"_s  ? u"approvals"_s
-                           : role == u"support"_s  ? u"payments"_s
-                           : role == u"admin"_s    ? u"setup"_s
-                           : role == u"auditor"_s  ? u"audit"_s
-                                                   : u"overview"_s;
-    return page(wanted) ? wanted : m_pages.front()->id();
+    if (!m_openFirst.isEmpty())
+        openRecord(page(u"record"_s) ? u"record"_s : u"payments"_s, std::exchange(m_openFirst, {}));
 }
 
 void MainWindow::lock()
@@ -253,6 +229,7 @@ void MainWindow::leave()
     m_ownWindows.clear();
     m_signIn->setLocked({});
     m_stack->setCurrentWidget(m_signIn);
+    m_entries.clear();
     delete m_frame;
     m_pages.clear();
     m_back.clear();
@@ -302,6 +279,8 @@ QWidget* MainWindow::buildFrame()
     });
     connect(m_top->findBox(), &FindBox::left, this, [this] { m_page->focusContent(); });
     connect(m_top->findBox(), &FindBox::opening, this, [this](DeskPage* page) { lead(page->id(), {}); });
+    connect(m_top->backButton(), &IconButton::clicked, this, &MainWindow::goBack);
+    connect(m_top->forwardButton(), &IconButton::clicked, this, &MainWindow::goForward);
     connect(m_top, &TopBar::personMenuRequested, this, &MainWindow::showPersonMenu);
     m_pulse = new Pulse(m_session.get(), frame);
     connect(m_pulse, &Pulse::changed, this, &MainWindow::showStanding);
@@ -371,10 +350,18 @@ void MainWindow::connectPage(DeskPage* page)
         m_idle->alsoWatch(window);
     });
     connect(page, &DeskPage::inspectorWanted, this, [this, page](bool shown) {
-        if (shown)
+        if (page == m_page)
+            showInspector();
+        else if (shown && m_page && !page->takesFiles()) // an import's preview may arrive at any time
             showPage(page->id());
-        showInspector(shown);
     });
+    if (const auto* title = page->findChild<PageTitle*>())
+        connect(title, &PageTitle::tabChosen, this, [this, page](int tab) { openTab(page, tab); });
+    for (const QTabBar* tabs : page->findChildren<QTabBar*>())
+        connect(tabs, &QTabBar::tabBarClicked, this, [this, tabs](int tab) { // before the tab changes
+            if (tab >= 0 && tab != tabs->currentIndex())
+                remember();
+        });
     connect(page, &DeskPage::badgeChanged, this, &MainWindow::showBadges);
     connect(page, &DeskPage::recordWanted, this, &MainWindow::openRecord);
     connect(page, &DeskPage::newsCame, m_newsBand,
@@ -382,6 +369,16 @@ void MainWindow::connectPage(DeskPage* page)
     connect(page, &DeskPage::listWanted, this, [this](const QString& id, const QString& filter) {
         lead(id, [filter](DeskPage* other) { other->showFiltered(filter); });
     });
+}
+
+void MainWindow::openTab(const DeskPage* from, int tab)
+{
+    const bool byKeyboard = from->findChild<PageTitle*>()->tabs()->hasFocus();
+    for (const RailEntry& entry : std::as_const(m_entries))
+        if (entry.pages.contains(from))
+            lead(entry.pages.at(tab)->id(), {});
+    if (const auto* title = m_page->findChild<PageTitle*>(); title && byKeyboard)
+        title->tabs()->setFocus(Qt::TabFocusReason);
 }
 
 void MainWindow::openRecord(const QString& pageId, const QString& recordId)
@@ -399,31 +396,40 @@ void MainWindow::lead(const QString& id, const std::function<void(DeskPage*)>& t
     showPage(id);
     if (then)
         then(other);
+    showHistory();
 }
 
 void MainWindow::remember()
 {
     if (!m_page)
         return;
-    const Step here{m_page->id(), m_page->place()};
     m_forward.clear();
-    if (m_back.isEmpty() || m_back.last() != here)
-        m_back << here;
+    if (m_back.isEmpty() || m_back.last() != here())
+        m_back << here();
     if (m_back.size() > kSteps)
         m_back.removeFirst();
 }
 
 void MainWindow::go(QVector<Step>& from, QVector<Step>& to)
 {
-    const Step here{m_page->id(), m_page->place()};
-    while (!from.isEmpty() && from.last() == here)
+    while (!from.isEmpty() && from.last() == here())
         from.removeLast();
     if (from.isEmpty())
         return;
     const Step step = from.takeLast();
-    to << here;
+    to << here();
     showPage(step.page);
     m_page->goTo(step.place);
+    if (!step.showsInspector)
+        Q_EMIT m_page->inspectorWanted(false);
+    showHistory();
+}
+
+void MainWindow::showHistory()
+{
+    const auto isElsewhere = [now = here()](const Step& step) { return step != now; };
+    for (const auto& [button, steps] : {std::pair(m_top->backButton(), &m_back), {m_top->forwardButton(), &m_forward}})
+        button->setEnabled(std::ranges::any_of(*steps, isElsewhere));
 }
 
 void MainWindow::goBack()
@@ -460,38 +466,57 @@ void MainWindow::showPage(const QString& id)
     if (!page)
         return;
     m_page = page;
-    m_rail->setChosen(id);
+    markRail();
     m_pageStack->setCurrentWidget(page);
-    if (QWidget* inspector = page->inspector())
-        m_inspectorStack->setCurrentWidget(inspector);
-    m_inspectorStack->setVisible(page->inspector() && QSettings().value(u"window/inspector"_s, true).toBool());
+    showInspector();
     page->focusContent();
     showStatus();
+}
+
+void MainWindow::markRail()
+{
+    const auto entry = std::ranges::find_if(m_entries,
+                                            [this](const RailEntry& one) { return one.pages.contains(m_page.data()); });
+    m_rail->setChosen(entry == m_entries.end() ? QString() : entry->item.id);
+}
+
+// Through the pages in the order of the rail and its tabs.
+void MainWindow::stepPage(int by)
+{
+    QVector<DeskPage*> all;
+    for (const RailEntry& entry : std::as_const(m_entries))
+        all << entry.pages;
+    lead(all.at((std::max<qsizetype>(all.indexOf(m_page), 0) + by + all.size()) % all.size())->id(), {});
 }
 
 void MainWindow::fillRail()
 {
     if (!m_rail)
         return;
+    m_entries = railEntries(m_pages, m_session->facts().role);
     QVector<Rail::Item> items;
-    for (int i = 0; i < m_pages.size(); ++i) {
-        const DeskPage* page = m_pages.at(i);
-        const bool startsGroup = i > 0 && railGroupOf(page->id()) != railGroupOf(m_pages.at(i - 1)->id());
-        items.append({page->id(), page->word(), page->icon(),
-                      page->id() == u"unknown"_s ? BadgeKind::Unknown : BadgeKind::Outlined, startsGroup});
-    }
+    for (const RailEntry& entry : std::as_const(m_entries))
+        items << entry.item;
     m_rail->setItems(items);
     showBadges();
-    if (m_page)
-        m_rail->setChosen(m_page->id());
+    markRail();
 }
 
+// Entries under "More" hold other roles' work, and have no badge.
 void MainWindow::showBadges()
 {
-    for (const DeskPage* page : std::as_const(m_pages))
-        m_rail->setBadge(page->id(), page->badge());
-    if (const auto& facts = m_pulse ? m_pulse->facts() : std::nullopt)
-        m_rail->setBadge(u"unknown"_s, static_cast<int>(std::min<std::int64_t>(facts->unknown, 99'999)));
+    for (const RailEntry& entry : std::as_const(m_entries)) {
+        std::int64_t waiting = 0;
+        for (qsizetype i = 0; i < entry.pages.size(); ++i) {
+            waiting += entry.pages.at(i)->badge();
+            if (auto* title = entry.pages.size() > 1 ? entry.pages.at(i)->findChild<PageTitle*>() : nullptr)
+                title->showTabs(entry.pages, i, !entry.item.isUnderMore);
+        }
+        if (entry.item.id == u"unknown" && m_pulse->facts())
+            waiting = m_pulse->facts()->unknown;
+        m_rail->setBadge(entry.item.id,
+                         entry.item.isUnderMore ? 0 : static_cast<int>(std::min<std::int64_t>(waiting, 99'999)));
+    }
 }
 
 // What every page stands under: one mechanism, so that none can forget it.
@@ -539,14 +564,10 @@ void MainWindow::addShortcuts()
     addShortcut(u"Ctrl+K"_s, [this] { m_top->findBox()->focusFind(); }, m_frame);
     for (const QString& keys : {u"Ctrl+F"_s, u"/"_s})
         addShortcut(keys, [this] { m_page->focusFilter(); }, m_frame);
-    for (int i = 0; i < m_pages.size() && i < 9; ++i)
-        addShortcut(u"Ctrl+%1"_s.arg(i + 1), [this, i] { lead(m_pages.at(i)->id(), {}); }, m_frame);
-    for (const auto& [keys, step] :
-         {std::pair(u"Ctrl+PgDown"_s, m_pages.size() + 1), {u"Ctrl+PgUp"_s, m_pages.size() - 1}})
-        addShortcut(
-            keys,
-            [this, step = step] { lead(m_pages.at((m_pages.indexOf(m_page) + step) % m_pages.size())->id(), {}); },
-            m_frame);
+    for (int i = 0; i < m_entries.size() && i < 9; ++i)
+        addShortcut(u"Ctrl+%1"_s.arg(i + 1), [this, i] { lead(m_entries.at(i).item.id, {}); }, m_frame);
+    addShortcut(u"Ctrl+PgDown"_s, [this] { stepPage(1); }, m_frame);
+    addShortcut(u"Ctrl+PgUp"_s, [this] { stepPage(-1); }, m_frame);
     addShortcut(u"Alt+Left"_s, [this] { goBack(); }, m_frame);
     addShortcut(u"Alt+Right"_s, [this] { goForward(); }, m_frame);
     addShortcut(u"Ctrl+L"_s, [this] { lock(); }, m_frame);
@@ -554,21 +575,22 @@ void MainWindow::addShortcuts()
         addShortcut(
             u"Ctrl+O"_s, [this] { lead(filePage()->id(), [](DeskPage* page) { page->chooseFiles(); }); }, m_frame);
     addShortcut(u"F5"_s, [this] { m_page->refreshNow(); }, m_frame);
-    addShortcut(u"F4"_s, [this] { showInspector(inspector() && !inspector()->isVisible()); }, m_frame);
+    addShortcut(
+        u"F4"_s,
+        [this] { Q_EMIT m_page->inspectorWanted(!m_page->showsInspector() && !here().place.record.isEmpty()); },
+        m_frame);
     addShortcut(u"Ctrl+Shift+Space"_s, [this] { m_session->setPaused(!m_session->isPaused()); }, m_frame);
     addShortcut(u"Ctrl+Shift+K"_s, [this] { m_page->showColumns(); }, m_frame);
     addShortcut(u"Ctrl+Shift+U"_s, [] { toggleZone(); }, m_frame);
 }
 
-void MainWindow::showInspector(bool shown)
+void MainWindow::showInspector()
 {
-    if (!inspector())
-        return;
+    const bool shown = inspector() && m_page->showsInspector();
     const bool hadFocus = m_inspectorStack->isAncestorOf(QApplication::focusWidget());
+    if (inspector())
+        m_inspectorStack->setCurrentWidget(inspector());
     m_inspectorStack->setVisible(shown);
-    QSettings settings;
-    if (settings.value(u"window/inspector"_s, true).toBool() != shown) // each one written waits for the disk
-        settings.setValue(u"window/inspector"_s, shown);
     if (!shown && hadFocus)
         m_page->focusContent();
 }
@@ -664,6 +686,7 @@ void MainWindow::showStatus()
     m_connectionText = tr("%1 · updated %2 ago", "connected or not, how old").arg(word, age);
     m_status->setConnection(m_connectionText, reads);
     showJob();
+    showHistory();
     QStringList parts = m_page->statusParts();
     if (const QString source = standbyText(m_session->standbyState()); reads && !source.isEmpty())
         parts << source;
@@ -737,7 +760,7 @@ void MainWindow::keyPressEvent(QKeyEvent* event)
 {
     if (m_page && !m_locked && event->key() == Qt::Key_Escape && !event->isAutoRepeat()) {
         if (inspector() && inspector()->isVisible())
-            return showInspector(false);
+            return Q_EMIT m_page->inspectorWanted(false);
         if (m_page->clearFilter())
             return;
     }

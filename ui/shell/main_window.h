@@ -7,10 +7,10 @@
 #include "ui/shell/file_drop.h"
 #include "ui/shell/idle_watch.h"
 #include "ui/shell/news_band.h"
+#include "ui/shell/rail_entries.h"
 #include "ui/shell/sign_in_page.h"
 #include "ui/shell/standing_bands.h"
 #include "ui/shell/top_bar.h"
-#include "ui/widgets/panels/rail.h"
 #include "ui/widgets/panels/status_line.h"
 
 #include <QDialog>
@@ -72,6 +72,7 @@ private:
     struct Step {
         QString page;
         PagePlace place;
+        bool showsInspector = false;
         friend bool operator==(const Step&, const Step&) = default;
     };
 
@@ -92,17 +93,21 @@ private:
     void lead(const QString& page, const std::function<void(DeskPage*)>& then);
     void remember();
     void go(QVector<Step>& from, QVector<Step>& to);
-    QString landingPage() const;
+    Step here() const { return {m_page->id(), m_page->place(), m_page->showsInspector()}; }
+    void showHistory();
     void showStanding();
     void showBadges();
     void act(Notice::Act act);
     DeskPage* filePage() const; // the one that takes files
     QWidget* inspector() const { return m_page ? m_page->inspector() : nullptr; }
     void fillRail();
+    void markRail();
+    void openTab(const DeskPage* from, int tab);
+    void stepPage(int by);
     void addShortcuts();
     void addShortcut(const QString& keys, std::function<void()> act, QWidget* where);
     void showPersonMenu(const QPoint& at);
-    void showInspector(bool shown);
+    void showInspector();
     void fit();
     void tick();
     void showStatus();
@@ -121,6 +126,7 @@ private:
     std::unique_ptr<Session> m_session;
     QPointer<QWidget> m_frame;
     QVector<DeskPage*> m_pages; // the frame's
+    QVector<RailEntry> m_entries;
     QPointer<DeskPage> m_page;
     QPointer<QStackedWidget> m_pageStack, m_inspectorStack;
     QPointer<QWidget> m_shown; // pages and inspectors: what grows grey while it is not current

@@ -1,4 +1,3 @@
-// The oldest first, so that nothing is missed; how many follow stands on the way out.
 #include "ui/shell/news_band.h"
 
 #include <QEvent>
@@ -13,6 +12,8 @@ NewsBand::NewsBand(QWidget* parent) : MessageBand(Kind::Quiet, parent), m_show(a
         Q_EMIT recordWanted(item.page, item.news.id);
     });
     connect(m_dismiss, &Button::clicked, this, [this] {
+        if (isSuccess(m_items.front().news.kind))
+            return expire();
         m_items.removeFirst();
         showNext();
     });
@@ -23,6 +24,15 @@ void NewsBand::add(const QString& pageId, const News& news)
 {
     m_items.removeIf([&](const Item& item) { return item.page == pageId && item.news.id == news.id; });
     m_items << Item{pageId, news};
+    std::ranges::stable_partition(m_items, [](const Item& item) { return !isSuccess(item.news.kind); });
+    if (isSuccess(news.kind))
+        expiry()->start();
+    showNext();
+}
+
+void NewsBand::expire()
+{
+    m_items.removeIf([](const Item& item) { return isSuccess(item.news.kind); });
     showNext();
 }
 
@@ -42,8 +52,15 @@ void NewsBand::showNext()
 void NewsBand::changeEvent(QEvent* event)
 {
     MessageBand::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        showNext();
+    if (event->type() != QEvent::LanguageChange)
+        return;
+    m_items.removeIf([](const Item& item) { return !item.news.translate; });
+    for (Item& item : m_items) {
+        const QStringList texts = item.news.translate();
+        item.news.sentence = texts.value(0);
+        item.news.whatToDo = texts.value(1);
+    }
+    showNext();
 }
 
 } // namespace tekil::ui

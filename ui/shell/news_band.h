@@ -1,4 +1,5 @@
 // What has ended while the person did something else: one at a time above every page, until it is shown or dismissed.
+// Problems come first. Successes go together, by one click or by themselves.
 #pragma once
 
 #include "ui/shell/desk_page.h"
@@ -19,6 +20,7 @@ Q_SIGNALS:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void expire() override;
 
 private:
     struct Item {

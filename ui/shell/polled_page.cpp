@@ -1,6 +1,7 @@
 #include "ui/shell/polled_page.h"
 
 #include "ui/db/problem.h"
+#include "ui/shell/page_title.h"
 #include "ui/widgets/text/format.h"
 #include "ui/widgets/theme/hatch.h"
 
@@ -17,11 +18,10 @@ constexpr std::int64_t kStaleUs = 10'000'000;
 
 PolledPage::PolledPage(Session* session, QWidget* parent)
     : DeskPage(parent), m_session(session), m_head(new QHBoxLayout), m_body(new QVBoxLayout(this)),
-      m_title(new Label({}, Face::Title, QFont::Bold)),
-      m_subtitle(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
+      m_title(new PageTitle), m_subtitle(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
       m_failure(new MessageBand(MessageBand::Kind::Failed)), m_hatch(new Hatch(this))
 {
-    m_head->setContentsMargins(px(16), px(10), px(16), px(6));
+    m_head->setContentsMargins(px(16), px(12), px(16), px(8));
     m_head->setSpacing(px(8));
     m_head->addStrut(px(28));
     m_head->addWidget(m_title);

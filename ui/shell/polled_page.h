@@ -10,6 +10,7 @@ class QVBoxLayout;
 namespace tekil::ui {
 
 class Hatch;
+class PageTitle;
 
 class PolledPage : public DeskPage {
     Q_OBJECT
@@ -45,7 +46,8 @@ private:
     Session* m_session;
     QHBoxLayout* m_head;
     QVBoxLayout* m_body;
-    Label *m_title, *m_subtitle;
+    PageTitle* m_title;
+    Label* m_subtitle;
     MessageBand* m_failure;
     Hatch* m_hatch;
     quint64 m_request = 0;

@@ -175,8 +175,8 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(px(16), 0, px(12), 0);
     row->setSpacing(px(8));
-    auto* where = new QWidget; // as wide as the rail, so that the find field stands above the page
-    where->setFixedWidth(px(192));
+    auto* where = new QWidget; // as wide as the rail, so that Back stands above the page
+    where->setFixedWidth(px(184));
     auto* whereRow = new QHBoxLayout(where);
     whereRow->setContentsMargins(0, 0, 0, 0);
     whereRow->setSpacing(px(8));
@@ -186,8 +186,10 @@ TopBar::TopBar(Session* session, Environment environment, const QString& place, 
     name->setToolTip(place);
     whereRow->addWidget(name, 1);
     row->addWidget(where);
+    row->addWidget(m_back);
+    row->addWidget(m_forward);
     m_find->setMaximumWidth(px(440));
-    m_find->setMinimumWidth(px(200));
+    m_find->setMinimumWidth(px(160));
     row->addWidget(m_find, 3);
     row->addStretch(1);
     row->addWidget(m_day);
@@ -237,6 +239,8 @@ void TopBar::showState()
     case ConnectionState::Kind::WrongSchema: m_live->setState(tr("Version mismatch"), false); break;
     case ConnectionState::Kind::Refused: m_live->setState(tr("Signed out"), false); break;
     }
+    m_back->setIcon(Icon::ChevronLeft, tr("Back (Alt+Left)"));
+    m_forward->setIcon(Icon::ChevronRight, tr("Forward (Alt+Right)"));
     m_pause->setVisible(state.reads());
     m_pause->setIcon(paused ? Icon::Play : Icon::Pause, paused ? tr("Resume") : tr("Pause"));
     m_person->setPerson(m_session->facts().login, roleWord(m_session->facts().role));

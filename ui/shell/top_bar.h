@@ -53,6 +53,8 @@ public:
     FindBox* findBox() const { return m_find; }
     PersonButton* person() const { return m_person; }
     LiveState* live() const { return m_live; }
+    IconButton* backButton() const { return m_back; }
+    IconButton* forwardButton() const { return m_forward; }
     void setCompact(bool compact);
     void addTool(QWidget* tool); // next to the find field
     void tick();
@@ -72,6 +74,7 @@ private:
     Label *m_day, *m_clock, *m_zone;
     LiveState* m_live;
     IconButton* m_pause;
+    IconButton *m_back = new IconButton(Icon::ChevronLeft, {}), *m_forward = new IconButton(Icon::ChevronRight, {});
     PersonButton* m_person;
 };
 

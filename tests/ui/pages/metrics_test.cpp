@@ -370,7 +370,8 @@ private Q_SLOTS:
                        "select tekil.evaluate_thresholds(now())");
         for (const QString& login : {u"support1"_s, u"operations1"_s}) {
             open(login);
-            QTRY_COMPARE_WITH_TIMEOUT(m_window->alarmStrip()->line(0)->text(), u"Unknown payments 1 · bank"_s, kWait);
+            QTRY_COMPARE_WITH_TIMEOUT(m_window->alarmStrip()->line(0)->text(), u"Unknown payments above 0 · bank"_s,
+                                      kWait);
         }
         QCOMPARE(notifications.size(), 1);
         QVERIFY(notifications.front().at(1).toString().contains(u"Contact the provider"_s));

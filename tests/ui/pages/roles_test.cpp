@@ -31,7 +31,7 @@ class RolesTest : public ConsoleTest {
         QTest::addColumn<QString>("landing");
         QTest::addColumn<bool>("works");   // on the desk, and asks for what two decide
         QTest::addColumn<bool>("decides");
-        QTest::newRow("support") << u"support1"_s << u"payments"_s << false << false;
+        QTest::newRow("support") << u"support1"_s << u"customers"_s << false << false;
         QTest::newRow("operations") << u"operations1"_s << u"unknown"_s << true << false;
         QTest::newRow("finance") << u"finance1"_s << u"approvals"_s << true << true;
         QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s << false << false;

@@ -74,7 +74,7 @@ QStringList cutWords(const QWidget* window)
 void forEachTab(const QWidget* owner, const std::function<void(const QString&)>& visit)
 {
     for (QTabBar* tabs : owner ? owner->findChildren<QTabBar*>() : QList<QTabBar*>()) {
-        if (!tabs->isVisible())
+        if (!tabs->isVisible() || qobject_cast<PageTitle*>(tabs->parent()))
             continue;
         for (int tab = 0; tab < tabs->count(); ++tab)
             if (tabs->isTabVisible(tab)) {

@@ -299,7 +299,7 @@ private Q_SLOTS:
             if (auto* table = page->findChild<RecordTable*>(); table && table->model()->rowCount() > 0)
                 table->select(table->model()->recordId(0));
             look(*m_window, page->id());
-            auto* tabs = page->findChild<QTabBar*>();
+            auto* tabs = page->findChild<QTabBar*>(QString(), Qt::FindDirectChildrenOnly);
             for (int tab = 1; tabs && tabs->isVisible() && tab < tabs->count(); ++tab) {
                 tabs->setCurrentIndex(tab);
                 look(*m_window, page->id() + u", "_s + tabs->tabText(tab));
@@ -311,7 +311,10 @@ private Q_SLOTS:
     void theKeyboardStepsThroughEveryPage()
     {
         m_window = m_console->signInAt(u"overview"_s, u"finance1"_s);
-        const auto pages = m_window->pages();
+        QVector<DeskPage*> pages;
+        for (const RailEntry& entry : railEntries(m_window->pages(), u"finance"_s))
+            pages << entry.pages;
+        QCOMPARE(pages.size(), m_window->pages().size() - (m_window->page(u"record"_s) ? 1 : 0));
         for (qsizetype step = 1; step <= pages.size(); ++step) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_PageDown, Qt::ControlModifier);
             QCOMPARE(m_window->page(), pages.at(step % pages.size()));
@@ -324,6 +327,7 @@ private Q_SLOTS:
     {
         m_window = m_console->signIn(u"auditor1"_s);
         m_window->resize(1280, 720);
+        m_window->rail()->button(u"more"_s)->click();
         settle();
         QVERIFY(m_window->rail()->rect().contains(m_window->rail()->childrenRect()));
     }

@@ -87,7 +87,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("login");
         QTest::addColumn<QString>("page");
-        QTest::newRow("support") << u"support1"_s << u"payments"_s;
+        QTest::newRow("support") << u"support1"_s << u"customers"_s;
         QTest::newRow("operations") << u"operations1"_s << u"unknown"_s;
         QTest::newRow("finance") << u"finance1"_s << u"approvals"_s;
         QTest::newRow("auditor") << u"auditor1"_s << u"audit"_s;
@@ -155,6 +155,34 @@ private Q_SLOTS:
         auto* cases = static_cast<reconciliation::ReconciliationPage*>(m_window->page())->cases();
         QTRY_COMPARE_WITH_TIMEOUT(cases->model()->rowCount(), 1, kWait);
         QCOMPARE(cases->filter(), u"critical"_s);
+    }
+
+    void anOutageComesFirstWithItsEffectsAndAcknowledgedAlarmsLast()
+    {
+        oldUnknown("1");
+        signIn();
+        QTRY_COMPARE(strip()->shown().size(), 1);
+        strip()->acknowledgeFirst();
+        QTRY_COMPARE(strip()->shown().size(), 0);
+        openCase(m_console->seed().payment("Failed", "2"), "bank-1");
+        m_console->seed().runEngine(true);
+        m_console->sql(
+            "update tekil.metric_task set ran_at = now() + interval '1 hour' where task = 'thresholds';"
+            "insert into tekil.alarm (kind, subject, priority, value, peak, threshold, cause, began_at, raised_at)"
+            " values ('metric', 'unknown_count', 1, 58, 58, 20, 'provider:bank', now(), now());"
+            "insert into tekil.provider_state select i.instance_id, v.provider_id, 'open', 0, 0, now(), now()"
+            " from tekil.engine_instance i, tekil.provider v where v.name = 'bank'");
+        QTRY_COMPARE(strip()->alarms().size(), 4);
+        QCOMPARE(strip()->line(0)->text(), u"bank is not responding"_s);
+        QVERIFY(strip()->line(0)->detail().startsWith(u"Unknown payments above 20 · "_s));
+        QCOMPARE(strip()->line(1)->text(), u"1 critical case"_s);
+        const QList<QAction*> menu = strip()->allMenu()->actions();
+        QCOMPARE(menu.at(1)->text().trimmed(), u"→ Unknown payments above 20"_s);
+        QVERIFY(menu.last()->text().contains(u"acknowledged by operations1"_s));
+        strip()->line(0)->click();
+        QCOMPARE(m_window->page()->id(), u"unknown"_s);
+        strip()->acknowledgeFirst(); // with its effects
+        QTRY_COMPARE(std::ranges::count(strip()->alarms(), Alarm::Standing::Acknowledged, &Alarm::standing), 3);
     }
 
     void anAlarmIsShelvedWithAReasonAndAnEnd()
@@ -232,6 +260,7 @@ private Q_SLOTS:
         const QString id = QString::fromStdString(m_console->seed().payment("Completed", "45982"));
         m_console->seed().payment("Failed", "2");
         signIn(u"support1"_s);
+        m_window->showPage(u"payments"_s);
         typeInto(payments()->filterField(), u"invoice:45982"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
         payments()->open(id);
@@ -257,6 +286,7 @@ private Q_SLOTS:
         m_console->seed().payment("Completed", "1", 125'050);
         m_console->seed().payment("Completed", "2", 20'000);
         signIn(u"support1"_s);
+        m_window->showPage(u"payments"_s);
         payments()->table()->setColumnHidden(u"merchant"_s, true);
         typeInto(payments()->filterField(), u"amount>1,000.50"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
@@ -267,6 +297,7 @@ private Q_SLOTS:
         QCOMPARE(payments()->views()->text(), u"Large ones"_s);
 
         signIn(u"support1"_s);
+        m_window->showPage(u"payments"_s);
         QCOMPARE(payments()->filterField()->text(), u"amount>1000.5"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 1, kWait);
         typeInto(payments()->filterField(), {});
@@ -290,6 +321,7 @@ private Q_SLOTS:
         for (int i = 0; i < 9; ++i)
             m_console->seed().payment("Completed", std::to_string(i));
         signIn(u"support1"_s);
+        m_window->showPage(u"payments"_s);
         QTRY_COMPARE_WITH_TIMEOUT(payments()->model()->rowCount(), 9, kWait);
         m_console->sql(
             "create or replace function console.reads_customers() returns boolean language plpgsql stable as "

@@ -52,6 +52,8 @@ ImportPanel::ImportPanel(Session* session, QWidget* parent)
 {
     build();
     makeTable();
+    connect(m_pane, &DetailView::changed, this, [this] { Q_EMIT inspectorWanted(true); });
+    connect(m_pane, &DetailView::closeRequested, this, [this] { Q_EMIT inspectorWanted(false); });
     m_poll.setInterval(kPollMs);
     connect(&m_poll, &QTimer::timeout, this, &ImportPanel::poll);
     connect(&session->files(), &FileSender::progressed, this, &ImportPanel::onProgress);

@@ -31,11 +31,13 @@ void PreviewPane::setReport(const FileReport& report, bool isImported)
         facts.prepend({tr("Provider"), report.provider, true});
     m_facts->setFacts(facts);
     showBody();
+    Q_EMIT changed();
 }
 
 void PreviewPane::clear()
 {
     showNotice(tr("No preview yet."), tr("The validation results appear here after an engine reads the file."));
+    Q_EMIT closeRequested();
 }
 
 } // namespace tekil::ui::reconciliation

@@ -11,12 +11,6 @@ namespace tekil::ui {
 
 namespace {
 
-// The first word stands on the page's margin.
-int leftOf(int tab)
-{
-    return tab == 0 ? px(16) : px(10);
-}
-
 int countWidth(int count)
 {
     return count < 0 ? 0 : QFontMetrics(faceFont(Face::Second)).horizontalAdvance(formatter().count(count)) + px(6);
@@ -31,6 +25,24 @@ CountTabs::CountTabs(QWidget* parent) : QTabBar(parent)
     setUsesScrollButtons(false);
     setElideMode(Qt::ElideRight);
     setAttribute(Qt::WA_Hover);
+}
+
+void CountTabs::standAsTitle()
+{
+    m_isTitle = true;
+    setUsesScrollButtons(true); // beside the side panel of a narrow window
+}
+
+// The first word stands on the page's margin.
+int CountTabs::leftOf(int tab) const
+{
+    return m_isTitle ? px(tab == 0 ? 0 : 6) : px(tab == 0 ? 16 : 10);
+}
+
+QFont CountTabs::tabFont(bool isChosen) const
+{
+    return m_isTitle ? faceFont(Face::Block, isChosen ? QFont::Bold : QFont::Normal)
+                     : faceFont(Face::Body, isChosen ? QFont::DemiBold : QFont::Normal);
 }
 
 int CountTabs::add(const QString& word, int count)
@@ -56,8 +68,8 @@ int CountTabs::count(int tab) const
 QSize CountTabs::tabSizeHint(int tab) const
 {
     // Measured in the chosen weight, so that choosing one moves no other.
-    const int text = QFontMetrics(faceFont(Face::Body, QFont::DemiBold)).horizontalAdvance(tabText(tab));
-    return {text + countWidth(count(tab)) + leftOf(tab) + px(10), px(34)};
+    const int text = QFontMetrics(tabFont(true)).horizontalAdvance(tabText(tab));
+    return {text + countWidth(count(tab)) + leftOf(tab) + px(10), px(m_isTitle ? 28 : 34)};
 }
 
 QSize CountTabs::minimumTabSizeHint(int tab) const
@@ -69,7 +81,8 @@ void CountTabs::paintEvent(QPaintEvent*)
 {
     const Tokens& t = tokensFor(this);
     QPainter painter(this);
-    drawHairline(painter, rect(), Qt::BottomEdge, t.line);
+    if (!m_isTitle)
+        drawHairline(painter, rect(), Qt::BottomEdge, t.line);
     const QPoint mouse = mapFromGlobal(QCursor::pos());
     for (int tab = 0; tab < QTabBar::count(); ++tab) {
         if (!isTabVisible(tab))
@@ -78,7 +91,7 @@ void CountTabs::paintEvent(QPaintEvent*)
         const bool chosen = tab == currentIndex();
         if (!chosen && underMouse() && cell.contains(mouse))
             painter.fillRect(cell.adjusted(0, 0, 0, -1), t.hover);
-        const QFont font = faceFont(Face::Body, chosen ? QFont::DemiBold : QFont::Normal);
+        const QFont font = tabFont(chosen);
         const int baseline = baselineOf(cell);
         painter.setFont(font);
         painter.setPen(chosen ? t.ink : t.ink2);

@@ -11,6 +11,8 @@ public:
     explicit CountTabs(QWidget* parent = nullptr);
     int add(const QString& word, int count = -1); // -1: no count
     void setCount(int tab, int count);
+    void standAsTitle(); // in a page's title row: as high as a button, and without the line below
+    bool isTitle() const { return m_isTitle; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -19,6 +21,10 @@ protected:
 
 private:
     int count(int tab) const;
+    int leftOf(int tab) const;
+    QFont tabFont(bool isChosen) const;
+
+    bool m_isTitle = false;
 };
 
 } // namespace tekil::ui

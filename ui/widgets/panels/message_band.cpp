@@ -2,6 +2,7 @@
 #include "ui/widgets/panels/message_band.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QPainter>
 
 namespace tekil::ui {
@@ -54,6 +55,25 @@ MessageBand::MessageBand(Kind kind, QWidget* parent)
     m_sentence->setSelectable();
     m_row->addLayout(words, 1);
     setSizePolicy(QSizePolicy::Preferred, oneLine ? QSizePolicy::Fixed : QSizePolicy::Maximum);
+    m_expiry.setSingleShot(true);
+    m_expiry.setInterval(kSuccessTime);
+    connect(&m_expiry, &QTimer::timeout, this, &MessageBand::expire);
+}
+
+void MessageBand::showResult(Kind kind, const QString& sentence, const QString& whatToDo)
+{
+    m_isResult = true;
+    setKind(kind);
+    setText(sentence, whatToDo);
+    show();
+    isSuccess(kind) ? m_expiry.start() : m_expiry.stop();
+}
+
+void MessageBand::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange && m_isResult)
+        hide();
 }
 
 void MessageBand::setKind(Kind kind)

@@ -4,6 +4,7 @@
 #include "ui/widgets/inputs/controls.h"
 #include "ui/widgets/theme/state_shape.h"
 
+#include <QTimer>
 #include <QWidget>
 
 class QHBoxLayout;
@@ -18,11 +19,18 @@ public:
 
     void setKind(Kind kind);
     void setText(const QString& sentence, const QString& whatToDo = {});
+    // Shows the result of an action. It goes when the language changes, and a success also after kSuccessTime.
+    void showResult(Kind kind, const QString& sentence, const QString& whatToDo = {});
+    static bool isSuccess(Kind kind) { return kind == Kind::Quiet || kind == Kind::Pending; }
+    static constexpr std::chrono::seconds kSuccessTime{10};
+    QTimer* expiry() { return &m_expiry; } // runs while a success is shown
     Button* addButton(const QString& text, Button::Weight weight = Button::Weight::Plain);
     QString sentence() const { return m_sentence->text(); }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    virtual void expire() { hide(); }
 
 private:
     const Tokens& looks() const;
@@ -31,6 +39,8 @@ private:
     Label* m_sentence;
     Label* m_whatToDo;
     QHBoxLayout* m_row;
+    QTimer m_expiry;
+    bool m_isResult = false;
 };
 
 } // namespace tekil::ui

@@ -11,6 +11,8 @@ namespace tekil::ui {
 
 namespace {
 
+constexpr QStringView kMore = u"more";
+
 class RailButton : public QAbstractButton {
 public:
     RailButton(const Rail::Item& item, Rail* rail) : QAbstractButton(rail), m_item(item), m_rail(rail)
@@ -49,7 +51,7 @@ protected:
         int x = px(18);
         if (folded)
             x = m_badge > 0 ? (width() - size - badge.width() - px(3)) / 2 : (width() - size) / 2;
-        drawIcon(painter, QRect(x, middle - size / 2, size, size), m_item.icon, chosen ? t.ink : t.ink2);
+        drawIcon(painter, QRect(x, middle - size / 2, size, size), icon(), chosen ? t.ink : t.ink2);
         if (!folded) {
             painter.setFont(faceFont(Face::Body, chosen ? QFont::DemiBold : QFont::Normal));
             painter.setPen(chosen ? t.ink : t.ink2);
@@ -75,6 +77,8 @@ protected:
     }
 
 private:
+    Icon icon() const { return isChecked() ? Icon::ChevronUp : m_item.icon; }
+
     Rail::Item m_item;
     Rail* m_rail;
     int m_badge = 0;
@@ -93,15 +97,23 @@ void Rail::setItems(const QVector<Item>& items)
     qDeleteAll(m_buttons);
     m_buttons.clear();
     m_items = items;
-    for (const Item& item : items) {
+    if (const auto first = std::ranges::find(items, true, &Item::isUnderMore); first != items.end())
+        m_items.insert(first - items.begin(),
+                       {kMore.toString(), tr("More", "pages"), Icon::ChevronDown, BadgeKind::Outlined, true});
+    for (const Item& item : std::as_const(m_items)) {
         auto* button = new RailButton(item, this);
         button->setBadge(m_badges.value(item.id));
+        button->setCheckable(item.id == kMore);
+        button->setChecked(m_showsMore);
         connect(button, &QAbstractButton::clicked, this, [this, id = item.id] {
+            if (id == kMore) {
+                m_showsMore = !m_showsMore;
+                return arrange();
+            }
             setChosen(id);
             Q_EMIT activated(id);
         });
         m_buttons << button;
-        button->show();
     }
     arrange();
 }
@@ -109,16 +121,19 @@ void Rail::setItems(const QVector<Item>& items)
 void Rail::setChosen(const QString& id)
 {
     m_chosen = id;
-    for (QAbstractButton* button : m_buttons)
-        button->update();
+    arrange();
+}
+
+QAbstractButton* Rail::button(const QString& id) const
+{
+    return m_buttons.value(std::ranges::find(m_items, id, &Item::id) - m_items.begin());
 }
 
 void Rail::setBadge(const QString& id, int count)
 {
     m_badges.insert(id, count);
-    for (int i = 0; i < m_items.size(); ++i)
-        if (m_items.at(i).id == id)
-            static_cast<RailButton*>(m_buttons.at(i))->setBadge(count);
+    if (auto* item = static_cast<RailButton*>(button(id)))
+        item->setBadge(count);
 }
 
 void Rail::setFolded(bool folded)
@@ -126,8 +141,6 @@ void Rail::setFolded(bool folded)
     m_folded = folded;
     updateGeometry();
     arrange();
-    for (QAbstractButton* button : m_buttons)
-        button->update();
 }
 
 QSize Rail::sizeHint() const
@@ -145,8 +158,10 @@ void Rail::arrange()
     for (int i = 0; i < m_items.size(); ++i) {
         if (m_items.at(i).startsGroup && i > 0)
             y += px(13);
+        const bool isShown = !m_items.at(i).isUnderMore || m_showsMore || m_items.at(i).id == m_chosen;
         m_buttons.at(i)->setGeometry(0, y, width(), step);
-        y += step;
+        m_buttons.at(i)->setVisible(isShown);
+        y += isShown ? step : 0;
     }
     update();
 }

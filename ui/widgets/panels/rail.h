@@ -18,6 +18,7 @@ public:
         Icon icon = Icon::None;
         BadgeKind badgeKind = BadgeKind::Outlined;
         bool startsGroup = false; // a hairline stands before it
+        bool isUnderMore = false; // shown while "More" is open, or while it is chosen; such items come last
     };
 
     explicit Rail(QWidget* parent = nullptr);
@@ -28,6 +29,7 @@ public:
     int badge(const QString& id) const { return m_badges.value(id); }
     void setFolded(bool folded);
     bool isFolded() const { return m_folded; }
+    QAbstractButton* button(const QString& id) const; // "more" opens and closes the items below it
     QSize sizeHint() const override;
 
 Q_SIGNALS:
@@ -45,7 +47,7 @@ private:
     QVector<QAbstractButton*> m_buttons;
     QHash<QString, int> m_badges;
     QString m_chosen;
-    bool m_folded = false;
+    bool m_folded = false, m_showsMore = false;
 };
 
 } // namespace tekil::ui

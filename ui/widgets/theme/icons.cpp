@@ -131,6 +131,7 @@ QPainterPath controlPath(Icon icon)
     case Icon::Person: return person();
     case Icon::ChevronDown: return polyline({{4.2, 6.2}, {8, 10}, {11.8, 6.2}});
     case Icon::ChevronUp: return polyline({{4.2, 9.8}, {8, 6}, {11.8, 9.8}});
+    case Icon::ChevronLeft: return polyline({{9.8, 4.2}, {6, 8}, {9.8, 11.8}});
     case Icon::ChevronRight: return polyline({{6.2, 4.2}, {10, 8}, {6.2, 11.8}});
     case Icon::ArrowRight: return join({polyline({{2, 8}, {13.6, 8}}), polyline({{9.6, 4}, {13.6, 8}, {9.6, 12}})});
     case Icon::Calendar:

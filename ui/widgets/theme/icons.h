@@ -29,6 +29,7 @@ enum class Icon : std::uint8_t {
     Person,
     ChevronDown,
     ChevronUp,
+    ChevronLeft,
     ChevronRight,
     ArrowRight,
     Dot,

@@ -69,7 +69,7 @@ ControlLook lookOf(const QStyleOption* option, const Tokens& t, Button::Weight w
 
 int iconSpace(const Button* button)
 {
-    return button && button->lineIcon() != Icon::None ? px(16) + px(8) : 0;
+    return button && button->lineIcon() != Icon::None ? px(button->text().isEmpty() ? 16 : 24) : 0;
 }
 
 int capSpace(const Button* button)
