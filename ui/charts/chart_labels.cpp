@@ -53,10 +53,14 @@ ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_
     int top = m_headline.bottom() + 1;
     if (hasLegend()) {
         const auto entries = static_cast<int>(plot.lines.size());
-        const int fitting = std::max(m_title.width() / px(124), 2), rows = (entries + fitting - 1) / fitting;
+        int wanted = 0; // for the longest label with its mark and a value
+        for (const Line& line : plot.lines)
+            wanted = std::max(wanted, px(84) + QFontMetrics(faceFont(Face::Small)).horizontalAdvance(line.label));
+        const int fitting = std::max((m_title.width() + px(8)) / wanted, 1), rows = (entries + fitting - 1) / fitting;
         m_legendColumns = (entries + rows - 1) / rows;
         m_firstEntry = QRect(m_title.left() - px(4), top,
-                             std::min((m_title.width() + px(8)) / m_legendColumns, px(200)), px(rows == 1 ? 22 : 18));
+                             std::min((m_title.width() + px(8)) / m_legendColumns, std::max(wanted, px(160))),
+                             px(rows == 1 ? 22 : 18));
         top += rows * m_firstEntry.height();
     }
     top += px(9); // for the upper half of the highest tick's label

@@ -76,7 +76,7 @@ void MetricChart::link(const QVector<MetricChart*>& charts)
 
 QSize MetricChart::sizeHint() const
 {
-    return {px(140), px(m_headline ? 92 : 130)};
+    return {px(140), px(m_headline ? 132 : 256)};
 }
 
 void MetricChart::setHistory(const MetricHistory& history)

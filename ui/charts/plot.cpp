@@ -159,6 +159,11 @@ void Plot::coarsen(int points)
         mergeBuckets(line, step);
 }
 
+QStringList mainMetrics()
+{
+    return {u"peak_tps"_s, u"duplicate_ratio"_s, u"unknown_count"_s, u"reconcile_age"_s, u"outbox_backlog"_s};
+}
+
 QStringList allMetrics()
 {
     QStringList metrics;

@@ -40,6 +40,7 @@ struct Plot {
     void coarsen(int points);
 };
 
+QStringList mainMetrics(); // the five that every page shows first
 QStringList allMetrics(); // in the order of tekil.metric, then the charts of refusals
 
 // With a breakdown that applies to the metric: one line each for the four subjects with the highest peaks.

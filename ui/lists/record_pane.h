@@ -15,13 +15,13 @@ class RecordPane : public DetailView {
     Q_OBJECT
 public:
     explicit RecordPane(QWidget* parent = nullptr);
+    // Scrolls up and down, in the pane's own colours.
+    static QScrollArea* scrolled(QWidget* content);
 
 protected:
     QVBoxLayout* body() const { return m_column; }
     void showNotice(const QString& what, const QString& wayOut);
     void showBody();
-    // Scrolls up and down, in the pane's own colours.
-    static QScrollArea* scrolled(QWidget* content);
     void paintEvent(QPaintEvent* event) override;
 
 private:

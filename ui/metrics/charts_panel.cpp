@@ -1,31 +1,34 @@
 #include "ui/metrics/charts_panel.h"
 
 #include "ui/charts/payments_filter.h"
+#include "ui/lists/record_pane.h"
 #include "ui/widgets/text/metric_text.h"
+
+#include <QScrollArea>
+#include <QTimer>
 
 namespace tekil::ui::metrics {
 
 using namespace Qt::Literals::StringLiterals;
 using charts::MetricChart;
 
-ChartsPanel::ChartsPanel(QWidget* parent) : QWidget(parent), m_grid(new QWidget), m_footer(this, m_grid)
+ChartsPanel::ChartsPanel(QWidget* parent)
+    : QWidget(parent), m_grid(new QWidget), m_area(RecordPane::scrolled(m_grid)), m_footer(this, m_area)
 {
-    for (const QString& metric : charts::allMetrics())
-        addChart(metric);
-    MetricChart::link(m_charts);
-    // Rows of four, below a first row of wider charts that takes the remainder.
-    constexpr qsizetype kColumns = 4;
+    QStringList metrics = charts::mainMetrics() + charts::allMetrics();
+    metrics.removeDuplicates();
+    constexpr int kColumns = 3;
     auto* rows = new QVBoxLayout(m_grid);
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(0);
     QHBoxLayout* row = nullptr;
-    for (qsizetype i = 0; i < m_charts.size(); ++i) {
-        if (i == 0 || (m_charts.size() - i) % kColumns == 0) {
-            row = new QHBoxLayout;
-            rows->addLayout(row, 1);
-        }
-        row->addWidget(m_charts.at(i), 1);
+    for (const QString& metric : std::as_const(metrics)) {
+        if (m_charts.size() % kColumns == 0)
+            rows->addLayout(row = new QHBoxLayout);
+        addChart(metric);
+        row->addWidget(m_charts.last(), 1);
     }
+    MetricChart::link(m_charts);
     m_footer.row->addWidget(m_payments);
     connect(m_footer.action, &Button::clicked, this, [this] {
         if (const std::optional<DrillDown> target = drillDown())
@@ -41,6 +44,11 @@ void ChartsPanel::addChart(const QString& metric)
 {
     auto* chart = new MetricChart(metric, false);
     m_charts << chart;
+    auto* button = new IconButton(Icon::Open, {});
+    auto* corner = new QVBoxLayout(chart);
+    corner->setContentsMargins(0, px(26), px(8), 0);
+    corner->addWidget(button, 0, Qt::AlignTop | Qt::AlignRight);
+    connect(button, &IconButton::clicked, this, [this, metric] { expand(m_expanded.isEmpty() ? metric : QString()); });
     connect(chart, &MetricChart::rangeSelected, this, &ChartsPanel::rangeSelected);
     connect(chart, &MetricChart::zoomOutWanted, this, &ChartsPanel::zoomOutWanted);
     connect(chart, &MetricChart::paymentsWanted, this, &ChartsPanel::showPayments);
@@ -60,7 +68,19 @@ void ChartsPanel::showPayments(const QString& filter)
 
 MetricChart* ChartsPanel::chart(const QString& metric) const
 {
-    return m_charts.value(charts::allMetrics().indexOf(metric));
+    const auto found = std::ranges::find(m_charts, metric, [](const MetricChart* one) { return one->plot().metric; });
+    return found == m_charts.end() ? nullptr : *found;
+}
+
+void ChartsPanel::expand(const QString& metric)
+{
+    m_expanded = chart(metric) ? metric : QString();
+    select(m_expanded.isEmpty() ? m_selected : m_expanded);
+    selectedChart()->show();
+    if (isVisible())
+        selectedChart()->setFocus();
+    for (MetricChart* one : std::as_const(m_charts))
+        one->setVisible(m_expanded.isEmpty() || one == selectedChart());
 }
 
 void ChartsPanel::setHistory(const charts::MetricHistory& history)
@@ -76,6 +96,10 @@ void ChartsPanel::select(const QString& metric)
     if (!chart(metric))
         return;
     m_selected = metric;
+    QTimer::singleShot(0, this, [this] { // once it has its place; not under a pointer that may be about to drag
+        if (!selectedChart()->underMouse())
+            m_area->ensureWidgetVisible(selectedChart(), 0, 0);
+    });
     updateFooter();
 }
 
@@ -86,6 +110,9 @@ void ChartsPanel::updateFooter()
     m_footer.action->setText(target ? target->label : QString());
     m_footer.action->setVisible(target.has_value());
     m_payments->setText(tr("Show payments"));
+    for (IconButton* button : m_grid->findChildren<IconButton*>())
+        m_expanded.isEmpty() ? button->setIcon(Icon::Open, tr("Expand the chart"))
+                             : button->setIcon(Icon::Close, tr("Show all charts (Esc)"));
     for (Button* button : {m_footer.action, m_payments})
         button->setEnabled(m_history.range.seconds() > 0);
 }

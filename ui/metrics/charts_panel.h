@@ -5,6 +5,8 @@
 #include "ui/metrics/drill_down.h"
 #include "ui/metrics/panel_footer.h"
 
+class QScrollArea;
+
 namespace tekil::ui::metrics {
 
 class ChartsPanel : public QWidget {
@@ -14,6 +16,8 @@ public:
 
     void setHistory(const charts::MetricHistory& history);
     void select(const QString& metric); // ignores an unrecognized name
+    void expand(const QString& metric); // to the whole page; an empty name shows all charts again
+    QString expanded() const { return m_expanded; }
     charts::MetricChart* chart(const QString& metric) const;
     charts::MetricChart* selectedChart() const { return chart(m_selected); }
     QWidget* grid() const { return m_grid; }
@@ -32,11 +36,12 @@ private:
     void updateFooter();
 
     QWidget* m_grid;
+    QScrollArea* m_area;
     PanelFooter m_footer;
     Button* m_payments = new Button({});
     QVector<charts::MetricChart*> m_charts;
     charts::MetricHistory m_history;
-    QString m_selected;
+    QString m_selected, m_expanded;
 };
 
 } // namespace tekil::ui::metrics

@@ -197,15 +197,22 @@ void MetricsPage::showFiltered(const QString& filter)
         m_zooms << zoom;
     showTab(ChartsTab);
     m_charts->select(parts.front());
+    m_charts->expand(parts.last() == u"expanded" ? parts.front() : QString());
     focusContent();
     viewChanged();
 }
 
+void MetricsPage::goTo(const PagePlace& place)
+{
+    m_tabs->setCurrentIndex(place.filter.toInt());
+    m_charts->expand(place.record);
+}
+
 bool MetricsPage::clearFilter()
 {
-    if (m_zooms.isEmpty() || m_tabs->currentIndex() != ChartsTab)
+    if ((m_zooms.isEmpty() && m_charts->expanded().isEmpty()) || m_tabs->currentIndex() != ChartsTab)
         return false;
-    m_zooms.removeLast();
+    m_zooms.isEmpty() ? m_charts->expand({}) : m_zooms.removeLast();
     focusContent();
     viewChanged();
     return true;

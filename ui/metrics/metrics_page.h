@@ -26,9 +26,12 @@ public:
     QStringList statusParts() const override;
     void focusContent() override;
     void refreshNow() override;
-    // "METRIC [all|merchant|provider [RANGE_SECONDS [ZOOM_FROM ZOOM_UNTIL]]]", with the zoom in Unix seconds.
+    // "METRIC [all|merchant|provider [RANGE_SECONDS [ZOOM_FROM ZOOM_UNTIL]]] [expanded]", with the zoom in Unix
+    // seconds.
     void showFiltered(const QString& filter) override;
-    bool clearFilter() override; // zooms out one step
+    bool clearFilter() override; // zooms out one step, then shows all charts
+    PagePlace place() const override { return {QString::number(m_tabs->currentIndex()), m_charts->expanded()}; }
+    void goTo(const PagePlace& place) override;
 
     void showTab(Tab tab) { m_tabs->setCurrentIndex(tab); }
     const charts::MetricHistory& history() const { return m_history; }

@@ -1,20 +1,14 @@
-// Old answers are dropped, old readings are hatched, and nothing here waits.
 #include "ui/overview/overview_page.h"
 
-#include "core/base/clock.h"
+#include "sql_console.h"
 #include "ui/charts/payments_filter.h"
-#include "ui/overview/engine_list.h"
-#include "ui/records/overview/books_line.h"
+#include "ui/db/list_query.h"
+#include "ui/lists/record_pane.h"
 #include "ui/records/payments/payment_filter.h"
-#include "ui/widgets/inputs/controls.h"
-#include "ui/widgets/panels/message_band.h"
 #include "ui/widgets/text/format.h"
-#include "ui/widgets/theme/hatch.h"
 
 #include <QBoxLayout>
-#include <QEvent>
-#include <QPainter>
-#include <QShortcut>
+#include <QScrollArea>
 
 namespace tekil::ui::overview {
 
@@ -22,235 +16,173 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-using namespace std::chrono_literals;
+constexpr std::int64_t kChargedEveryUs = 10'000'000;
 
-constexpr auto kPoll = 1000ms;
-constexpr auto kLeast = 900ms; // the doorbell rings more often than this page changes
-constexpr std::int64_t kStaleUs = 10'000'000;
+StatusRow rowOf(const ProviderHealth& provider)
+{
+    if (provider.health == u"responding")
+        return {provider.name, OverviewPage::tr("responding · %1").arg(formatter().duration(provider.usualMs * 1'000))};
+    if (provider.health == u"idle")
+        return {provider.name, OverviewPage::tr("no calls yet")};
+    if (provider.health == u"disabled")
+        return {provider.name, OverviewPage::tr("disabled", "a provider")};
+    return {provider.name,
+            provider.health == u"unauthorized"   ? OverviewPage::tr("rejects authentication")
+            : provider.health == u"rate_limited" ? OverviewPage::tr("limiting requests")
+                                                 : OverviewPage::tr("not responding"),
+            Shape::Warning};
+}
 
-// A hairline between zones.
-class Rule : public QWidget {
-public:
-    explicit Rule(Qt::Orientation orientation) { orientation == Qt::Horizontal ? setFixedHeight(1) : setFixedWidth(1); }
-
-protected:
-    void paintEvent(QPaintEvent*) override { QPainter(this).fillRect(rect(), tokensFor(this).line); }
-};
+StatusRow rowOf(const EngineRow& engine, std::int64_t nowUs)
+{
+    const bool isLive = engine.state == EngineState::Running || engine.state == EngineState::Draining;
+    return {u"%1 · %2 · %3"_s.arg(engine.program, engine.host).arg(engine.pid),
+            engineWord(engine.state) + (isLive ? QString() : u' ' + engineAge(engine, nowUs)),
+            engine.state == EngineState::Silent ? std::optional(Shape::Warning) : std::nullopt};
+}
 
 } // namespace
 
 OverviewPage::OverviewPage(Session* session, QWidget* parent)
-    : DeskPage(parent), m_session(session), m_title(new Label({}, Face::Title, QFont::Bold)),
-      m_scope(new Label({}, Face::Body, QFont::Normal, Ink::Second)),
-      m_flowTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_flowScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_failure(new MessageBand(MessageBand::Kind::Failed)), m_books(new BooksLine), m_flow(new FlowDiagram),
-      m_engines(new EngineList), m_range(new charts::RangeBox)
+    : PolledPage(session, parent), m_flowTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_flowScope(new Label({}, Face::Second, QFont::Normal, Ink::Second))
 {
-    build();
-    m_hatch = new Hatch(this);
-    addKeys();
-    connect(m_session, &Session::changed, this, &OverviewPage::wake);
-    connect(m_session, &Session::stateChanged, this, &OverviewPage::show);
-    connect(&m_poll, &QTimer::timeout, this, &OverviewPage::wake);
-    m_poll.start(kPoll);
-    retranslate();
-}
-
-void OverviewPage::build()
-{
-    auto* column = new QVBoxLayout(this);
+    head()->addWidget(m_range);
+    head()->addWidget(m_payments);
+    auto* content = new QWidget;
+    auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(px(16), px(10), px(16), px(10));
-    head->setSpacing(px(12));
-    head->addWidget(m_title);
-    m_scope->setElided(true);
-    head->addWidget(m_scope, 1);
-    head->addWidget(m_range);
-    m_payments = new Button({});
-    head->addWidget(m_payments);
-    connect(m_payments, &Button::clicked, this, [this] {
-        Q_EMIT listWanted(u"payments"_s,
-                          charts::paymentsFilter(charts::latest(m_range->seconds(), m_session->serverNowUs())));
-    });
-    connect(m_range, &QComboBox::currentIndexChanged, this, &OverviewPage::refreshNow);
-    column->addLayout(head);
-    column->addWidget(m_failure);
-    m_failure->hide();
-    column->addWidget(new Rule(Qt::Horizontal));
-    auto* tiles = new QHBoxLayout;
-    tiles->setSpacing(0);
-    for (int i = 0; i < kTiles; ++i) {
-        auto* tile = new MetricTile;
-        tile->setDivider(i + 1 < kTiles);
-        tiles->addWidget(tile, 1);
-        m_tiles[static_cast<std::size_t>(i)] = tile;
-        connect(tile, &QAbstractButton::clicked, this,
-                [this, i] { Q_EMIT listWanted(u"payments"_s, filterOf(static_cast<Tile>(i))); });
-    }
-    column->addLayout(tiles);
-    column->addWidget(new Rule(Qt::Horizontal));
+    column->addLayout(buildCharts(), 1);
+    column->addLayout(buildMiddle(), 3);
     column->addWidget(m_books);
-    auto* lower = new QHBoxLayout;
-    lower->setSpacing(0);
-    auto* flow = new QVBoxLayout;
-    flow->setContentsMargins(px(16), px(10), px(8), px(8));
-    flow->setSpacing(0);
-    auto* flowHead = new QHBoxLayout;
-    flowHead->setSpacing(px(12));
-    flowHead->addWidget(m_flowTitle);
-    m_flowScope->setElided(true);
-    flowHead->addWidget(m_flowScope, 1);
-    flow->addLayout(flowHead);
-    flow->addWidget(m_flow, 1);
-    auto* left = new QVBoxLayout;
-    left->addLayout(flow, 4);
-    left->addWidget(new Rule(Qt::Horizontal));
-    m_engines->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_engines->setMinimumHeight(m_engines->minimumSizeHint().height());
-    left->addWidget(m_engines, 1);
-    lower->addLayout(left, 4);
-    lower->addWidget(new Rule(Qt::Vertical));
-    lower->addLayout(buildCharts(), 3);
-    column->addLayout(lower, 1);
-    connect(m_flow, &FlowDiagram::statusActivated, this,
-            [this](Shape status) { Q_EMIT listWanted(u"payments"_s, payments::statusFilter(status)); });
+    QScrollArea* area = RecordPane::scrolled(content);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
+    body()->addWidget(m_jobs);
+    body()->addWidget(area, 1);
+    connect(m_range, &QComboBox::currentIndexChanged, this, &OverviewPage::refreshNow);
+    connect(m_payments, &Button::clicked, this, [this, session] {
+        Q_EMIT listWanted(u"payments"_s,
+                          charts::paymentsFilter(charts::latest(m_range->seconds(), session->serverNowUs())));
+    });
+    connect(m_jobs, &DemoJobs::pageWanted, this, [this](const QString& page) { Q_EMIT listWanted(page, {}); });
+    connect(m_flow, &FlowDiagram::activated, this, &OverviewPage::openNode);
 }
 
 QLayout* OverviewPage::buildCharts()
 {
-    auto* grid = new QGridLayout;
-    grid->setSpacing(0);
-    const auto add = [grid](QWidget* cell) {
-        const int row = grid->count() / 2, column = grid->count() % 2;
-        grid->addWidget(cell, row, column);
-        grid->setRowStretch(row, 1);
-        grid->setColumnStretch(column, 1);
-    };
-    for (const QString& metric : {u"peak_tps"_s, u"refusals_by_cause"_s, u"duplicate_ratio"_s, u"unknown_count"_s,
-                                  u"reconcile_age"_s, u"outbox_backlog"_s}) {
+    auto* row = new QHBoxLayout;
+    for (const QString& metric : charts::mainMetrics()) {
         auto* chart = new charts::MetricChart(metric, true);
         m_charts << chart;
-        add(chart);
-        connect(chart, &charts::MetricChart::activated, this, [this, metric] {
-            Q_EMIT listWanted(u"metrics"_s, u"%1 all %2"_s.arg(metric).arg(m_range->seconds()));
-        });
-        connect(chart, &charts::MetricChart::paymentsWanted, this,
-                [this](const QString& filter) { Q_EMIT listWanted(u"payments"_s, filter); });
-        connect(chart, &charts::MetricChart::rangeSelected, this, [this, metric](charts::TimeRange range) {
+        row->addWidget(chart, 1);
+        const auto expand = [this, metric](charts::TimeRange zoom) {
             Q_EMIT listWanted(
                 u"metrics"_s,
-                u"%1 all %2 %3 %4"_s.arg(metric).arg(m_range->seconds()).arg(range.from).arg(range.until));
-        });
+                u"%1 all %2 %3 %4 expanded"_s.arg(metric).arg(m_range->seconds()).arg(zoom.from).arg(zoom.until));
+        };
+        connect(chart, &charts::MetricChart::activated, this, [expand] { expand({}); });
+        connect(chart, &charts::MetricChart::rangeSelected, this, expand);
+        connect(chart, &charts::MetricChart::paymentsWanted, this,
+                [this](const QString& filter) { Q_EMIT listWanted(u"payments"_s, filter); });
     }
     charts::MetricChart::link(m_charts);
-    return grid;
+    return row;
 }
 
-void OverviewPage::addKeys()
+QLayout* OverviewPage::buildMiddle()
 {
-    for (int i = 0; i < kTiles; ++i) {
-        auto* key = new QShortcut(QKeySequence(QString::number(i + 1)), this);
-        key->setContext(Qt::WidgetWithChildrenShortcut);
-        connect(key, &QShortcut::activated, m_tiles[static_cast<std::size_t>(i)], &QAbstractButton::click);
+    auto* flowHead = new QHBoxLayout;
+    flowHead->setSpacing(px(12));
+    flowHead->setContentsMargins(px(4), 0, 0, 0);
+    flowHead->addWidget(m_flowTitle);
+    m_flowScope->setElided(true);
+    flowHead->addWidget(m_flowScope, 1);
+    auto* flow = new QVBoxLayout;
+    flow->setContentsMargins(px(12), px(8), px(12), 0);
+    flow->addLayout(flowHead);
+    flow->addWidget(m_flow, 1);
+    auto* lists = new QVBoxLayout;
+    for (const auto& [list, page] :
+         {std::pair(m_today, u"insights"_s), {m_providers, u"engines"_s}, {m_engines, u"engines"_s}}) {
+        lists->addWidget(list);
+        connect(list, &StatusList::clicked, this, [this, id = page] { Q_EMIT listWanted(id, {}); });
     }
+    auto* middle = new QHBoxLayout;
+    middle->addLayout(flow, 3);
+    middle->addLayout(lists, 1);
+    return middle;
 }
 
-QString OverviewPage::id() const
+void OverviewPage::openNode(const QString& node)
 {
-    return u"overview"_s;
-}
-
-QString OverviewPage::word() const
-{
-    return tr("Overview");
-}
-
-void OverviewPage::focusContent()
-{
-    m_tiles.front()->setFocus(Qt::ShortcutFocusReason);
+    const std::int64_t now = session()->serverNowUs() / 1'000'000;
+    const std::optional<Shape> status = statusFromName(node);
+    Q_EMIT listWanted(u"payments"_s,
+                      status ? payments::statusFilter(*status)
+                             : charts::periodTerm(node == u"New" ? u"created"_s : u"retried"_s, {now - 60, now}));
 }
 
 void OverviewPage::refreshNow()
 {
     m_history.reset();
-    ask();
+    m_chargedAtUs = 0;
+    PolledPage::refreshNow();
 }
 
-void OverviewPage::wake()
+PolledPage::Read OverviewPage::nextRead()
 {
-    if (isVisible() && !m_session->isPaused() && !m_session->isMinimized() && bootTime() - m_askedAt >= kLeast)
-        ask();
+    const std::int64_t now = session()->serverNowUs();
+    QVector<Query> queries = readingQueries();
+    const qsizetype own = queries.size();
+    const bool readsCharged = now - m_chargedAtUs >= kChargedEveryUs;
+    if (readsCharged)
+        queries << kept({statement(sql::console::overview::today)});
+    queries << m_history.queries(charts::latest(m_range->seconds(), now), charts::Breakdown::None);
+    return {queries, [this, own, readsCharged, now](const QVector<Rows>& rows) {
+                m_reading = readingOf(rows.first(own));
+                if (readsCharged) {
+                    m_charged = rows.at(own);
+                    m_chargedAtUs = now;
+                }
+                charts::MetricHistory history = m_history.take(rows.mid(own + (readsCharged ? 1 : 0)));
+                // The last sample is up to two seconds older than the diagram's count.
+                history.states[u"unknown_count"_s].value = m_reading->payments(PaymentState::Unknown) * 1'000;
+                for (charts::MetricChart* chart : std::as_const(m_charts))
+                    chart->setHistory(history);
+            }};
 }
 
-void OverviewPage::ask()
+void OverviewPage::present()
 {
-    if (!m_session->state().reads() || m_asked != 0)
-        return;
-    m_askedAt = bootTime();
-    const charts::TimeRange range = charts::latest(m_range->seconds(), m_session->serverNowUs());
-    const QVector<Query> queries = readingQueries() + m_history.queries(range, charts::Breakdown::None);
-    m_asked = m_session->ask(Lane::Read, queries, this, [this](const Answer& answer) {
-        if (answer.id == m_asked)
-            take(answer);
-    });
-}
-
-void OverviewPage::take(const Answer& answer)
-{
-    m_asked = 0;
-    m_failed = answer.failed();
-    if (answer.failed()) {
-        // A lost connection is told by the window's own band.
-        const bool lost = answer.error->code == ErrorCode::DatabaseUnavailable;
-        m_failure->setVisible(!lost);
-        const QString again = m_reading ? tr("Showing older data. Retrying every second. %1")
-                                        : tr("Retrying every second. %1");
-        m_failure->setText(tr("Could not load the overview."),
-                           again.arg(QString::fromStdString(answer.error->sqlState)));
-    } else {
-        m_failure->hide();
-        const qsizetype own = readingQueries().size();
-        m_reading = readingOf(answer.rows.first(own));
-        const auto history = m_history.take(answer.rows.mid(own));
-        for (charts::MetricChart* chart : std::as_const(m_charts))
-            chart->setHistory(history);
-        m_readAtUs = answer.askedAtUs;
-    }
-    show();
-}
-
-// Ages go on with the server's clock while data is current, and stand still while it is not.
-std::int64_t OverviewPage::shownAtUs() const
-{
-    return isCurrent(this) ? m_session->serverNowUs() : m_reading->serverNowUs;
-}
-
-void OverviewPage::show()
-{
-    const bool stale = m_reading && wallClockUs() - m_readAtUs > kStaleUs && !m_session->isPaused();
-    setCurrent(this, m_reading.has_value() ? m_session->state().reads() && !stale : true);
-    m_hatch->setVisible(!isCurrent(this));
-    const bool old = m_reading && (!isCurrent(this) || m_session->isPaused());
-    m_scope->setText(old         ? tr("as of %1").arg(formatter().shortTime(m_reading->serverNowUs))
-                     : m_reading ? tr("all engines, now and in the last minute")
-                                 : tr("loading"));
+    m_jobs->present();
+    m_payments->setText(tr("Show payments"));
+    m_payments->setAccessibleName(tr("Show payments of the whole range"));
+    m_flowTitle->setText(tr("Live payments"));
+    m_flowScope->setText(tr("last minute; thicker lines carry more payments"));
     if (!m_reading)
         return;
-    const std::int64_t now = shownAtUs();
-    for (int i = 0; i < kTiles; ++i)
-        m_tiles[static_cast<std::size_t>(i)]->setFace(tileFaceOf(static_cast<Tile>(i), *m_reading, now));
-    m_books->setReading(*m_reading, now);
-    m_flow->setFace(flowFaceOf(*m_reading, now));
-    m_engines->setEngines(m_reading->engines, now);
-    Q_EMIT statusChanged();
+    m_books->setReading(*m_reading, m_reading->serverNowUs);
+    m_flow->setFace(flowFaceOf(*m_reading, m_reading->serverNowUs));
+    showLists();
 }
 
-void OverviewPage::tick()
+void OverviewPage::showLists()
 {
-    show();
+    QVector<StatusRow> charged, providers, engines;
+    for (const Row& row : std::as_const(m_charged))
+        charged << StatusRow{
+            row.int64(2) == 1 ? tr("1 payment") : tr("%1 payments").arg(formatter().count(row.int64(2))),
+            row.isNull(3) ? row.text(0) : formatter().money(row.int64(3), static_cast<int>(row.int64(1)), row.text(0))};
+    for (const ProviderHealth& provider : std::as_const(m_reading->providers))
+        providers << rowOf(provider);
+    for (const EngineRow& engine : std::as_const(m_reading->engines))
+        if (engine.state != EngineState::Stopped || engines.isEmpty()) // the stopped ones come last
+            engines << rowOf(engine, m_reading->serverNowUs);
+    std::ranges::stable_partition(engines, [](const StatusRow& row) { return row.shape.has_value(); });
+    m_today->setRows(tr("Charged today"), charged, tr("Nothing yet"));
+    m_providers->setRows(tr("Providers"), providers, tr("Nothing yet"));
+    m_engines->setRows(tr("Engines"), engines, tr("None in the last 24 hours"));
 }
 
 QStringList OverviewPage::statusParts() const
@@ -264,34 +196,6 @@ QStringList OverviewPage::statusParts() const
         all += payments;
     return {tr("%1 payments").arg(formatter().count(all)),
             tr("%n engines running", nullptr, static_cast<int>(m_reading->running))};
-}
-
-void OverviewPage::retranslate()
-{
-    m_title->setText(tr("Overview"));
-    m_payments->setText(tr("Show payments"));
-    m_payments->setAccessibleName(tr("Show payments of the whole range"));
-    m_flowTitle->setText(tr("Live payments"));
-    m_flowScope->setText(tr("last minute; thicker lines carry more payments"));
-    show();
-}
-
-void OverviewPage::changeEvent(QEvent* event)
-{
-    DeskPage::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange)
-        retranslate();
-}
-
-void OverviewPage::showEvent(QShowEvent* event)
-{
-    DeskPage::showEvent(event);
-    wake();
-}
-
-void OverviewPage::paintEvent(QPaintEvent*)
-{
-    QPainter(this).fillRect(rect(), tokensFor(this).base);
 }
 
 } // namespace tekil::ui::overview

@@ -1,85 +1,61 @@
-// The page Overview: one reading a second while it is seen, and from each figure the list that it counts.
+// The Overview page: the five main metrics, the state machine, today's money, providers, engines and the ledger check.
+// Everything but today's money is read each second, in one snapshot.
 #pragma once
 
 #include "ui/charts/history_reader.h"
 #include "ui/charts/metric_chart.h"
 #include "ui/charts/range_box.h"
-#include "ui/db/session.h"
-#include "ui/records/overview/overview_words.h"
-#include "ui/shell/desk_page.h"
-
-#include <QTimer>
-
-#include <array>
-
-namespace tekil::ui {
-class Button;
-class Hatch;
-class Label;
-class MessageBand;
-} // namespace tekil::ui
+#include "ui/overview/demo_jobs.h"
+#include "ui/overview/status_list.h"
+#include "ui/records/overview/books_line.h"
+#include "ui/shell/polled_page.h"
 
 namespace tekil::ui::overview {
 
-class BooksLine;
-class EngineList;
-
-class OverviewPage : public DeskPage {
+class OverviewPage : public PolledPage {
     Q_OBJECT
 public:
     explicit OverviewPage(Session* session, QWidget* parent = nullptr);
 
-    QString id() const override;
-    QString word() const override;
+    QString id() const override { return QStringLiteral("overview"); }
+    QString word() const override { return tr("Overview"); }
     Icon icon() const override { return Icon::Overview; }
     QStringList statusParts() const override;
-    void focusContent() override;
+    void focusContent() override { m_charts.front()->setFocus(Qt::ShortcutFocusReason); }
     void refreshNow() override;
-    void tick() override;
 
     const std::optional<Reading>& reading() const { return m_reading; }
-    MetricTile* tile(Tile which) const { return m_tiles[static_cast<std::size_t>(which)]; }
     const QVector<charts::MetricChart*>& headlineCharts() const { return m_charts; }
     Button* paymentsButton() const { return m_payments; }
     BooksLine* books() const { return m_books; }
-    EngineList* engines() const { return m_engines; }
+    StatusList* today() const { return m_today; }
+    StatusList* providers() const { return m_providers; }
+    StatusList* engines() const { return m_engines; }
     FlowDiagram* flow() const { return m_flow; }
-    MessageBand* failure() const { return m_failure; }
 
 protected:
-    void changeEvent(QEvent* event) override;
-    void paintEvent(QPaintEvent* event) override;
-    void showEvent(QShowEvent* event) override;
+    Read nextRead() override;
+    void present() override;
+    QString subtitle() const override { return m_reading ? tr("all engines") : tr("loading"); }
 
 private:
-    void build();
     QLayout* buildCharts();
-    void addKeys();
-    void wake();
-    void ask();
-    void take(const Answer& answer);
-    void show();
-    void retranslate();
-    std::int64_t shownAtUs() const;
+    QLayout* buildMiddle();
+    void openNode(const QString& node);
+    void showLists();
 
-    Session* m_session;
-    Label *m_title, *m_scope, *m_flowTitle, *m_flowScope;
-    MessageBand* m_failure;
-    std::array<MetricTile*, kTiles> m_tiles{};
-    BooksLine* m_books;
-    FlowDiagram* m_flow;
-    EngineList* m_engines;
-    charts::RangeBox* m_range;
-    Button* m_payments = nullptr;
+    DemoJobs* m_jobs = new DemoJobs;
+    charts::RangeBox* m_range = new charts::RangeBox;
+    Button* m_payments = new Button({});
     QVector<charts::MetricChart*> m_charts;
-    Hatch* m_hatch;
+    Label *m_flowTitle, *m_flowScope;
+    FlowDiagram* m_flow = new FlowDiagram;
+    StatusList *m_today = new StatusList, *m_providers = new StatusList, *m_engines = new StatusList;
+    BooksLine* m_books = new BooksLine;
     charts::HistoryReader m_history;
-    QTimer m_poll;
-    quint64 m_asked = 0; // the question that is under way
-    std::chrono::nanoseconds m_askedAt{0};
     std::optional<Reading> m_reading;
-    std::int64_t m_readAtUs = 0; // this machine's clock
-    bool m_failed = false;
+    Rows m_charged;
+    std::int64_t m_chargedAtUs = 0;
 };
 
 } // namespace tekil::ui::overview

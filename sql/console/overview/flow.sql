@@ -1,3 +1,2 @@
--- The last minute, second by second.
-select f.second_us, f.seen, f.came, f.completed, f.failed, f.unknown, f.proved_completed, f.proved_failed
-  from console.payment_flow f order by f.second_us
+-- The paths of the state machine that were taken in the last minute.
+select f.source, f.target, f.times, f.is_exact from console.key_flow() f

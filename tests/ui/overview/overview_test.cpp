@@ -5,7 +5,6 @@
 #include "tests/support/ui_console.h"
 #include "tests/support/ui_screens.h"
 #include "tests/support/ui_watchdog.h"
-#include "ui/overview/engine_list.h"
 #include "ui/overview/overview_page.h"
 #include "ui/payments/payments_page.h"
 #include "ui/records/overview/books_line.h"
@@ -38,7 +37,16 @@ class OverviewTest : public ConsoleTest {
         QTRY_VERIFY_WITH_TIMEOUT(page()->reading(), kWait);
     }
     OverviewPage* page() const { return static_cast<OverviewPage*>(m_window->page(u"overview"_s)); }
-    TileFace face(Tile which) const { return page()->tile(which)->face(); }
+    FlowNodeFace node(const QString& status) const { return page()->flow()->face().nodes.value(status); }
+    QString unknownCount() const { return node(u"Unknown"_s).count; }
+    QString rate(const QString& from, const QString& to) const { return page()->flow()->rateText({from, to}); }
+    // `count` events of one kind, each for `times` requests, in the order of their age.
+    void keyEvents(const std::string& kind, int count, int times, const std::string& age)
+    {
+        m_console->sql("insert into tekil.key_event (merchant_id, idempotency_key, kind, facts, at) select 1, 'k', '"
+                       + kind + "', '{\"times\": " + std::to_string(times) + "}', now() - " + age
+                       + " from generate_series(" + std::to_string(count) + ", 1, -1) n");
+    }
     StandingBand* engineBand() const { return m_window->engineBand(); }
     StandingBand* connectionBand() const { return m_window->connectionBand(); }
     void checkBooks()
@@ -64,14 +72,14 @@ private Q_SLOTS:
         checkBooks();
         signIn();
         QCOMPARE(m_window->page(), page()); // it is where a person lands
-        QCOMPARE(face(Tile::Unknown).value, u"2"_s);
-        QCOMPARE(face(Tile::Unknown).words, u"44,033.40 TRY open"_s);
-        QVERIFY(face(Tile::Unknown).asks);
-        QVERIFY(face(Tile::OldestUnknown).value.contains(u's') || face(Tile::OldestUnknown).value.contains(u"min"_s));
-        QCOMPARE(face(Tile::OldestProcessing).words, u"21,480.10 TRY open"_s);
-        QCOMPARE(face(Tile::OldestProcessing).note, u"1 payment"_s);
-        QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Completed).count, u"6"_s);
-        QCOMPARE(page()->flow()->face().nodes.value(PaymentState::Failed).count, u"1"_s);
+        QCOMPARE(unknownCount(), u"2"_s);
+        QCOMPARE(node(u"Unknown"_s).held, QStringList{u"44,033.40 TRY"_s});
+        QVERIFY(node(u"Unknown"_s).asks);
+        QVERIFY(node(u"Unknown"_s).more.startsWith(u"oldest "_s));
+        QCOMPARE(node(u"Processing"_s).held, QStringList{u"21,480.10 TRY"_s});
+        QCOMPARE(node(u"Processing"_s).count, u"1"_s);
+        QCOMPARE(node(u"Completed"_s).held, QStringList{u"6 in total"_s});
+        QCOMPARE(node(u"Failed"_s).held, QStringList{u"1 in total"_s});
         QCOMPARE(page()->reading()->oldestUnknown->operationId,
                  QString::fromStdString(m_console->sql(
                      "select operation_id from tekil.payment where status = 'Unknown' order by created_at limit 1")));
@@ -83,14 +91,22 @@ private Q_SLOTS:
         shootScreens(*m_window, u"overview-full"_s);
     }
 
-    void everyWayOfTheTableIsDrawnAndNoOther()
+    void everyTransitionIsDrawnAndNoStateIsUnconnected()
     {
         signIn();
-        const QVector<FlowWay> ways = page()->flow()->face().ways;
-        QCOMPARE(ways.size(), static_cast<qsizetype>(kPaymentTransitions.size()));
+        const QVector<FlowDiagram::Arrow> arrows = page()->flow()->arrows();
         for (const PaymentTransition& row : kPaymentTransitions)
-            QVERIFY(std::any_of(ways.begin(), ways.end(),
-                                [&](const FlowWay& way) { return way.from == row.from && way.to == row.to; }));
+            QCOMPARE(std::ranges::count(arrows, FlowPath(statusName(shapeOf(row.from)), statusName(shapeOf(row.to))),
+                                        &FlowDiagram::Arrow::path),
+                     1);
+        for (const auto* state : page()->flow()->findChildren<QAbstractButton*>())
+            QVERIFY2(std::ranges::any_of(arrows,
+                                         [state](const FlowDiagram::Arrow& arrow) {
+                                             return (state->objectName() == u"New" ? arrow.path.first
+                                                                                   : arrow.path.second)
+                                                    == state->objectName();
+                                         }),
+                     qPrintable(state->objectName()));
         QVERIFY(FlowDiagram::widthOf(0) < FlowDiagram::widthOf(600));
         QVERIFY(FlowDiagram::widthOf(600) < FlowDiagram::widthOf(60'000));
         QCOMPARE(FlowDiagram::widthOf(9'000'000), static_cast<qreal>(px(8)));
@@ -99,32 +115,100 @@ private Q_SLOTS:
     void nothingYetReadsAsNothingAndNotAsAnError()
     {
         signIn();
-        QCOMPARE(face(Tile::Unknown).value, u"0"_s);
-        QVERIFY(!face(Tile::Unknown).asks);
-        QCOMPARE(face(Tile::OldestUnknown).value, u"–"_s);
-        QCOMPARE(face(Tile::OldestUnknown).words, u"all outcomes known"_s);
-        QCOMPARE(face(Tile::Payments).value, u"–"_s); // no engine gave a sign of life in the last minute
+        QCOMPARE(unknownCount(), u"0"_s);
+        QVERIFY(!node(u"Unknown"_s).asks);
+        QCOMPARE(node(u"Unknown"_s).held, QStringList{u"nothing open"_s});
+        QCOMPARE(rate(u"New"_s, u"Processing"_s), u"0/min"_s);
+        QCOMPARE(page()->today()->lines(), QStringList{u"Nothing yet"_s});
         QCOMPARE(page()->books()->state(), BooksState::Never);
         QVERIFY(!page()->failure()->isVisible());
         shootScreens(*m_window, u"overview-empty"_s);
     }
 
-    void ratesCountSecondsThatWereSeenAndGapsStayGaps()
+    void everyPathShowsItsLastMinute()
     {
-        // Engines were alive for forty of the sixty seconds, and counted 2 a second in each of them.
-        m_console->sql("insert into tekil.engine_beat select date_trunc('second', clock_timestamp()) - n * interval '1 "
-                       "second', "
-                       + kEngine + " from generate_series(-5, 40) n");
-        m_console->sql(
-            "insert into tekil.payment_flow select date_trunc('second', clock_timestamp()) - n * interval '1 second', "
-            + kEngine + ", 'accept', 'New', 'Processing', 'TRY', 2, 200 from generate_series(-5, 40) n");
         signIn();
-        QCOMPARE(face(Tile::Payments).value, u"2.0"_s);
-        QCOMPARE(face(Tile::Payments).unit, u"/s"_s);
-        const SparkValues line = *face(Tile::Payments).line;
-        QCOMPARE(line.size(), 60);
-        QVERIFY(!line.front());
-        QVERIFY(line.at(50) && *line.at(50) == 2);
+        keyEvents("replay", 1, 50, "interval '70 s'");
+        keyEvents("replay", 2, 3, "interval '2 s'");
+        keyEvents("duplicate", 1, 4, "interval '2 s'");
+        keyEvents("mismatch", 2, 1, "interval '2 s'");
+        keyEvents("takeover", 1, 1, "interval '2 s'");
+        keyEvents("webhook", 150, 1, "interval '2 s'");
+        m_console->sql(
+            "insert into tekil.payment_flow select date_trunc('second', now()) - age * interval '1 second', " + kEngine
+            + ", 'stage', source, target, 'TRY', n, n from (values (2, 'New', 'Processing', 1200), (70, 'New', "
+              "'Processing', 9),"
+              " (2, 'Processing', 'Authorized', 7), (2, 'Unknown', 'Authorized', 1)) f (age, source, target, n)");
+        QTRY_COMPARE(rate(u"New"_s, u"Processing"_s), u"1,200/min"_s);
+        QCOMPARE(rate(u"New"_s, u"replay"_s), u"6/min"_s);
+        QCOMPARE(rate(u"New"_s, u"duplicate"_s), u"4/min"_s);
+        QCOMPARE(rate(u"New"_s, u"mismatch"_s), u"2/min"_s);
+        QCOMPARE(rate(u"Processing"_s, u"takeover"_s), u"1/min"_s);
+        QCOMPARE(rate(u"Processing"_s, u"Authorized"_s), u"7/min"_s);
+        QCOMPARE(page()->flow()->otherPaths(), u"Unknown → Authorized 1/min"_s);
+    }
+
+    void aStormOfRetriesIsEstimated()
+    {
+        keyEvents("duplicate", 10'100, 1, "n * interval '3 ms'"); // 20,000 a minute
+        const std::string estimate = m_console->sql(
+            "select times between 10000 and 21000 and not is_exact from console.key_flow() where target = 'duplicate'");
+        QCOMPARE(estimate, "t");
+    }
+
+    void unknownPaymentsHaveOneCount()
+    {
+        m_console->seed().payment("Unknown", "1");
+        m_console->sql("select tekil.sample_gauges(now())");
+        m_console->seed().payment("Unknown", "2");
+        signIn();
+        QCOMPARE(unknownCount(), u"2"_s);
+        QCOMPARE(page()->headlineCharts().at(2)->labels().headline().value, u"2"_s);
+    }
+
+    void todayIsTheLedgersDay()
+    {
+        // Its day began more than five hours ago, and lasts for hours more.
+        m_console->sql(
+            "update tekil.ledger_calendar set time_zone = (select min(name) from pg_timezone_names where name like"
+            " 'Etc/GMT%' and utc_offset <> '0' and extract(hour from now() at time zone name) between 6 and 8);"
+            "insert into tekil.insight_rollup select r.* from tekil.ledger_calendar c,"
+            " extract(epoch from date_trunc('day', now(), c.time_zone)) midnight, unnest('{900,10800}'::int[]) w,"
+            " (values (-1, 5), (0, 2)) p (second, n), jsonb_populate_record(null::tekil.insight_rollup,"
+            " (select jsonb_object_agg(attname, 0) from pg_attribute where attrelid = 'tekil.insight_rollup'::regclass "
+            "and attnum > 0)"
+            " || jsonb_build_object('width', w, 'bucket', (midnight::bigint + second) / w * w, 'merchant_id', 1,"
+            " 'provider_id', 1, 'currency', 'TRY', 'payments', n, 'completed', n, 'volume_minor', n * 1050)) r"
+            " where w = 900 or midnight::bigint % w = 0");
+        signIn();
+        QCOMPARE(page()->today()->lines(), QStringList{u"2 payments 21.00 TRY"_s});
+    }
+
+    void aProviderInTroubleComesFirst()
+    {
+        m_console->seed().runEngine(true);
+        m_console->sql(
+            "insert into tekil.provider (name, base_url, can_idempotent, can_inquiry) values ('acquirer', "
+            "'http://127.0.0.1:1', true, true);"
+            "insert into tekil.provider_state select i.instance_id, v.provider_id, 'closed', 0, 120, now(), now()"
+            " from tekil.engine_instance i, tekil.provider v where v.name = 'bank'");
+        signIn();
+        QCOMPARE(page()->providers()->lines().front(), u"bank responding · 120 ms"_s);
+        QVERIFY(page()->providers()->lines().contains(u"acquirer no calls yet"_s));
+        m_console->sql("update tekil.provider_state set breaker = 'open'");
+        QTRY_COMPARE(page()->providers()->lines().front(), u"bank not responding"_s);
+    }
+
+    void theDemoPointsToTheThreeJobsUntilItIsDismissed()
+    {
+        signIn();
+        auto* jobs = page()->findChild<DemoJobs*>();
+        QVERIFY(jobs->isVisible());
+        jobs->findChild<Button*>()->click();
+        QCOMPARE(m_window->page()->id(), u"unknown"_s);
+        jobs->findChild<IconButton*>()->click();
+        signIn();
+        QVERIFY(!page()->findChild<DemoJobs*>()->isVisible());
     }
 
     void fewPaymentsAreToldByTheMinuteAndNeverAsNothing()
@@ -175,38 +259,32 @@ private Q_SLOTS:
                  qPrintable(page()->books()->detail()));
     }
 
-    void eachTileOpensTheListThatItCounts()
+    void eachStateOpensTheListThatItCounts()
     {
         seedSome();
         signIn();
         auto* list = static_cast<payments::PaymentsPage*>(m_window->page(u"payments"_s));
-        QTest::mouseClick(page()->tile(Tile::Unknown), Qt::LeftButton);
+        QTest::mouseClick(page()->flow()->node(u"Unknown"_s), Qt::LeftButton);
         QCOMPARE(m_window->page(), list);
         QCOMPARE(list->filterField()->text(), u"state:unknown"_s);
         QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 2, kWait);
         QTest::keyClick(m_window, Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(m_window->page(), page());
-        QVERIFY(page()->tile(Tile::Payments)->hasFocus());
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
-        QVERIFY(page()->tile(Tile::Completed)->hasFocus());
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QTest::keyClick(page()->flow()->node(u"Completed"_s), Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 6, kWait);
         QTest::keyClick(m_window, Qt::Key_1, Qt::ControlModifier);
-        QTest::keyClick(m_window, Qt::Key_3);
-        QCOMPARE(list->filterField()->text(), u"state:failed"_s);
-        QTest::keyClick(m_window, Qt::Key_1, Qt::ControlModifier);
-        QTest::mouseClick(page()->flow()->node(PaymentState::Processing), Qt::LeftButton);
-        QCOMPARE(list->filterField()->text(), u"state:processing"_s);
+        QTest::mouseClick(page()->flow()->node(u"replay"_s), Qt::LeftButton);
+        QVERIFY(list->filter().startsWith(u"retried:"_s));
     }
 
     void whatChangesIsShownWithoutAsking()
     {
         m_console->seed().payment("Unknown", "1");
         signIn();
-        QCOMPARE(face(Tile::Unknown).value, u"1"_s);
+        QCOMPARE(unknownCount(), u"1"_s);
         m_console->seed().payment("Unknown", "2");
         m_console->seed().ringDoorbell();
-        QTRY_COMPARE_WITH_TIMEOUT(face(Tile::Unknown).value, u"2"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(unknownCount(), u"2"_s, kWait);
         QTRY_COMPARE_WITH_TIMEOUT(page()->reading()->payments(PaymentState::Unknown), 2, kWait);
     }
 
@@ -215,7 +293,7 @@ private Q_SLOTS:
         seedSome();
         checkBooks();
         signIn(u"support1"_s);
-        QCOMPARE(face(Tile::Unknown).value, u"2"_s);
+        QCOMPARE(unknownCount(), u"2"_s);
         QCOMPARE(page()->books()->state(), BooksState::Balance);
         QVERIFY(!page()->failure()->isVisible());
     }
@@ -264,14 +342,14 @@ private Q_SLOTS:
         CuttingProxy wire(TestCluster::instance().socketDirectory() + "/.s.PGSQL.5432");
         signIn(u"operations1"_s, u"host=127.0.0.1 port=%1 sslmode=disable dbname=%2"_s.arg(wire.port())
                                      .arg(QString::fromStdString(m_console->database().name())));
-        QCOMPARE(face(Tile::Unknown).value, u"2"_s);
+        QCOMPARE(unknownCount(), u"2"_s);
         GuiWatchdog watchdog;
         wire.cut();
         QTRY_VERIFY_WITH_TIMEOUT(connectionBand()->isVisible(), kWait);
         QVERIFY(connectionBand()->sentence().startsWith(u"Connection lost at "_s));
         QVERIFY(connectionBand()->actButton()->isVisible());
         QVERIFY(!isCurrent(page()));
-        QCOMPARE(face(Tile::Unknown).value, u"2"_s);
+        QCOMPARE(unknownCount(), u"2"_s);
         QVERIFY(!engineBand()->isVisible()); // nothing is known of engines now
         QVERIFY(m_window->connectionText().startsWith(u"Not connected · updated "_s));
         // Every page has the same band and the same greyness.
@@ -287,7 +365,7 @@ private Q_SLOTS:
         wire.pass();
         QTRY_VERIFY_WITH_TIMEOUT(!connectionBand()->isVisible(), 60'000);
         QTRY_VERIFY_WITH_TIMEOUT(isCurrent(page()), kWait);
-        QTRY_COMPARE_WITH_TIMEOUT(face(Tile::Unknown).value, u"3"_s, kWait);
+        QTRY_COMPARE_WITH_TIMEOUT(unknownCount(), u"3"_s, kWait);
         QVERIFY2(!watchdog.stalled(), watchdog.report());
     }
 
@@ -348,8 +426,8 @@ private Q_SLOTS:
         signIn();
         m_console->sql("drop view console.books_problem");
         QTRY_VERIFY_WITH_TIMEOUT(page()->failure()->isVisible(), kWait);
-        QCOMPARE(page()->failure()->sentence(), u"Could not load the overview."_s);
-        QCOMPARE(face(Tile::Unknown).value, u"2"_s);
+        QVERIFY(!isCurrent(page()));
+        QCOMPARE(unknownCount(), u"2"_s);
         shootScreens(*m_window, u"overview-error"_s);
     }
 

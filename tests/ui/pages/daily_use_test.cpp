@@ -265,15 +265,9 @@ private Q_SLOTS:
         QVERIFY2(texts.contains(u"march.csv (bank"_s), qPrintable(texts));
     }
 
-    void aTileHasOneUnitAndNamesItsCurrencies()
+    void openMoneyNamesItsCurrencies()
     {
         overview::Reading reading;
-        reading.flow.resize(10);
-        for (overview::FlowSecond& second : reading.flow)
-            second.seen = true;
-        reading.flow.back().came = 2;
-        const auto face = overview::tileFaceOf(overview::Tile::Payments, reading, 0);
-        QCOMPARE(face.value + face.unit + face.note, u"12/min"_s);
         for (const auto& [currency, payments] : {std::pair(u"EUR"_s, 1), {u"TRY"_s, 5}}) {
             overview::StateCount count{};
             count.state = PaymentState::Unknown;

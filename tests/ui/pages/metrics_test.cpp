@@ -2,6 +2,7 @@
 #include "tests/support/settlement_seed.h"
 #include "tests/support/test_main.h"
 #include "tests/support/ui_console.h"
+#include "tests/support/ui_contrast.h"
 #include "tests/support/ui_misread.h"
 #include "ui/charts/payments_filter.h"
 #include "ui/metrics/metrics_page.h"
@@ -116,6 +117,10 @@ private Q_SLOTS:
         };
         QTRY_COMPARE_WITH_TIMEOUT(peaks(u"refusals_by_cause"_s), u"Not permitted 2, Provider unavailable 12"_s, kWait);
         QCOMPARE(peaks(u"refusals_by_merchant"_s), u"not authenticated 2, shop 12"_s);
+        m_window->resize(1024, 640);
+        settle();
+        MetricChart* causes = m_window->findChild<metrics::ChartsPanel*>()->chart(u"refusals_by_cause"_s);
+        QCOMPARE(std::ranges::count(textsPaintedBy(*causes), u"Provider unavailable"_s, &PaintedText::text), 1);
     }
     void theConsoleKnowsEveryMetricAndUnit()
     {
@@ -311,7 +316,7 @@ private Q_SLOTS:
         open();
         m_window->resize(1280, 720);
         auto* overview = static_cast<overview::OverviewPage*>(m_window->page(u"overview"_s));
-        QCOMPARE(overview->headlineCharts().size(), 6);
+        QCOMPARE(overview->headlineCharts().size(), 5);
         for (const Language language : {Language::Turkish, Language::English}) {
             setLanguage(language);
             view(u"peak_tps merchant"_s);
@@ -322,6 +327,29 @@ private Q_SLOTS:
             for (const MetricChart* headline : overview->headlineCharts())
                 QVERIFY(headline->labels().plotArea().height() >= 48 && headline->labels().plotArea().width() >= 180);
         }
+    }
+
+    void theMainMetricsComeFirstAndAnyChartExpands()
+    {
+        open();
+        m_window->resize(1366, 768);
+        view(u"peak_tps merchant"_s);
+        settle();
+        QStringList first;
+        for (const MetricChart* one : m_page->findChildren<MetricChart*>()) {
+            QVERIFY2(one->labels().plotArea().height() >= 100, qPrintable(one->plot().metric));
+            if (one->visibleRegion().boundingRect().height() == one->height())
+                first << one->plot().metric;
+        }
+        QCOMPARE(first.mid(0, 5).join(u' '), u"peak_tps duplicate_ratio unknown_count reconcile_age outbox_backlog"_s);
+        chart(u"index_size"_s)->findChild<IconButton*>()->click();
+        QTRY_VERIFY(chart(u"index_size"_s)->width() > 1'100 && chart(u"index_size"_s)->height() > 450);
+        QVERIFY(!chart()->isVisible());
+        m_window->showPage(u"overview"_s);
+        QTest::keyClick(static_cast<overview::OverviewPage*>(m_window->page())->headlineCharts().at(1), Qt::Key_Return);
+        QCOMPARE(m_page->chartsPanel()->expanded(), u"duplicate_ratio"_s);
+        QTest::keyClick(m_window, Qt::Key_Escape);
+        QVERIFY(chart()->isVisible());
     }
 
     void aFailedReadKeepsTheChartsAndMarksThemStale()

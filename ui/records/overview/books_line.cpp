@@ -1,4 +1,4 @@
-// One ruled line of 60 px.
+// One ruled line of 48 px.
 #include "ui/records/overview/books_line.h"
 
 #include "ui/widgets/text/format.h"
@@ -15,7 +15,7 @@ BooksLine::BooksLine(QWidget* parent) : QWidget(parent)
 
 QSize BooksLine::sizeHint() const
 {
-    return {px(600), px(60)};
+    return {px(600), px(48)};
 }
 
 void BooksLine::setReading(const Reading& reading, std::int64_t nowUs)
@@ -44,7 +44,7 @@ void BooksLine::paintEvent(QPaintEvent*)
     QPainter painter(this);
     const bool wrong = m_state == BooksState::Wrong;
     painter.fillRect(rect(), wrong ? t.tintFailed : t.base);
-    drawHairline(painter, rect(), Qt::BottomEdge, t.line);
+    drawHairline(painter, rect(), Qt::TopEdge, t.line);
     if (!m_isRead)
         return;
     const int size = px(16), top = (height() - px(40)) / 2;

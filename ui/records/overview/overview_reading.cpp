@@ -46,8 +46,7 @@ void readNow(const Rows& rows, Reading& reading)
 void readFlow(const Rows& rows, Reading& reading)
 {
     for (const Row& row : rows)
-        reading.flow.append({row.int64(0), row.boolean(1), row.int64(2), row.int64(3), row.int64(4), row.int64(5),
-                             row.int64(6), row.int64(7)});
+        reading.flow.insert({row.text(0), row.text(1)}, {row.int64(2), row.boolean(3)});
 }
 
 void readEngines(const Rows& rows, Reading& reading)
@@ -75,18 +74,6 @@ void readProblems(const Rows& rows, Reading& reading)
 }
 
 } // namespace
-
-std::int64_t FlowSecond::of(const PaymentTransition& row) const
-{
-    const bool fromUnknown = row.from == PaymentState::Unknown;
-    switch (row.to) {
-    case PaymentState::Completed: return fromUnknown ? provedCompleted : completed;
-    case PaymentState::Failed: return fromUnknown ? provedFailed : failed;
-    case PaymentState::Unknown: return unknown;
-    case PaymentState::Processing: break;
-    }
-    return 0;
-}
 
 std::int64_t Reading::payments(PaymentState state) const
 {
@@ -116,14 +103,15 @@ QVector<Query> readingQueries()
 {
     namespace sql = tekil::sql::console::overview;
     QVector<Query> queries;
-    for (const tekil::sql::Statement& one : {sql::counts, sql::now, sql::flow, sql::engines, sql::books, sql::problems})
+    for (const tekil::sql::Statement& one :
+         {sql::counts, sql::now, sql::flow, sql::engines, sql::books, sql::problems, sql::providers})
         queries << statement(one);
     return kept(queries);
 }
 
 Reading readingOf(const QVector<Rows>& rows)
 {
-    TEKIL_CHECK(rows.size() == 6 && rows.at(1).size() == 1);
+    TEKIL_CHECK(rows.size() == 7 && rows.at(1).size() == 1);
     Reading reading;
     readCounts(rows.at(0), reading);
     readNow(rows.at(1), reading);
@@ -131,6 +119,8 @@ Reading readingOf(const QVector<Rows>& rows)
     readEngines(rows.at(3), reading);
     readBooks(rows.at(4), reading);
     readProblems(rows.at(5), reading);
+    for (const Row& row : rows.at(6))
+        reading.providers.append({row.text(0), row.text(1), row.int64Or(2, 0)});
     return reading;
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/payment_state.h"
 #include "ui/db/worker.h"
+#include "ui/widgets/diagrams/flow_diagram.h"
 
 #include <QHash>
 #include <QStringList>
@@ -24,12 +25,9 @@ struct OpenPayment {
     std::int64_t createdUs = 0;
 };
 
-// What happened in one second; nothing is known of it where no engine gave a sign of life.
-struct FlowSecond {
-    std::int64_t atUs = 0;
-    bool seen = false;
-    std::int64_t came = 0, completed = 0, failed = 0, unknown = 0, provedCompleted = 0, provedFailed = 0;
-    std::int64_t of(const PaymentTransition& row) const;
+struct ProviderHealth {
+    QString name, health; // as in console.provider_health
+    std::int64_t usualMs = 0;
 };
 
 enum class EngineState : std::uint8_t { Running, Draining, Silent, Stopped };
@@ -68,7 +66,8 @@ struct Reading {
     std::int64_t recovering = 0, running = 0, draining = 0;
     std::int64_t lastBeatUs = 0; // of any engine; 0: none was ever started
     std::int64_t serverNowUs = 0;
-    QVector<FlowSecond> flow; // the last whole minute
+    QMap<FlowPath, FlowRate> flow; // the last whole minute
+    QVector<ProviderHealth> providers;
     QVector<EngineRow> engines;
     std::optional<BooksCheck> books; // nothing: never checked, or not for a day
     QVector<BooksProblem> problems;

@@ -2,10 +2,6 @@
 #pragma once
 
 #include "ui/records/overview/overview_reading.h"
-#include "ui/widgets/diagrams/flow_diagram.h"
-#include "ui/widgets/diagrams/metric_tile.h"
-
-#include <functional>
 
 namespace tekil::ui::overview {
 
@@ -19,13 +15,6 @@ Rate rateOf(std::int64_t payments, std::int64_t seconds);
 
 // The money of a state: one sum per currency, the currency with the most payments first.
 QStringList heldSums(const Reading& reading, PaymentState state);
-
-enum class Tile : std::uint8_t { Payments, Completed, Failed, OldestProcessing, Unknown, OldestUnknown };
-inline constexpr int kTiles = 6;
-TileFace tileFaceOf(Tile tile, const Reading& reading, std::int64_t nowUs);
-// The list's filter for what the tile counts.
-QString filterOf(Tile tile);
-QString filterOf(PaymentState state);
 
 FlowFace flowFaceOf(const Reading& reading, std::int64_t nowUs);
 

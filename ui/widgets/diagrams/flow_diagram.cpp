@@ -1,11 +1,11 @@
-// Fixed places by hand, as in the diagram of one payment: Processing, Unknown, and at the right Completed over Failed.
+// The places depend on the size of the diagram, never on the figures. Requests and their retries are at the left,
+// checkouts and holds at the top, and the final statuses at the right.
 #include "ui/widgets/diagrams/flow_diagram.h"
 
 #include "ui/widgets/text/figures.h"
-#include "ui/widgets/theme/icons.h"
+#include "ui/widgets/text/format.h"
 
 #include <QAbstractButton>
-#include <QEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QPainterPath>
@@ -14,12 +14,11 @@
 
 namespace tekil::ui {
 
+using namespace Qt::Literals::StringLiterals;
+
 namespace {
 
-constexpr std::array kOrder{PaymentState::Processing, PaymentState::Unknown, PaymentState::Completed,
-                            PaymentState::Failed};
-
-constexpr int kEndHeight = 76, kSumLine = 18; // a node with one line of sums, and each further line
+constexpr int kLine = 17, kChip = 28, kRing = 4; // a node's widget includes room for its ring
 
 QPainterPath rounded(const QVector<QPointF>& points)
 {
@@ -38,41 +37,60 @@ QPainterPath rounded(const QVector<QPointF>& points)
     return path;
 }
 
+QString nodeWord(const QString& name)
+{
+    if (const std::optional<Shape> status = statusFromName(name))
+        return wordOf(*status);
+    if (name == u"replay")
+        return FlowDiagram::tr("Replay");
+    if (name == u"duplicate")
+        return FlowDiagram::tr("409 In progress");
+    return name == u"mismatch" ? FlowDiagram::tr("422 Mismatch")
+           : name == u"New"    ? FlowDiagram::tr("Request", "of a merchant")
+                               : FlowDiagram::tr("takeover");
+}
+
 } // namespace
 
 class FlowNode : public QAbstractButton {
 public:
-    FlowNode(PaymentState state, FlowDiagram* diagram) : QAbstractButton(diagram), m_state(state)
+    FlowNode(const QString& name, FlowDiagram* diagram) : QAbstractButton(diagram), m_status(statusFromName(name))
     {
+        setObjectName(name);
         setFocusPolicy(Qt::StrongFocus);
         setAttribute(Qt::WA_Hover);
     }
     void setFace(const FlowNodeFace& face)
     {
         m_face = face;
-        const QString word = wordOf(shapeOf(m_state));
-        setAccessibleName(
-            QStringList{word, face.count, face.held.join(QStringView(u", ")), face.more}.join(QStringView(u", ")));
+        setText((nodeWord(objectName()) + u' ' + face.count).trimmed());
+        QStringList all = QStringList{text()} + face.held + QStringList{face.more};
+        all.removeAll(QString());
+        setAccessibleName(all.join(u", "_s));
         setToolTip(face.held.join(u'\n'));
         update();
     }
+    QRect box() const { return geometry().adjusted(px(kRing), px(kRing), -px(kRing), -px(kRing)); }
+    void setBox(const QRect& box) { setGeometry(box.adjusted(-px(kRing), -px(kRing), px(kRing), px(kRing))); }
 
 protected:
     void paintEvent(QPaintEvent*) override
     {
         const Tokens& t = tokensFor(this);
-        const Shape shape = shapeOf(m_state);
+        const QColor hue = m_face.asks ? hueOf(*m_status, t) : t.ink;
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
-        const QRectF box = QRectF(rect()).adjusted(px(4) + 0.5, px(4) + 0.5, -px(4) - 0.5, -px(4) - 0.5);
-        painter.setPen(QPen(m_face.asks ? hueOf(shape, t) : t.control, m_face.asks ? 1.5 : 1));
+        const QRect inner = box().translated(-pos());
+        const QRectF border = QRectF(inner).adjusted(0.5, 0.5, -0.5, -0.5);
+        painter.setPen(QPen(m_face.asks ? hue : t.control, m_face.asks ? 1.5 : 1));
         painter.setBrush(isDown() ? t.lineStrong : underMouse() ? t.hover : t.base);
-        painter.drawRoundedRect(box, px(6), px(6));
+        painter.drawRoundedRect(border, px(6), px(6));
         if (m_face.asks)
-            drawRing(painter, box.adjusted(-px(3), -px(3), px(3), px(3)), 1.5, px(8), hueOf(shape, t));
+            drawRing(painter, border.adjusted(-px(3), -px(3), px(3), px(3)), 1.5, px(8), hue);
         if (hasFocus())
             drawRing(painter, rect(), px(2), px(9), t.focus);
-        paintWords(painter, box.toRect().adjusted(px(12), px(6), -px(12), -px(6)), t, shape);
+        paintHead(painter, QRect(inner.left() + px(10), inner.top(), inner.width() - px(20), px(kChip)), hue);
+        paintLines(painter, inner.adjusted(px(10), px(kChip - 2), -px(6), -px(4)));
     }
 
     void keyPressEvent(QKeyEvent* event) override
@@ -89,118 +107,61 @@ protected:
     }
 
 private:
-    void paintWords(QPainter& painter, const QRect& inner, const Tokens& t, Shape shape) const
+    void paintHead(QPainter& painter, QRect head, const QColor& hue) const
     {
-        const int size = px(16), line = px(20), left = inner.left() + size + px(8);
-        const QRect head(inner.left(), inner.top(), inner.width(), line);
-        // Only what asks for a person is coloured.
-        Tokens plain = t;
-        plain.processing = plain.completed = plain.failed = plain.unknown = t.ink2;
-        drawShape(painter, QRect(inner.left(), head.center().y() - size / 2, size, size), shape, Strength::Subject,
-                  m_face.asks ? t : plain);
-        const QFont countFont = faceFont(Face::Block, QFont::Bold);
-        const int countWidth = QFontMetrics(countFont).horizontalAdvance(m_face.count);
-        const QFont wordFont = faceFont(Face::Body, QFont::DemiBold);
-        painter.setFont(wordFont);
-        painter.setPen(m_face.asks ? hueOf(shape, t) : t.ink);
-        painter.drawText(QPoint(left, baselineOf(head)),
-                         QFontMetrics(wordFont).elidedText(wordOf(shape), Qt::ElideRight,
-                                                           inner.right() - left - countWidth - px(6)));
-        painter.setFont(countFont);
-        painter.drawText(QPoint(inner.right() - countWidth, baselineOf(head)), m_face.count);
-
-        const int small = px(14);
-        const QRect second = head.translated(0, line + px(2));
-        const Shape kept = isEnd(m_state) ? m_state == PaymentState::Completed ? Shape::Finalized : Shape::Released
-                                          : Shape::Active;
-        Tokens quiet = t;
-        quiet.processing = quiet.completed = t.ink2;
-        drawShape(painter, QRect(inner.left() + px(1), second.center().y() - small / 2, small, small), kept,
-                  Strength::Subject, quiet);
-        painter.setPen(t.ink2);
-        const int room = inner.right() + px(6) - left;
-        const int lines = 1 + std::max(0, height() - px(8) - px(kEndHeight) + px(2)) / px(kSumLine);
-        QRect row = second;
-        for (const QString& sums : wrapSums(m_face.held, Face::Second, room, lines)) {
-            painter.setFont(fontWithRoom(Face::Second, QFont::Normal, room, sums));
-            painter.drawText(QPoint(left, baselineOf(row)), sums);
-            row.translate(0, px(kSumLine));
+        if (m_status) {
+            Tokens t = tokensFor(this);
+            if (!m_face.asks) // only what asks for a person is coloured
+                t.processing = t.completed = t.failed = t.unknown = t.ink2;
+            drawShape(painter, QRect(head.left(), head.top() + px(6), px(16), px(16)), *m_status, Strength::Subject, t);
+            head.setLeft(head.left() + px(22));
         }
-        painter.setFont(fontWithRoom(Face::Second, QFont::Normal, room, m_face.more));
-        painter.setPen(m_face.asks ? t.ink : t.ink2);
-        painter.drawText(QPoint(left, baselineOf(second.translated(0, lines * px(kSumLine)))), m_face.more);
+        const QString word = nodeWord(objectName());
+        painter.setFont(fontWithRoom(Face::Body, QFont::DemiBold, head.width(), word + u' ' + m_face.count));
+        painter.setPen(hue);
+        painter.drawText(QPoint(head.left(), baselineOf(head)), word);
+        painter.drawText(
+            QPoint(head.right() + 1 - painter.fontMetrics().horizontalAdvance(m_face.count), baselineOf(head)),
+            m_face.count);
+    }
+    void paintLines(QPainter& painter, const QRect& area) const
+    {
+        const int lines = area.height() / px(kLine) - (m_face.more.isEmpty() ? 0 : 1);
+        if (lines < 1)
+            return;
+        painter.setPen(tokensFor(this).ink2);
+        QRect row(area.left(), area.top(), area.width(), px(kLine));
+        for (const QString& line : wrapSums(m_face.held, Face::Small, area.width(), lines) << m_face.more) {
+            painter.setFont(fontWithRoom(Face::Small, QFont::Normal, area.width(), line));
+            painter.drawText(QPoint(row.left(), baselineOf(row)), line);
+            row.translate(0, px(kLine));
+        }
     }
 
-    PaymentState m_state;
+    std::optional<Shape> m_status;
     FlowNodeFace m_face;
-};
-
-// A status of authorizations and checkouts, in one line. Its text is the status and its count.
-class StageNode : public QAbstractButton {
-public:
-    StageNode(Shape status, FlowDiagram* diagram) : QAbstractButton(diagram), m_status(status)
-    {
-        setFocusPolicy(Qt::StrongFocus);
-        setAttribute(Qt::WA_Hover);
-    }
-    QSize sizeHint() const override { return {px(46) + QFontMetrics(textFont()).horizontalAdvance(text()), px(28)}; }
-
-protected:
-    void paintEvent(QPaintEvent*) override
-    {
-        const Tokens& t = tokensFor(this);
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(t.control);
-        painter.setBrush(isDown() ? t.lineStrong : underMouse() ? t.hover : t.base);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), px(6), px(6));
-        if (hasFocus())
-            drawRing(painter, rect(), px(2), px(6), t.focus);
-        drawShape(painter, QRect(px(10), (height() - px(16)) / 2, px(16), px(16)), m_status, Strength::List, t);
-        painter.setFont(textFont());
-        painter.setPen(t.ink);
-        painter.drawText(QPoint(px(34), baselineOf(rect())), text());
-    }
-
-    void keyPressEvent(QKeyEvent* event) override
-    {
-        if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-            return click();
-        QAbstractButton::keyPressEvent(event);
-    }
-
-private:
-    static QFont textFont() { return faceFont(Face::Body, QFont::Medium); }
-
-    Shape m_status;
 };
 
 FlowDiagram::FlowDiagram(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-    setAccessibleName(tr("Payment flow"));
-    for (const PaymentState state : kOrder) {
-        auto* node = new FlowNode(state, this);
-        connect(node, &QAbstractButton::clicked, this, [this, state] { Q_EMIT statusActivated(shapeOf(state)); });
-        m_nodes.insert(state, node);
+    for (const QString& name :
+         u"New replay duplicate mismatch Processing AwaitingCustomer Authorized Unknown Completed Failed Canceled"_s
+             .split(u' ')) {
+        m_nodes.insert(name, new FlowNode(name, this));
+        connect(node(name), &QAbstractButton::clicked, this, [this, name] { Q_EMIT activated(name); });
     }
-    for (const Shape status : {Shape::AwaitingCustomer, Shape::Authorized, Shape::Canceled}) {
-        auto* button = new StageNode(status, this);
-        button->setObjectName(statusName(status));
-        button->hide();
-        connect(button, &QAbstractButton::clicked, this, [this, status] { Q_EMIT statusActivated(status); });
-        m_stages << button;
-    }
+    setFace({});
 }
 
 QSize FlowDiagram::minimumSizeHint() const
 {
-    return {px(640), px(262)};
+    return {px(800), px(320)};
 }
 
-QWidget* FlowDiagram::node(PaymentState state) const
+QAbstractButton* FlowDiagram::node(const QString& name) const
 {
-    return m_nodes.value(state);
+    return m_nodes.value(name);
 }
 
 qreal FlowDiagram::widthOf(std::int64_t perMinute)
@@ -211,118 +172,152 @@ qreal FlowDiagram::widthOf(std::int64_t perMinute)
     return px(1) + (px(8) - px(1)) * std::min<qreal>(share, 1);
 }
 
+QString FlowDiagram::rateText(const FlowPath& path) const
+{
+    const FlowRate rate = m_face.rates.value(path);
+    return tr("%1/min").arg((rate.isExact ? QString() : u"~"_s) + formatter().count(rate.perMinute));
+}
+
+QString FlowDiagram::otherPaths() const
+{
+    const QVector<Arrow> drawn = arrows();
+    QStringList others;
+    for (const FlowPath& path : m_face.rates.keys())
+        if (std::ranges::count(drawn, path, &Arrow::path) == 0)
+            others << u"%1 → %2 %3"_s.arg(nodeWord(path.first), nodeWord(path.second), rateText(path));
+    return others.join(u" · "_s);
+}
+
 void FlowDiagram::setFace(const FlowFace& face)
 {
     m_face = face;
-    QStringList words{tr("%1 received", "rate of payments").arg(face.came)};
-    for (const FlowWay& way : face.ways)
-        words << tr("%1 to %2: %3").arg(wordOf(shapeOf(way.from)), wordOf(shapeOf(way.to)), way.rate);
-    setAccessibleDescription(words.join(QStringView(u", ")));
-    for (const PaymentState state : kOrder)
-        m_nodes.value(state)->setFace(face.nodes.value(state));
-    arrange();
+    QStringList words;
+    for (const FlowPath& path : face.rates.keys())
+        words << tr("%1 to %2: %3").arg(nodeWord(path.first), nodeWord(path.second), rateText(path));
+    setAccessibleName(tr("Payment flow"));
+    setAccessibleDescription(words.join(u", "_s));
+    setToolTip(otherPaths());
+    for (FlowNode* one : std::as_const(m_nodes))
+        one->setFace(face.nodes.value(one->objectName()));
     update();
-}
-
-void FlowDiagram::showStages()
-{
-    int left = px(80);
-    for (qsizetype i = 0; i < m_stages.size(); ++i) {
-        StageNode* button = m_stages.at(i);
-        button->setVisible(i < m_face.stages.size());
-        if (i >= m_face.stages.size())
-            continue;
-        const auto& [status, count] = m_face.stages.at(i);
-        button->setText(wordOf(status) + QStringLiteral("  ") + count);
-        const QSize size = button->sizeHint();
-        button->setGeometry(left, height() - size.height() - px(4), size.width(), size.height());
-        left += size.width() + px(8);
-    }
-}
-
-int FlowDiagram::graphHeight() const
-{
-    return height() - (m_face.stages.isEmpty() ? 0 : px(30));
-}
-
-// How far the final states stand above and below the middle.
-int FlowDiagram::endOffset() const
-{
-    return std::clamp(graphHeight() / 2 - px(46), px(52), px(148));
-}
-
-int FlowDiagram::sumLines() const
-{
-    const int room = 2 * (endOffset() - px(14)) - px(kEndHeight);
-    return std::clamp(m_face.currencies, 1, 1 + std::max(room, 0) / px(kSumLine));
-}
-
-// The places depend on the size of the diagram, never on the figures.
-QRect FlowDiagram::nodeRect(PaymentState state) const
-{
-    const int entry = px(80), endWidth = px(188), right = width() - endWidth - px(8);
-    if (isEnd(state))
-        return {right, (graphHeight() - px(kEndHeight)) / 2 + (state == PaymentState::Completed ? -1 : 1) * endOffset(),
-                endWidth, px(kEndHeight)};
-    const int wide = std::clamp((right - entry - 2 * px(44)) / 2, px(132), px(200));
-    const int high = px(kEndHeight) + (sumLines() - 1) * px(kSumLine), gap = (right - entry - 2 * wide) / 2;
-    return {state == PaymentState::Processing ? entry : entry + wide + gap, (graphHeight() - high) / 2, wide, high};
 }
 
 void FlowDiagram::arrange()
 {
-    for (const PaymentState state : kOrder) {
-        const int ring = px(4);
-        m_nodes.value(state)->setGeometry(nodeRect(state).adjusted(-ring, -ring, ring, ring));
-    }
-    showStages();
+    const int spare = std::clamp(height() - minimumSizeHint().height(), 0, px(150));
+    const int top = px(112) + spare / 3, high = px(30 + 5 * kLine) + spare / 3, endHigh = px(30 + 2 * kLine);
+    const int left = px(216), endWide = px(132), ends = width() - endWide - px(20);
+    const int wide = std::clamp((ends - left) / 2 - px(68), px(140), px(220)), gap = (ends - left) / 2 - wide;
+    const auto place = [this](const QString& name, const QRect& box) { m_nodes.value(name)->setBox(box); };
+    place(u"New"_s, {px(kRing), top, px(76), px(kChip)});
+    int row = top;
+    for (const QString& retry : {u"replay"_s, u"duplicate"_s, u"mismatch"_s})
+        place(retry, {px(84), row += px(42), px(120), px(kChip)});
+    place(u"AwaitingCustomer"_s, {px(kRing), px(28), px(184), px(kChip)});
+    place(u"Authorized"_s, {left + px(44), px(28), wide + px(8), px(kChip)});
+    place(u"Processing"_s, {left, top, wide, high});
+    place(u"Unknown"_s, {left + wide + gap, top, wide, high});
+    place(u"Completed"_s, {ends, top + px(30) - endHigh, endWide, endHigh});
+    place(u"Failed"_s, {ends, top + high - px(34), endWide, endHigh});
+    place(u"Canceled"_s, {ends, top + high + px(40), endWide, px(kChip)});
 }
 
-FlowDiagram::Line FlowDiagram::lineOf(const PaymentTransition& row) const
+QVector<FlowDiagram::Arrow> FlowDiagram::arrows() const
 {
-    const QRectF from = nodeRect(row.from), to = nodeRect(row.to);
-    const bool upper = row.to == PaymentState::Completed;
-    if (row.to == PaymentState::Unknown) {
-        const int ring = m_face.nodes.value(row.to).asks ? px(4) : 1;
-        const bool labelFitsBetween = to.left() - from.right() >= px(76);
-        return {{QPointF(from.right() + 1, from.center().y()), QPointF(to.left() - ring, to.center().y())},
-                labelFitsBetween ? QPointF(from.right() + px(14), to.center().y() - px(9))
-                                 : QPointF((from.right() + to.left()) / 2 - px(24), to.top() - px(9))};
-    }
-    if (row.from == PaymentState::Unknown) {
-        const qreal fork = (from.right() + to.left()) / 2;
-        const qreal y = to.center().y() + (upper ? px(20) : -px(20));
-        const qreal start = from.center().y() + (upper ? -px(10) : px(10));
-        const int ring = m_face.nodes.value(row.from).asks ? px(3) : 1;
-        return {
-            {QPointF(from.right() + ring, start), QPointF(fork, start), QPointF(fork, y), QPointF(to.left() - 1, y)},
-            QPointF(fork + px(12), upper ? to.bottom() + px(22) : to.top() - px(8))};
-    }
-    const qreal x = from.left() + px(32), y = to.center().y() + (upper ? -px(14) : px(14));
-    return {{QPointF(x, upper ? from.top() - 1 : from.bottom() + 1), QPointF(x, y), QPointF(to.left() - 1, y)},
-            QPointF(x + px(22), y - px(9))};
+    const QString entry = u"New"_s, processing = u"Processing"_s, inDoubt = u"Unknown"_s, authorized = u"Authorized"_s,
+                  awaiting = u"AwaitingCustomer"_s, completed = u"Completed"_s, failure = u"Failed"_s,
+                  cancellation = u"Canceled"_s;
+    const auto box = [this](const QString& name) { return m_nodes.value(name)->box(); };
+    const QRect request = box(entry), open = box(processing), unknown = box(inDoubt), hold = box(authorized),
+                page = box(awaiting), done = box(completed), failed = box(failure), canceled = box(cancellation);
+    const auto above = [](int from, int to, int y) {
+        return QRect(from + px(5), y - px(20), to - from - px(10), px(16));
+    };
+    QVector<Arrow> all;
+    const auto across = [&](const QString& from, const QString& to, int y, const QString& word = {}) {
+        const int start = box(from).right() + 1, end = box(to).left() - 1;
+        all << Arrow{{from, to}, {{start, y}, {end, y}}, word, above(start, end, y), Qt::AlignHCenter};
+    };
+    // Leaves a node at its top or bottom, and turns right.
+    const auto turn = [&](const QString& from, const QString& to, int x, int y, int labelFrom) {
+        const int start = y < box(from).top() ? box(from).top() : box(from).bottom(), end = box(to).left() - 1;
+        all << Arrow{{from, to}, {{x, start}, {x, y}, {end, y}}, {}, above(labelFrom, end, y), Qt::AlignRight};
+    };
+    across(entry, processing, request.center().y(), tr("new key"));
+    for (const QString& retry : {u"replay"_s, u"duplicate"_s, u"mismatch"_s})
+        turn(entry, retry, px(14), box(retry).center().y(), px(12));
+    across(processing, inDoubt, open.center().y());
+    across(inDoubt, completed, done.bottom() - px(10));
+    across(inDoubt, failure, failed.top() + px(20));
+    turn(processing, completed, open.right() - px(14), open.top() - px(22), unknown.center().x());
+    turn(processing, failure, open.right() - px(14), open.bottom() + px(22), unknown.left());
+    turn(processing, cancellation, open.right() - px(32), canceled.center().y(), unknown.left());
+    int x = open.left() + px(14), y = open.bottom() + px(22);
+    all << Arrow{{processing, u"takeover"_s},
+                 {{x, open.bottom()}, {x, y}, {x + px(32), y}, {x + px(32), open.bottom() + 1}},
+                 tr("takeover"),
+                 QRect(QPoint(open.left() - px(6), y + px(4)), QPoint(open.right() - px(38), y + px(20)))};
+    y = open.top() - px(24);
+    all << Arrow{{processing, awaiting},
+                 {{x, open.top()}, {x, y}, {px(40), y}, {px(40), page.bottom() + 1}},
+                 tr("checkout"),
+                 above(px(48), px(190), y)};
+    x = hold.left() + px(16);
+    y = hold.bottom() + px(27);
+    all << Arrow{{processing, authorized},
+                 {{x, open.top()}, {x, hold.bottom() + 1}},
+                 tr("hold"),
+                 above(x - px(110), x - px(2), y),
+                 Qt::AlignRight};
+    x += px(32);
+    all << Arrow{{authorized, processing},
+                 {{x, hold.bottom()}, {x, open.top() - 1}},
+                 tr("capture or cancel"),
+                 above(x + px(2), unknown.center().x() + px(50), y)};
+    across(awaiting, authorized, page.center().y());
+    x = done.left() + px(24);
+    y = px(18);
+    const QVector<QPoint> fromPage{{px(40), page.top()}, {px(40), y}};
+    all << Arrow{{awaiting, failure},
+                 fromPage
+                     + QVector<QPoint>{{width() - px(4), y},
+                                       {width() - px(4), failed.center().y()},
+                                       {failed.right() + 1, failed.center().y()}},
+                 tr("declined or expired"),
+                 above(unknown.left(), width(), y + px(2)),
+                 Qt::AlignRight};
+    all << Arrow{{awaiting, completed},
+                 fromPage + QVector<QPoint>{{x, y}, {x, done.top() - 1}},
+                 tr("paid"),
+                 above(x + px(2), width() - px(4), y + px(36))};
+    return all;
 }
 
-void FlowDiagram::paintWay(QPainter& painter, const Line& line, std::int64_t perMinute, const QString& rate) const
+void FlowDiagram::paintArrow(QPainter& painter, const Arrow& arrow) const
 {
     const Tokens& t = tokensFor(this);
+    const std::int64_t perMinute = m_face.rates.value(arrow.path).perMinute;
     const qreal width = widthOf(perMinute);
     const QColor color = perMinute > 0 ? t.flow : t.lineStrong;
-    const qreal length = width + px(6), half = width / 2 + px(3);
-    QVector<QPointF> points = line.points;
+    QVector<QPointF> points;
+    for (const QPoint& point : arrow.points)
+        points << QPointF(point) + QPointF(0.5, 0.5);
     const QPointF tip = points.last();
-    points.last() -= QPointF(length - 1, 0);
+    const QLineF unit = QLineF(tip, points.at(points.size() - 2)).unitVector();
+    const QPointF back = QPointF(unit.dx(), unit.dy()) * (width + px(6));
+    const QPointF side = QPointF(unit.dy(), -unit.dx()) * (width / 2 + px(3));
+    points.last() += back * 0.9;
     painter.setPen(QPen(color, width, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(rounded(points));
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
-    painter.drawPolygon(QPolygonF({tip, tip + QPointF(-length, -half), tip + QPointF(-length, half)}));
+    painter.drawPolygon(QPolygonF({tip, tip + back + side, tip + back - side}));
 
-    const QFont font = faceFont(Face::Body, QFont::Medium);
-    painter.setFont(font);
+    const QString text = (arrow.word + u' ' + rateText(arrow.path)).trimmed();
+    painter.setFont(fontWithRoom(Face::Second, QFont::Medium, arrow.label.width(), text));
     painter.setPen(perMinute > 0 ? t.ink : t.ink3);
-    painter.drawText(line.label - QPointF(0, width / 2), rate);
+    painter.drawText(arrow.label, static_cast<int>(arrow.side | Qt::AlignVCenter) | Qt::TextDontClip, text);
 }
 
 void FlowDiagram::paintEvent(QPaintEvent*)
@@ -331,30 +326,20 @@ void FlowDiagram::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.fillRect(rect(), t.base);
     painter.setRenderHint(QPainter::Antialiasing);
-    for (const FlowWay& way : m_face.ways)
-        paintWay(painter, lineOf({way.from, way.to}), way.perMinute, way.rate);
-    const QRectF first = nodeRect(PaymentState::Processing);
-    const qreal y = first.center().y();
-    paintWay(painter, {{QPointF(0, y), QPointF(first.left() - 1, y)}, QPointF(0, y - px(12))}, m_face.cameAMinute,
-             m_face.came);
-    painter.setFont(faceFont(Face::Second));
+    for (const Arrow& arrow : arrows())
+        paintArrow(painter, arrow);
+    const QString others = otherPaths();
+    if (others.isEmpty())
+        return;
+    painter.setFont(faceFont(Face::Small));
     painter.setPen(t.ink2);
-    painter.drawText(QPointF(0, y + px(24)), tr("accepted", "payments that came, below their arrow"));
+    painter.drawText(QPoint(px(kRing), height() - px(6)),
+                     wrapSums(tr("Also: %1").arg(others).split(u" · "_s), Face::Small, width() - px(8), 1).value(0));
 }
 
-void FlowDiagram::resizeEvent(QResizeEvent* event)
+void FlowDiagram::resizeEvent(QResizeEvent*)
 {
-    QWidget::resizeEvent(event);
     arrange();
-}
-
-void FlowDiagram::changeEvent(QEvent* event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::ApplicationFontChange)
-        arrange();
-    if (event->type() == QEvent::LanguageChange)
-        setAccessibleName(tr("Payment flow"));
 }
 
 } // namespace tekil::ui

@@ -1,12 +1,12 @@
-// Payments as they flow now: the states with their counts, and each way between them as wide as what takes it. The ways
-// are those of the transition table, so that nothing can be drawn which the table lacks.
+// The idempotency state machine with live rates: what becomes of a request, and the paths between a payment's statuses.
 #pragma once
 
 #include "ui/widgets/theme/state_shape.h"
 
-#include <QHash>
-#include <QVector>
+#include <QMap>
 #include <QWidget>
+
+class QAbstractButton;
 
 namespace tekil::ui {
 
@@ -17,61 +17,56 @@ struct FlowNodeFace {
     bool asks = false; // drawn with a ring: somebody has to look
 };
 
-struct FlowWay {
-    PaymentState from, to;
-    std::int64_t perMinute = 0; // its width follows
-    QString rate; // "402.1 /s"
+// Its ends are named as in console.key_flow: a payment status, "New", "replay", "duplicate", "mismatch" or "takeover".
+using FlowPath = std::pair<QString, QString>;
+
+struct FlowRate {
+    std::int64_t perMinute = 0;
+    bool isExact = true;
 };
 
 struct FlowFace {
-    QHash<PaymentState, FlowNodeFace> nodes;
-    QVector<FlowWay> ways; // one for each row of the transition table
-    std::int64_t cameAMinute = 0;
-    QString came; // "412.7 /s"
-    int currencies = 1; // the open states have a line for each, used or not, so that no box moves
-    QVector<std::pair<Shape, QString>>
-        stages; // AwaitingCustomer, Authorized and Canceled with their counts, once any is used
+    QMap<QString, FlowNodeFace> nodes; // by status
+    QMap<FlowPath, FlowRate> rates; // of the paths that were taken
 };
 
 class FlowNode;
-class StageNode;
 
 class FlowDiagram : public QWidget {
     Q_OBJECT
 public:
+    struct Arrow {
+        FlowPath path;
+        QVector<QPoint> points;
+        QString word; // before the rate
+        QRect label;
+        Qt::Alignment side = Qt::AlignLeft;
+    };
+
     explicit FlowDiagram(QWidget* parent = nullptr);
     void setFace(const FlowFace& face);
     const FlowFace& face() const { return m_face; }
-    QWidget* node(PaymentState state) const;
+    QAbstractButton* node(const QString& name) const;
+    QVector<Arrow> arrows() const;
+    QString rateText(const FlowPath& path) const; // "12/min"
+    QString otherPaths() const; // rare ones without an arrow, while they are taken
     // 1 px for nothing, 8 px for ten thousand a second; in between by the logarithm.
     static qreal widthOf(std::int64_t perMinute);
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void statusActivated(tekil::ui::Shape status);
+    void activated(const QString& node);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void changeEvent(QEvent* event) override;
 
 private:
-    struct Line {
-        QVector<QPointF> points;
-        QPointF label; // where its rate begins
-    };
     void arrange();
-    void showStages();
-    int graphHeight() const; // without the row of stages
-    int endOffset() const;
-    int sumLines() const;
-    QRect nodeRect(PaymentState state) const;
-    Line lineOf(const PaymentTransition& row) const;
-    void paintWay(QPainter& painter, const Line& line, std::int64_t perMinute, const QString& rate) const;
+    void paintArrow(QPainter& painter, const Arrow& arrow) const;
 
     FlowFace m_face;
-    QHash<PaymentState, FlowNode*> m_nodes;
-    QVector<StageNode*> m_stages;
+    QMap<QString, FlowNode*> m_nodes;
 };
 
 } // namespace tekil::ui

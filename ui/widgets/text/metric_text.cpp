@@ -44,7 +44,7 @@ constexpr std::array kEntries{
           QT_TRANSLATE_NOOP("MetricText", "Share of the last minute's payments that touch the busiest account."),
           QT_TRANSLATE_NOOP("MetricText", "If lock waits rise, change the account's posting mode.")},
     Entry{u"unknown_count", Unit::Count, QT_TRANSLATE_NOOP("MetricText", "Unknown payments"),
-          QT_TRANSLATE_NOOP("MetricText", "Payments and refunds whose outcome is not known."),
+          QT_TRANSLATE_NOOP("MetricText", "Payments whose outcome is not known. Refunds have their own line."),
           QT_TRANSLATE_NOOP("MetricText", "Contact the provider, then review the Unknown page.")},
     Entry{
         u"reconcile_age", Unit::Seconds, QT_TRANSLATE_NOOP("MetricText", "Reconciliation lag"),
