@@ -118,11 +118,16 @@ void MainWindow::showFirstRun()
     auto* page = new FirstRunPage(m_engine);
     m_stack->addWidget(page);
     m_stack->setCurrentWidget(page);
-    connect(page, &FirstRunPage::finished, this, [this, page](const QString& login) {
-        m_signIn->loginField()->setText(login);
-        m_stack->setCurrentWidget(m_signIn);
-        page->deleteLater();
-    });
+    connect(page, &FirstRunPage::finished, this,
+            [this, page](const QString& login, const QString& password, const QString& paymentId) {
+                m_signIn->loginField()->setText(login);
+                m_stack->setCurrentWidget(m_signIn);
+                page->deleteLater();
+                if (login.isEmpty())
+                    return;
+                openWhenSignedIn(paymentId);
+                m_signIn->signIn(login, password);
+            });
 }
 
 void MainWindow::changePassword()

@@ -37,6 +37,7 @@ public:
     const SignInPlace& place() const { return m_place; }
     QString message() const;
     void clearPassword();
+    void signIn(const QString& login, const QString& password);
     void signInAsDemoUser(const QString& role); // does nothing outside a demo workspace
     // The page stands over the work of this person, who may come back to it or sign out; empty: it does not.
     void setLocked(const QString& login);
@@ -73,7 +74,6 @@ private:
     void addPeople(QVBoxLayout* column);
     QVector<DemoPerson> readPeople() const;
     void trySignIn();
-    void signIn(const QString& login, const QString& password);
     void onSessionState();
     void onEngine();
     void stop(const QString& sentence, const QString& whatToDo);

@@ -1,6 +1,7 @@
--- needs: setup/change_setup_as_owner setup/preview_setup
+-- needs: setup/change_setup_as_owner setup/preview_setup days/set_ledger_zone
 -- The guided setup of a database without operators: all changes are applied, or none. Each is an object of kind, name,
 -- amountMinor, change and secret (hex). Funding and merchants use the account that was opened before them.
+-- The kind set_zone names the ledger's time zone.
 -- With only_check, the changes are validated independently and nothing is applied. A refusal's facts name the change by `index`.
 create or replace function tekil.first_setup(changes jsonb, only_check boolean, made_by text) returns jsonb
     language plpgsql
@@ -23,7 +24,11 @@ begin
         if item ->> 'kind' = 'change_merchant' then
             change := change || jsonb_build_object('defaultAccountId', made -> 'accountId');
         end if;
-        if only_check then
+        if item ->> 'kind' = 'set_zone' then
+            continue when only_check;
+            continue when tekil.set_ledger_zone(item ->> 'name', made_by);
+            answer := tekil.answer('change_invalid', '{"field": "name", "problem": "zone"}');
+        elsif only_check then
             look := tekil.preview_setup(item ->> 'kind', item ->> 'name', null, change);
             answer := tekil.answer(coalesce(look.code, 'done'), look.facts);
         else

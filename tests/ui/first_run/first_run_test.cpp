@@ -10,7 +10,9 @@
 #include "ui/shell/setup/first_run_page.h"
 #include "ui/shell/setup/password_dialog.h"
 #include "ui/shell/setup/secrets.h"
+#include "ui/shell/setup/try_payment.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QPlainTextEdit>
 #include <QProcess>
@@ -117,7 +119,10 @@ private Q_SLOTS:
         start();
         auto* page = m_window->findChild<FirstRunPage*>();
         QVERIFY(page && page->isVisible());
-        fill(page, {{u"label"_s, u"prod"_s}, {u"port"_s, u"0"_s}, {u"adminPort"_s, u"0"_s}});
+        fill(page, {{u"label"_s, u"prod"_s},
+                    {u"port"_s, u"0"_s},
+                    {u"adminPort"_s, u"0"_s},
+                    {u"ledgerZone"_s, u"Asia/Tokyo"_s}});
         next(page, FirstRunPage::Operators);
         auto* admin = page->findChild<SetupForm*>(u"operator0"_s);
         fill(admin, {{u"login"_s, u"Admin One"_s}});
@@ -148,13 +153,27 @@ private Q_SLOTS:
         QVERIFY(curl.readAllStandardOutput().contains("Idempotent-Replayed: true"));
         payByCheckoutAndCapture(page);
         click(page->nextButton());
-        QVERIFY(m_window->signInPage()->isVisible());
+        QVERIFY(page->isVisible() && page->band()->isVisible()); // the passwords stay until they are saved
+        page->findChild<QCheckBox*>()->setChecked(true);
+        const QString payment = page->findChild<TryPayment*>()->paymentId();
+        click(page->nextButton());
+        QTRY_VERIFY(m_window->session());
+        QCOMPARE(m_window->session()->facts().login, u"admin.one"_s);
+        QCOMPARE(payment.size(), 36);
+        QCOMPARE(m_window->page()->place().record, payment);
         QVERIFY(m_window->windowTitle().startsWith(u"PROD"_s));
     }
 
     void anOperatorRequestsARefundAndChangesThePassword()
     {
+        m_window->lock();
+        Q_EMIT m_window->signInPage()->signOutWanted();
         signIn(u"desk.one"_s, m_chosen);
+        QString zone;
+        m_window->session()->ask(
+            Lane::Inspector, {{u"zone"_s, u"select min(time_zone) from console.ledger_days()"_s, {}}}, this,
+            [&zone](const Answer& got) { zone = got.failed() ? u"failed"_s : got.rows.front().front().text(0); });
+        QTRY_COMPARE(zone, u"Asia/Tokyo"_s);
         auto* inspector = static_cast<payments::PaymentInspector*>(oldestRowOf(u"payments"_s, 2)->inspector());
         click(inspector->acts()->button(u"reverse_payment"_s));
         auto* request = openDialog<actions::RequestDialog>();

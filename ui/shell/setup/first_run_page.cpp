@@ -3,14 +3,17 @@
 #include "ui/shell/act_words.h"
 #include "ui/shell/appearance.h"
 #include "ui/shell/setup/secrets.h"
+#include "ui/shell/setup/try_payment.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
 #include <QLineEdit>
 #include <QPainter>
 #include <QScrollArea>
 #include <QStackedWidget>
+#include <QTimeZone>
 
 namespace tekil::ui {
 
@@ -39,6 +42,12 @@ QJsonObject changeOf(const QString& kind, const QString& name, const QJsonObject
     return json;
 }
 
+QString desktopZone()
+{
+    const QString zone = QString::fromLatin1(QTimeZone::systemTimeZoneId());
+    return fixedChoices(u"ledgerZone"_s).contains(zone) ? zone : u"UTC"_s;
+}
+
 } // namespace
 
 FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
@@ -50,8 +59,10 @@ FirstRunPage::FirstRunPage(EmbeddedEngine* engine, QWidget* parent)
       m_provider(new SetupForm({u"bank"_s, u"name"_s, u"url"_s, u"capability"_s},
                                {{u"bank"_s, u"simulated"_s}, {u"name"_s, u"bank"_s}})),
       m_merchant(new SetupForm({u"name"_s, u"currency"_s, u"owner"_s, u"balance"_s},
-                               {{u"name"_s, u"shop"_s}, {u"currency"_s, u"TRY"_s}, {u"balance"_s, u"1000"_s}}))
+                               {{u"name"_s, u"shop"_s}, {u"currency"_s, u"TRY"_s}, {u"balance"_s, u"1000"_s}})),
+      m_zone(new SetupForm({u"ledgerZone"_s}, {{u"ledgerZone"_s, desktopZone()}})), m_saved(new QCheckBox)
 {
+    m_workspace->layout()->addWidget(m_zone);
     for (QWidget* step : std::initializer_list<QWidget*>{m_workspace, buildOperators(), m_provider, m_merchant})
         m_steps->addWidget(scrolled(step));
     buildLayout();
@@ -100,6 +111,7 @@ void FirstRunPage::buildLayout()
     column->addSpacing(px(8));
     column->addWidget(m_steps, 1);
     column->addWidget(m_band);
+    column->addWidget(m_saved);
     auto* buttons = new QHBoxLayout;
     m_skip->setWeight(Button::Weight::Quiet);
     m_next->setWeight(Button::Weight::Primary);
@@ -141,6 +153,7 @@ void FirstRunPage::showStep(Step step)
     m_band->hide();
     setBusy(false);
     m_back->setVisible(step != Workspace && step != TestPayment);
+    m_saved->setVisible(step == TestPayment && !(m_result.passwords.isEmpty() && m_result.apiKey.isEmpty()));
     m_skip->setVisible(step == Workspace || step == Provider);
     retranslate();
     if (auto* form = m_steps->currentWidget()->findChild<SetupForm*>())
@@ -150,7 +163,7 @@ void FirstRunPage::showStep(Step step)
 void FirstRunPage::next()
 {
     if (m_step == TestPayment)
-        return Q_EMIT finished(m_adminLogin);
+        return finish();
     m_band->hide();
     if (m_step == Workspace) {
         setBusy(true);
@@ -160,10 +173,21 @@ void FirstRunPage::next()
         send(m_step != Merchant);
 }
 
+void FirstRunPage::finish()
+{
+    if (!m_saved->isHidden() && !m_saved->isChecked()) {
+        m_saved->setFocus();
+        return fail(tr("Save the passwords and keys first."),
+                    tr("They cannot be shown again. Then tick the box below."));
+    }
+    const auto* payment = findChild<TryPayment*>();
+    Q_EMIT finished(m_adminLogin, m_adminPassword, payment ? payment->paymentId() : QString());
+}
+
 void FirstRunPage::skip()
 {
     if (m_step == Workspace)
-        Q_EMIT finished({});
+        Q_EMIT finished({}, {}, {});
     else if (readOperators())
         send(false);
 }
@@ -172,6 +196,8 @@ bool FirstRunPage::readOperators()
 {
     m_changes.clear();
     m_result = {};
+    const QString zone = m_zone->read().value_or(QJsonObject()).value(u"ledgerZone"_s).toString();
+    m_changes << Change{changeOf(u"set_zone"_s, zone, {}), Workspace, m_zone, u"ledgerZone"_s};
     QStringList logins;
     for (std::size_t i = 0; i < kRoles.size(); ++i) {
         SetupForm* form = m_operators.at(i);
@@ -186,6 +212,8 @@ bool FirstRunPage::readOperators()
             return !form->markWrong(u"login"_s, setupProblemText({{u"problem"_s, u"taken"_s}}));
         if (!password.problem.isEmpty())
             return !form->markWrong(u"givenPassword"_s, password.problem);
+        if (logins.isEmpty())
+            m_adminPassword = password.shown.isEmpty() ? values->value(u"givenPassword"_s).toString() : password.shown;
         logins << login;
         if (!password.shown.isEmpty())
             m_result.passwords.append({login, password.shown});
@@ -309,9 +337,12 @@ void FirstRunPage::retranslate()
     for (std::size_t i = 0; i < m_roles.size(); ++i)
         m_roles.at(i)->setText(roles.at(static_cast<qsizetype>(i)));
     m_merchant->setHint(u"name"_s, tr("The merchant's name: lower-case letters, digits, _ and -."));
+    m_saved->setText(tr("I have saved the passwords and keys"));
     m_back->setText(tr("Back"));
     m_skip->setText(m_step == Workspace ? tr("Connect to another database") : tr("Finish with operators only"));
-    m_next->setText(m_step == TestPayment ? tr("Go to sign-in") : m_step == Merchant ? tr("Create") : tr("Next"));
+    m_next->setText(m_step == TestPayment ? tr("Sign in as %1").arg(m_adminLogin)
+                    : m_step == Merchant  ? tr("Create")
+                                          : tr("Next"));
 }
 
 void FirstRunPage::changeEvent(QEvent* event)

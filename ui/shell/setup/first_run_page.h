@@ -8,6 +8,7 @@
 
 #include <array>
 
+class QCheckBox;
 class QStackedWidget;
 
 namespace tekil::ui {
@@ -25,7 +26,8 @@ public:
     MessageBand* band() const { return m_band; }
 
 Q_SIGNALS:
-    void finished(const QString& login); // of the admin; empty if the setup was left
+    // The admin's login and password, and the test payment if one was sent. All are empty if the setup was left.
+    void finished(const QString& login, const QString& password, const QString& paymentId);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -43,6 +45,7 @@ private:
     QWidget* buildOperators();
     void showStep(Step step);
     void next();
+    void finish();
     void skip();
     bool readOperators();
     bool readProvider();
@@ -65,7 +68,9 @@ private:
     Step m_step = Workspace;
     QVector<Change> m_changes;
     FirstRunResult m_result;
-    QString m_adminLogin;
+    SetupForm* m_zone;
+    QCheckBox* m_saved;
+    QString m_adminLogin, m_adminPassword;
     bool m_isApplying = false;
 };
 

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QJsonArray>
+#include <QTimeZone>
 
 namespace tekil::ui {
 
@@ -178,6 +179,9 @@ Fields channelFields()
 Fields otherFields()
 {
     return {{u"currency"_s, {Choice, Texts::tr("Currency")}},
+            {u"ledgerZone"_s,
+             {Choice, Texts::tr("Business time zone"),
+              Texts::tr("Day close, reports and today's totals count days in this zone.")}},
             {u"accountKind"_s, {Choice, Texts::tr("Account type")}},
             {u"owner"_s, {Text, Texts::tr("Account holder"), {}, true}},
             {u"status"_s, {Choice, Texts::tr("Status")}},
@@ -245,6 +249,13 @@ SetupField setupField(const QString& id)
 
 QStringList fixedChoices(const QString& id)
 {
+    if (id == u"ledgerZone"_s) {
+        QStringList zones{u"UTC"_s};
+        for (const QByteArray& zone : QTimeZone::availableTimeZoneIds())
+            if (zone.contains('/'))
+                zones << QString::fromLatin1(zone);
+        return zones;
+    }
     if (id == u"currency"_s || id == u"limitCurrency"_s) {
         QStringList codes;
         for (const Currency& currency : allCurrencies())
@@ -265,7 +276,8 @@ QString choiceText(const QString& id, const QString& code)
 {
     if (id == u"role"_s)
         return roleWord(code);
-    if (id.endsWith(u"rovider"_s) || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s))
+    if (id.endsWith(u"rovider"_s) || id == u"merchant"_s || id == u"profile"_s || id.endsWith(u"urrency"_s)
+        || id == u"ledgerZone"_s)
         return code;
     const QHash<QString, QString> texts{{u"none"_s, Texts::tr("Neither idempotency nor status inquiry")},
                                         {u"inquiry"_s, Texts::tr("Status inquiry")},

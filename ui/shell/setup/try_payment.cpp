@@ -152,8 +152,10 @@ void TryPayment::onResponse(const QString& key, int status, const QString& body)
     const bool isPayment = response[u"status"].isString(); // a problem's status is a number
     // A poll that brings no news leaves a refusal in sight.
     const bool isNews = wasPost || (isPayment && response[u"status"] != m_payment.value(u"status"));
-    if (isPayment)
+    if (isPayment) {
         m_payment = response;
+        m_paymentId = response[u"operationId"].toString();
+    }
     const QString now = m_payment.value(u"status").toString();
     if (isNews) {
         const bool isRefused = !isPayment || status == 402;

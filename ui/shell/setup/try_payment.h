@@ -21,6 +21,7 @@ class TryPayment : public QWidget {
     Q_OBJECT
 public:
     TryPayment(EmbeddedEngine* engine, QString apiKey, QString currency, bool isSimulated);
+    QString paymentId() const { return m_paymentId; } // of the last one that was sent
 
 Q_SIGNALS:
     void grown();
@@ -36,7 +37,7 @@ private:
     EmbeddedEngine* m_engine;
     const QString m_apiKey, m_currency;
     const bool m_isSimulated;
-    QString m_key, m_body;
+    QString m_key, m_body, m_paymentId;
     QString m_awaitedKey; // of the request whose response counts
     bool m_isSending = false; // a POST is under way
     QJsonObject m_payment; // as the engine returned it last
