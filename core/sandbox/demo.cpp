@@ -72,7 +72,7 @@ struct Demo::Impl {
           settlement({.name = "demo settlement", .period = options.settlementPeriod},
                      [this] { return deliverFiles(); }),
           salaries({.name = "demo salaries", .period = 15s}, [this] { return refillAccounts(); }),
-          stages({.name = "demo stages", .period = 30s, .startsAtOnce = true},
+          stages({.name = "demo stages", .period = 55s, .startsAtOnce = true},
                  [this] { return stagedTraffic->playRound(); })
     {
     }

@@ -16,7 +16,7 @@ struct DemoOptions {
     std::string ownerDsn;            // tekil_owner: seeds what is missing
     std::filesystem::path
         directory; // the workspace: DIR/demo-logins, DIR/demo-merchants and the banks' books (each 0600) are kept here
-    std::chrono::milliseconds gap{180}; // between two payments, on average
+    std::chrono::milliseconds gap{3'000}; // between two payments; faster traffic would dwarf the history
     std::chrono::milliseconds settlementPeriod{40'000}; // between a bank's settlement files
     bool withHistory = true; // a month of it, if the workspace has no payments yet
 };

@@ -61,14 +61,14 @@ void Traffic::sendNext()
         m_world.merchants[static_cast<std::size_t>(below(std::ssize(m_world.merchants)))]);
     send(payment);
     const std::int64_t oddity = below(100);
-    if (oddity < 2) { // a double click, or a client that was not patient
+    if (oddity < 8) { // a double click, or a client that was not patient
         for (std::int64_t i = 0; i <= below(3); ++i)
-            m_loop.after(std::chrono::milliseconds(below(900)), [this, payment] { send(payment); });
-    } else if (oddity < 3) { // the same key with other money
+            m_loop.after(std::chrono::milliseconds(below(500)), [this, payment] { send(payment); });
+    } else if (oddity < 12) { // the same key with other money
         Payment other = payment;
         other.body.insert(1, "\"description\":\"changed\",");
         m_loop.after(400ms, [this, other] { send(other); });
-    } else if (oddity < 5) { // the same invoice with a new key
+    } else if (oddity < 14) { // the same invoice with a new key
         Payment other = payment;
         other.key += "-again";
         m_loop.after(600ms, [this, other] { send(other); });

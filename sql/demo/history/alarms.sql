@@ -1,5 +1,5 @@
 -- The alarms of the outage from $2 to $3, which lasted until the file of $4, and the one that the oldest Unknown payment
--- keeps active. operations1 has acknowledged them, and all others that are active at $1 except those for cases.
+-- keeps active. operations1 has acknowledged them, and all others that are active at $1.
 with raised as (
     insert into tekil.alarm (kind, subject, priority, began_at, raised_at, cleared_at, value, peak, threshold, cause)
     select a.kind, a.subject, a.priority, a.began_at, a.began_at + interval '5 seconds', a.cleared_at, a.peak, a.peak, a.threshold, a.cause
@@ -14,6 +14,5 @@ insert into tekil.alarm_answer (kind, subject, answer, operator_id, at)
 select a.kind, a.subject, 'acknowledged', o.operator_id, least(a.at + interval '4 minutes', $1::timestamptz)
   from (select r.kind, r.subject, r.raised_at as at from raised r
         union all
-        select c.kind, c.subject, c.worsened_at from tekil.alarm_conditions($1::timestamptz) c
-         where c.kind in ('unknown', 'refund', 'parked_messages')) a
+        select c.kind, c.subject, c.worsened_at from tekil.alarm_conditions($1::timestamptz) c) a
   join tekil.operator o on o.login = 'operations1'

@@ -7,8 +7,8 @@ bucket as materialized (
     select r.step, t.at, t.at >= $1::timestamptz - r.of_subjects - w.width as has_subjects, s.seconds,
            hashint8(date_part('epoch', t.at)::bigint + r.step) & 1048575 as luck,
            -- Payments in a thousand seconds. Business has grown over the year, and the last hour leads to the live rate.
-           ((55 * case r.step when 86400 then (pg_temp.rhythm(t.at + interval '5 hours 26 minutes')) else pg_temp.rhythm(t.at + w.width / 2) end
-                * (1000 - s.age / 86400) / 1000 * least(s.age, 3600) + 5500 * greatest(3600 - s.age, 0)) / 3600)::bigint as rate,
+           ((10 * case r.step when 86400 then (pg_temp.rhythm(t.at + interval '5 hours 26 minutes')) else pg_temp.rhythm(t.at + w.width / 2) end
+                * (1000 - s.age / 86400) / 3000 * least(s.age, 3600) + 400 * greatest(3600 - s.age, 0)) / 3600)::bigint as rate,
            greatest(date_part('epoch', least(t.at + w.width, $3::timestamptz) - greatest(t.at, $2::timestamptz))::int, 0) as outage_seconds,
            u.payments + case when t.at + w.width > $2::timestamptz and t.at < $4::timestamptz
                              then least(24, 1 + 24 * date_part('epoch', t.at + w.width - $2::timestamptz)::int

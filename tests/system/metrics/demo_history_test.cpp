@@ -140,6 +140,10 @@ private Q_SLOTS:
         row("an outage's refusals", "bool_or(requests > 0) from console.refusal_series(now() - interval '30 days', "
                                     "now(), 'cause') where subject = 'provider-unavailable'");
         row("an outage's alarms", "count(*) > 0 from tekil.alarm where cleared_at is not null");
+        row("no open alarm",
+            "count(*) = 0 from console.active_alarms() w where not exists (select from tekil.alarm_answer a"
+            " where (a.kind, a.subject) = (w.kind, w.subject) and extract(epoch from a.at) * 1000000 >= "
+            "w.worsened_us)");
         row("an audit log in order", "count(*) = 0 from (select at < lag(at) over (order by entry_id) as early from "
                                      "tekil.audit_log) l where early");
         row("guards in force", "count(*) = 0 from pg_trigger where tgenabled <> 'O'");
@@ -155,12 +159,13 @@ private Q_SLOTS:
         for (const std::string range :
              {"5 min", "15 min", "1 hour", "6 hours", "1 day", "7 days", "30 days", "90 days", "365 days"})
             for (const char* breakdown : {"all", "merchant", "provider"}) {
-                const std::string filled = sql("with seeded as (select max(at) as until from tekil.metric_sample)"
-                                               " select count(distinct at) filter (where tps > 0 or step_seconds = 1) "
-                                               "* min(step_seconds) * interval '1 second'"
-                                               " >= 0.98 * interval '"
-                                               + range + "' from seeded, console.metric_series(until - interval '"
-                                               + range + "', until, '" + breakdown + "')");
+                const std::string filled = sql(
+                    "with seeded as (select max(at) as until from tekil.metric_sample)"
+                    " select count(distinct at) filter (where tps > 0 or step_seconds <= 300) "
+                    "* min(step_seconds) * interval '1 second'"
+                    " >= 0.98 * interval '"
+                    + range + "' from seeded, console.metric_series(until - interval '" + range + "', until, '"
+                    + breakdown + "')");
                 QVERIFY2(filled == "t", (range + " " + breakdown).c_str());
             }
     }

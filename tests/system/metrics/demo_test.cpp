@@ -13,6 +13,7 @@ std::unique_ptr<sandbox::Demo> startDemo(EngineLab& lab)
 {
     auto demo = sandbox::Demo::open({.ownerDsn = lab.engine().dsn() + " user=tekil_owner",
                                      .directory = lab.directory(),
+                                     .gap = 180ms,
                                      .settlementPeriod = 3s,
                                      .withHistory = false})
                     .value();
