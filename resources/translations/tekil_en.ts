@@ -181,16 +181,6 @@
     </message>
 </context>
 <context>
-    <name>Overview</name>
-    <message numerus="yes">
-        <source>%n payments</source>
-        <translation>
-            <numerusform>%n payment</numerusform>
-            <numerusform>%n payments</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ProposalWords</name>
     <message numerus="yes">
         <source>%n payouts</source>
@@ -468,22 +458,22 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::overview::EngineList</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>tekil::ui::overview::OverviewPage</name>
     <message numerus="yes">
         <source>%n engines running</source>
         <translation>
             <numerusform>%n engine running</numerusform>
             <numerusform>%n engines running</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::overview::StatusList</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
         </translation>
     </message>
 </context>

@@ -2133,10 +2133,6 @@
         <translation>hesap %1</translation>
     </message>
     <message>
-        <source>threshold %1</source>
-        <translation>eşik %1</translation>
-    </message>
-    <message>
         <source>Run tekild verify and escalate the rows that it lists.</source>
         <translation>tekild verify komutunu çalıştırıp listelenen kayıtları yetkiliye iletin.</translation>
     </message>
@@ -2572,6 +2568,11 @@
     <message>
         <source>Free or add space. Payments stop when the disk is full.</source>
         <translation>Yer açın veya diski büyütün. Disk dolunca ödemeler durur.</translation>
+    </message>
+    <message>
+        <source>%1 above %2</source>
+        <comment>a metric, its threshold</comment>
+        <translation>%1: %2 eşiğinin üzerinde</translation>
     </message>
 </context>
 <context>
@@ -6909,10 +6910,6 @@
         <translation>Belirsiz ödemeler</translation>
     </message>
     <message>
-        <source>Payments and refunds whose outcome is not known.</source>
-        <translation>Sonucu bilinmeyen ödeme ve iadeler.</translation>
-    </message>
-    <message>
         <source>Contact the provider, then review the Unknown page.</source>
         <translation>Sağlayıcıyla görüşüp Belirsiz sayfasını inceleyin.</translation>
     </message>
@@ -7027,6 +7024,10 @@
     <message>
         <source>Requests refused without a payment, by the merchant that sent them.</source>
         <translation>Ödeme oluşmadan reddedilen istekler, gönderen işyerine göre.</translation>
+    </message>
+    <message>
+        <source>Payments whose outcome is not known. Refunds have their own line.</source>
+        <translation>Sonucu bilinmeyen ödemeler. İadeler ayrı bir çizgide gösterilir.</translation>
     </message>
 </context>
 <context>
@@ -7198,10 +7199,6 @@
 <context>
     <name>Overview</name>
     <message>
-        <source>since %1</source>
-        <translation>başlangıç %1</translation>
-    </message>
-    <message>
         <source>/s</source>
         <comment>a second</comment>
         <translation>/sn</translation>
@@ -7210,32 +7207,6 @@
         <source>/min</source>
         <comment>a minute</comment>
         <translation>/dk</translation>
-    </message>
-    <message>
-        <source>Payments</source>
-        <translation>Ödemeler</translation>
-    </message>
-    <message>
-        <source>Completed</source>
-        <translation>Tamamlanan</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Başarısız</translation>
-    </message>
-    <message>
-        <source>Oldest processing</source>
-        <translation>En eski işlenen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n payments</source>
-        <translation>
-            <numerusform>%n ödeme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unknown</source>
-        <translation>Belirsiz</translation>
     </message>
     <message>
         <source>oldest %1</source>
@@ -7272,22 +7243,6 @@
     <message>
         <source>for %1</source>
         <translation>%1</translation>
-    </message>
-    <message>
-        <source>awaiting outcome</source>
-        <translation>sonuç bekleniyor</translation>
-    </message>
-    <message>
-        <source>Oldest Unknown</source>
-        <translation>En eski belirsiz</translation>
-    </message>
-    <message>
-        <source>all outcomes known</source>
-        <translation>tüm sonuçlar belli</translation>
-    </message>
-    <message>
-        <source>total</source>
-        <translation>toplam</translation>
     </message>
     <message>
         <source>Ledger not checked</source>
@@ -7334,10 +7289,6 @@
         <translation>açık tutar yok</translation>
     </message>
     <message>
-        <source>%1 open</source>
-        <translation>%1 açık</translation>
-    </message>
-    <message>
         <source>posted to the ledger</source>
         <translation>deftere işlendi</translation>
     </message>
@@ -7346,13 +7297,36 @@
         <translation>kayıt yapılmadı</translation>
     </message>
     <message>
-        <source>last %1 s</source>
-        <translation>son %1 sn</translation>
+        <source>%1 in total</source>
+        <translation>toplam %1</translation>
+    </message>
+</context>
+<context>
+    <name>OverviewPage</name>
+    <message>
+        <source>responding · %1</source>
+        <translation>yanıt veriyor · %1</translation>
     </message>
     <message>
-        <source>1 min peak %1</source>
-        <comment>the most in one second of the last minute</comment>
-        <translation>1 dk tepe %1</translation>
+        <source>no calls yet</source>
+        <translation>henüz çağrı yok</translation>
+    </message>
+    <message>
+        <source>disabled</source>
+        <comment>a provider</comment>
+        <translation>devre dışı</translation>
+    </message>
+    <message>
+        <source>rejects authentication</source>
+        <translation>kimlik doğrulamayı reddediyor</translation>
+    </message>
+    <message>
+        <source>limiting requests</source>
+        <translation>istekleri sınırlıyor</translation>
+    </message>
+    <message>
+        <source>not responding</source>
+        <translation>yanıt vermiyor</translation>
     </message>
 </context>
 <context>
@@ -8867,6 +8841,21 @@
     <message>
         <source>Secrets cannot be stored until an engine is started with --secrets-key-file.</source>
         <translation>Bir motor --secrets-key-file ile başlatılana kadar gizli anahtarlar saklanamaz.</translation>
+    </message>
+</context>
+<context>
+    <name>RailEntries</name>
+    <message>
+        <source>Transactions</source>
+        <translation>İşlemler</translation>
+    </message>
+    <message>
+        <source>Books</source>
+        <translation>Defterler</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>Metrikler</translation>
     </message>
 </context>
 <context>
@@ -11804,6 +11793,14 @@
         <source>This is another merchant&apos;s account or wallet. Check the number, or allow it below.</source>
         <translation>Bu, başka bir işyerinin hesabı veya cüzdanı. Numarayı kontrol edin veya aşağıdan izin verin.</translation>
     </message>
+    <message>
+        <source>Business time zone</source>
+        <translation>İş saat dilimi</translation>
+    </message>
+    <message>
+        <source>Day close, reports and today&apos;s totals count days in this zone.</source>
+        <translation>Gün kapanışı, raporlar ve bugünün toplamları günleri bu saat dilimine göre sayar.</translation>
+    </message>
 </context>
 <context>
     <name>SetupNouns</name>
@@ -13056,10 +13053,6 @@
         <translation>Yalnızca operatörlerle bitir</translation>
     </message>
     <message>
-        <source>Go to sign-in</source>
-        <translation>Oturum açmaya geç</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>Oluştur</translation>
     </message>
@@ -13071,6 +13064,22 @@
         <source>Connect to another database</source>
         <translation>Başka veritabanına bağlan</translation>
     </message>
+    <message>
+        <source>Save the passwords and keys first.</source>
+        <translation>Önce parolaları ve anahtarları kaydedin.</translation>
+    </message>
+    <message>
+        <source>They cannot be shown again. Then tick the box below.</source>
+        <translation>Bunlar bir daha gösterilemez. Ardından aşağıdaki kutuyu işaretleyin.</translation>
+    </message>
+    <message>
+        <source>I have saved the passwords and keys</source>
+        <translation>Parolaları ve anahtarları kaydettim</translation>
+    </message>
+    <message>
+        <source>Sign in as %1</source>
+        <translation>%1 olarak oturum aç</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::FlowDiagram</name>
@@ -13079,18 +13088,61 @@
         <translation>%1 → %2: %3</translation>
     </message>
     <message>
-        <source>accepted</source>
-        <comment>payments that came, below their arrow</comment>
-        <translation>kabul edilen</translation>
-    </message>
-    <message>
         <source>Payment flow</source>
         <translation>Ödeme akışı</translation>
     </message>
     <message>
-        <source>%1 received</source>
-        <comment>rate of payments</comment>
-        <translation>%1 alındı</translation>
+        <source>Replay</source>
+        <translation>Tekrar yanıtı</translation>
+    </message>
+    <message>
+        <source>409 In progress</source>
+        <translation>409 Sürüyor</translation>
+    </message>
+    <message>
+        <source>422 Mismatch</source>
+        <translation>422 Uyuşmazlık</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <comment>of a merchant</comment>
+        <translation>Talep</translation>
+    </message>
+    <message>
+        <source>takeover</source>
+        <translation>devralma</translation>
+    </message>
+    <message>
+        <source>%1/min</source>
+        <translation>%1/dk</translation>
+    </message>
+    <message>
+        <source>new key</source>
+        <translation>yeni anahtar</translation>
+    </message>
+    <message>
+        <source>checkout</source>
+        <translation>ödeme sayfası</translation>
+    </message>
+    <message>
+        <source>hold</source>
+        <translation>provizyon</translation>
+    </message>
+    <message>
+        <source>capture or cancel</source>
+        <translation>tahsil veya iptal</translation>
+    </message>
+    <message>
+        <source>declined or expired</source>
+        <translation>reddedildi veya süresi doldu</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>ödendi</translation>
+    </message>
+    <message>
+        <source>Also: %1</source>
+        <translation>Ayrıca: %1</translation>
     </message>
 </context>
 <context>
@@ -13334,6 +13386,13 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::PageTitle</name>
+    <message>
+        <source>Pages</source>
+        <translation>Sayfalar</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::PasswordDialog</name>
     <message>
         <source>Change password</source>
@@ -13428,6 +13487,11 @@
         <translation>
             <numerusform>%1, bekleyen %n</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>More</source>
+        <comment>pages</comment>
+        <translation>Daha fazla</translation>
     </message>
 </context>
 <context>
@@ -14136,6 +14200,14 @@
     <message>
         <source>Resume</source>
         <translation>Sürdür</translation>
+    </message>
+    <message>
+        <source>Back (Alt+Left)</source>
+        <translation>Geri (Alt+Sol)</translation>
+    </message>
+    <message>
+        <source>Forward (Alt+Right)</source>
+        <translation>İleri (Alt+Sağ)</translation>
     </message>
 </context>
 <context>
@@ -16674,6 +16746,14 @@
         <source>Show payments</source>
         <translation>Ödemeleri göster</translation>
     </message>
+    <message>
+        <source>Expand the chart</source>
+        <translation>Grafiği büyüt</translation>
+    </message>
+    <message>
+        <source>Show all charts (Esc)</source>
+        <translation>Tüm grafikleri göster (Esc)</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::metrics::MetricsPage</name>
@@ -16853,20 +16933,30 @@
     </message>
 </context>
 <context>
-    <name>tekil::ui::overview::EngineList</name>
+    <name>tekil::ui::overview::DemoJobs</name>
     <message>
-        <source>Engines</source>
-        <translation>Motorlar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n motor daha</numerusform>
-        </translation>
+        <source>Start here</source>
+        <translation>Buradan başlayın</translation>
     </message>
     <message>
-        <source>No engine has run in the last 24 hours.</source>
-        <translation>Son 24 saatte hiçbir motor çalışmadı.</translation>
+        <source>Resolve an Unknown payment</source>
+        <translation>Belirsiz bir ödemeyi çözün</translation>
+    </message>
+    <message>
+        <source>Approve a refund, as finance1</source>
+        <translation>finance1 olarak iade onaylayın</translation>
+    </message>
+    <message>
+        <source>To sign in as finance1, open the menu at the top right.</source>
+        <translation>finance1 olarak oturum açmak için sağ üstteki menüyü açın.</translation>
+    </message>
+    <message>
+        <source>Read a key&apos;s history</source>
+        <translation>Anahtar geçmişini okuyun</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Kapat</translation>
     </message>
 </context>
 <context>
@@ -16876,28 +16966,8 @@
         <translation>Genel bakış</translation>
     </message>
     <message>
-        <source>as of %1</source>
-        <translation>%1 itibarıyla</translation>
-    </message>
-    <message>
         <source>%1 payments</source>
         <translation>%1 ödeme</translation>
-    </message>
-    <message>
-        <source>Showing older data. Retrying every second. %1</source>
-        <translation>Veriler güncel değil. Saniyede bir yeniden deneniyor. %1</translation>
-    </message>
-    <message>
-        <source>Retrying every second. %1</source>
-        <translation>Saniyede bir yeniden deneniyor. %1</translation>
-    </message>
-    <message>
-        <source>Could not load the overview.</source>
-        <translation>Genel bakış yüklenemedi.</translation>
-    </message>
-    <message>
-        <source>all engines, now and in the last minute</source>
-        <translation>tüm motorlar, anlık ve son bir dakika</translation>
     </message>
     <message>
         <source>loading</source>
@@ -16924,6 +16994,43 @@
     <message>
         <source>Show payments of the whole range</source>
         <translation>Tüm aralığın ödemelerini göster</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 ödeme</translation>
+    </message>
+    <message>
+        <source>Charged today</source>
+        <translation>Bugün tahsil edilen</translation>
+    </message>
+    <message>
+        <source>Nothing yet</source>
+        <translation>Henüz yok</translation>
+    </message>
+    <message>
+        <source>Providers</source>
+        <translation>Sağlayıcılar</translation>
+    </message>
+    <message>
+        <source>Engines</source>
+        <translation>Motorlar</translation>
+    </message>
+    <message>
+        <source>None in the last 24 hours</source>
+        <translation>Son 24 saatte yok</translation>
+    </message>
+    <message>
+        <source>all engines</source>
+        <translation>tüm motorlar</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::overview::StatusList</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n motor daha</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,10 @@
 #include "tests/support/ui_misread.h"
 
 #include "tests/support/ui_contrast.h"
+#include "ui/shell/page_title.h"
 
+#include <QAbstractButton>
+#include <QLabel>
 #include <QRegularExpression>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -49,7 +52,76 @@ QStringList misreadIn(QWidget& widget)
     return wrong;
 }
 
+// Where a widget can be seen: its part within all that hold it. Scrolling brings the rest into view.
+bool isCutOff(const QWidget* widget, const QWidget* window)
+{
+    for (const QWidget* parent = widget->parentWidget(); parent && parent != window; parent = parent->parentWidget()) {
+        if (qobject_cast<const QAbstractScrollArea*>(parent->parentWidget()))
+            return false;
+        if (!parent->rect().contains(QRect(widget->mapTo(parent, QPoint(0, 0)), widget->size())))
+            return true;
+    }
+    return !window->rect().contains(QRect(widget->mapTo(window, QPoint(0, 0)), widget->size()));
+}
+
+QString textOf(const QWidget* widget)
+{
+    return qobject_cast<const QLabel*>(widget) || qobject_cast<const QAbstractButton*>(widget)
+               ? widget->property("text").toString()
+               : QString();
+}
+
 } // namespace
+
+QStringList cutWords(const QWidget* window)
+{
+    QStringList cut;
+    const auto tell = [&cut](const QString& text, const QString& why) { cut << u'“' + text + u"” "_s + why; };
+    for (const QLabel* label : window->findChildren<QLabel*>()) {
+        if (label->window() != window || !label->isVisibleTo(window) || label->text().isEmpty())
+            continue;
+        if (isCutOff(label, window))
+            tell(label->text(), u"reaches out of what holds it"_s);
+        else if (label->wordWrap() && label->height() < label->heightForWidth(label->width()))
+            tell(label->text(),
+                 u"has %1 of %2 px of height"_s.arg(label->height()).arg(label->heightForWidth(label->width())));
+        else if (!label->wordWrap() && label->width() < label->minimumSizeHint().width())
+            tell(label->text(), u"has %1 of %2 px"_s.arg(label->width()).arg(label->minimumSizeHint().width()));
+    }
+    for (const QAbstractButton* button : window->findChildren<QAbstractButton*>()) {
+        if (button->window() != window || !button->isVisibleTo(window))
+            continue;
+        if (isCutOff(button, window))
+            tell(button->text() + button->accessibleName(), u"(a button) reaches out of what holds it"_s);
+        else if (button->width() < button->minimumSizeHint().width())
+            tell(button->text(),
+                 u"(a button) has %1 of %2 px"_s.arg(button->width()).arg(button->minimumSizeHint().width()));
+    }
+    QList<const QWidget*> texts;
+    for (const QWidget* one : window->findChildren<QWidget*>())
+        if (one->window() == window && one->isVisibleTo(window) && !textOf(one).isEmpty())
+            texts << one;
+    for (qsizetype i = 0; i < texts.size(); ++i)
+        for (const QWidget* other : texts.mid(i + 1))
+            if (other->parent() == texts.at(i)->parent() && other->geometry().intersects(texts.at(i)->geometry()))
+                tell(textOf(other), u"overlaps “%1”"_s.arg(textOf(texts.at(i))));
+    return cut;
+}
+
+void forEachTab(const QWidget* owner, const std::function<void(const QString&)>& visit)
+{
+    for (QTabBar* tabs : owner ? owner->findChildren<QTabBar*>() : QList<QTabBar*>()) {
+        if (!tabs->isVisible() || qobject_cast<ui::PageTitle*>(tabs->parent()))
+            continue;
+        for (int tab = 0; tab < tabs->count(); ++tab)
+            if (tabs->isTabVisible(tab)) {
+                tabs->setCurrentIndex(tab);
+                visit(u'/' + tabs->tabText(tab));
+            }
+        return;
+    }
+    visit({});
+}
 
 QStringList misreadTexts(QWidget& widget)
 {

@@ -30,62 +30,6 @@ constexpr std::array kStates{std::pair{State::Full, "full"},     std::pair{State
                              std::pair{State::Large, "large"},   std::pair{State::Empty, "empty"},
                              std::pair{State::Failed, "failed"}, std::pair{State::Stale, "stale"}};
 
-// Where a widget can be seen: its part within all that hold it. Scrolling brings the rest into view.
-bool isCutOff(const QWidget* widget, const QWidget* window)
-{
-    for (const QWidget* parent = widget->parentWidget(); parent && parent != window; parent = parent->parentWidget()) {
-        if (qobject_cast<const QAbstractScrollArea*>(parent->parentWidget()))
-            return false;
-        if (!parent->rect().contains(QRect(widget->mapTo(parent, QPoint(0, 0)), widget->size())))
-            return true;
-    }
-    return !window->rect().contains(QRect(widget->mapTo(window, QPoint(0, 0)), widget->size()));
-}
-
-// The words that somebody cannot read to their end, and nothing says so.
-QStringList cutWords(const QWidget* window)
-{
-    QStringList cut;
-    const auto tell = [&cut](const QString& text, const QString& why) { cut << u'“' + text + u"” "_s + why; };
-    for (const QLabel* label : window->findChildren<QLabel*>()) {
-        if (!label->isVisibleTo(window) || label->text().isEmpty())
-            continue;
-        if (isCutOff(label, window))
-            tell(label->text(), u"reaches out of what holds it"_s);
-        else if (label->wordWrap() && label->height() < label->heightForWidth(label->width()))
-            tell(label->text(),
-                 u"has %1 of %2 px of height"_s.arg(label->height()).arg(label->heightForWidth(label->width())));
-        else if (!label->wordWrap() && label->width() < label->minimumSizeHint().width())
-            tell(label->text(), u"has %1 of %2 px"_s.arg(label->width()).arg(label->minimumSizeHint().width()));
-    }
-    for (const QAbstractButton* button : window->findChildren<QAbstractButton*>()) {
-        if (!button->isVisibleTo(window))
-            continue;
-        if (isCutOff(button, window))
-            tell(button->text() + button->accessibleName(), u"(a button) reaches out of what holds it"_s);
-        else if (button->width() < button->minimumSizeHint().width())
-            tell(button->text(),
-                 u"(a button) has %1 of %2 px"_s.arg(button->width()).arg(button->minimumSizeHint().width()));
-    }
-    return cut;
-}
-
-// Opens each tab of the first tab bar that is shown. Without one, visits once.
-void forEachTab(const QWidget* owner, const std::function<void(const QString&)>& visit)
-{
-    for (QTabBar* tabs : owner ? owner->findChildren<QTabBar*>() : QList<QTabBar*>()) {
-        if (!tabs->isVisible() || qobject_cast<PageTitle*>(tabs->parent()))
-            continue;
-        for (int tab = 0; tab < tabs->count(); ++tab)
-            if (tabs->isTabVisible(tab)) {
-                tabs->setCurrentIndex(tab);
-                visit(u'/' + tabs->tabText(tab));
-            }
-        return;
-    }
-    visit({});
-}
-
 } // namespace
 
 class StatesTest : public ConsoleTest {

@@ -1,4 +1,5 @@
-// A seeded random walk over the real console and the running demo must neither crash nor stop the engine.
+// A seeded random walk over the real console and the running demo must neither crash nor stop the engine, and what it
+// shows must fit a small screen.
 #include "tests/support/test_main.h"
 #include "tests/support/ui_desk.h"
 #include "tests/ui/walk/confined_demo.h"
@@ -74,6 +75,7 @@ private Q_SLOTS:
         ui::Desk desk({demo.place(), {}, {}}, demo.engine(), ui::allPages());
         Walker walker(desk, demo.files(), seed);
         const Coverage& coverage = walker.coverage();
+        walker.checkEveryPage();
         while (walker.stepCount() < steps)
             walker.step();
         // What a step reaches depends on timing, so the walk continues until it has reached everything.
@@ -88,6 +90,9 @@ private Q_SLOTS:
         runEvents();
         QCOMPARE(phase, ui::EngineStatus::Phase::Running);
         QCOMPARE(gapsIn(coverage).join(u", "_s), QString());
+        for (const QString& fault : walker.layoutFaults())
+            qWarning().noquote() << fault;
+        QCOMPARE(walker.layoutFaults().size(), 0);
     }
 };
 

@@ -2,6 +2,7 @@
 
 #include "tests/support/ui_desk.h"
 #include "tests/ui/walk/input.h"
+#include "tests/ui/walk/layout.h"
 #include "tests/ui/walk/operators.h"
 #include "ui/shell/appearance.h"
 #include "ui/widgets/inputs/form_dialog.h"
@@ -20,7 +21,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kStepsPerPaint = 8;
+constexpr int kStepsPerPaint = 8, kStepsPerLayoutCheck = 24;
 
 QWidget* blockingWindow()
 {
@@ -78,6 +79,15 @@ void Walker::step()
     take((this->*m_plan.draw(m_moves, round))());
 }
 
+void Walker::checkEveryPage()
+{
+    observe();
+    ui::MainWindow* window = mainWindow();
+    if (!window->session())
+        signInAs(window, u"finance"_s);
+    m_layoutFaults << walk::layoutFaults(window, awaitResults().perform);
+}
+
 void Walker::take(const Gesture& gesture)
 {
     const ui::DeskPage* page = mainWindow()->page();
@@ -91,6 +101,12 @@ void Walker::take(const Gesture& gesture)
         for (QWidget* window : std::as_const(m_windows))
             if (window)
                 m_paintGate.paint(window);
+    if (m_steps % kStepsPerLayoutCheck != 0)
+        return;
+    for (QWidget* window : std::as_const(m_windows))
+        if (window && window->isVisible() && (qobject_cast<ui::FormDialog*>(window) || window->size() == kSmallScreen))
+            for (const QString& fault : labelFaults(window))
+                m_layoutFaults << u"step %1: %2"_s.arg(m_steps).arg(fault);
 }
 
 // A button's menu runs its own event loop, so the click that opened it returns only after further steps close it.

@@ -25,6 +25,8 @@ public:
     Walker(ui::Desk& desk, const QDir& files, quint32 seed);
 
     void step();
+    void checkEveryPage(); // signs in first if need be
+    const QStringList& layoutFaults() const { return m_layoutFaults; }
     int stepCount() const { return m_steps; }
     const Coverage& coverage() const { return m_coverage; }
 
@@ -55,7 +57,7 @@ private:
     Dice m_plan; // the order of moves, which does not depend on what the windows show
     Dice m_dice; // seeded again for each step
     QList<Move> m_moves;
-    QStringList m_roles, m_pages;
+    QStringList m_roles, m_pages, m_layoutFaults;
     QList<QPointer<QWidget>> m_windows; // the visible ones, oldest first
     QHash<std::size_t, int> m_uses; // by target
     Coverage m_coverage;

@@ -1,0 +1,77 @@
+#include "tests/ui/walk/layout.h"
+
+#include "tests/support/ui_misread.h"
+#include "tests/ui/walk/input.h"
+#include "ui/lists/list_page.h"
+#include "ui/lists/tabbed_page.h"
+#include "ui/shell/appearance.h"
+#include "ui/widgets/tables/record_view.h"
+
+#include <QHeaderView>
+
+namespace tekil::test::walk {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kLeastRows = 10, kWideRow = 32, kLayoutPasses = 5;
+
+ui::RecordTable* mainList(ui::DeskPage* page)
+{
+    const auto* tabbed = qobject_cast<ui::TabbedPage*>(page);
+    const auto* list = qobject_cast<ui::ListPage*>(tabbed ? tabbed->current() : page);
+    return list && list->table()->isVisible() ? list->table() : nullptr;
+}
+
+// A list of cards must have the room of ten wide rows.
+QStringList listFaults(const ui::RecordTable* table)
+{
+    if (!table)
+        return {};
+    const ui::RecordView* view = table->mainView();
+    const int rows = view->viewport()->height()
+                     / std::min(view->verticalHeader()->defaultSectionSize(), ui::px(kWideRow));
+    return rows < kLeastRows ? QStringList{u"the list has room for %1 rows"_s.arg(rows)} : QStringList();
+}
+
+} // namespace
+
+// A changed text reaches each enclosing layout in a later turn of the event loop.
+QStringList labelFaults(QWidget* window)
+{
+    for (int pass = 0; pass < kLayoutPasses; ++pass)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    return cutWords(window) + misreadTexts(*window);
+}
+
+QStringList layoutFaults(ui::MainWindow* window, const std::function<void()>& awaitResults)
+{
+    QStringList faults;
+    const auto look = [&](const QString& where) {
+        awaitResults();
+        runEvents();
+        QStringList found = labelFaults(window);
+        found << listFaults(mainList(window->page()));
+        for (const QString& fault : std::as_const(found))
+            faults << where + u": "_s + fault;
+    };
+    window->resize(kSmallScreen);
+    for (const ui::Language language : {ui::Language::Turkish, ui::Language::English}) {
+        ui::setLanguage(language);
+        for (ui::DeskPage* page : window->pages()) {
+            window->showPage(page->id());
+            forEachTab(page, [&](const QString& tab) {
+                look(page->id() + tab);
+                if (ui::RecordTable* table = mainList(page); table && table->model()->rowCount() > 0) {
+                    table->select(table->model()->recordId(0));
+                    look(page->id() + tab + u" with a selection"_s);
+                    table->clearSelection();
+                }
+            });
+        }
+    }
+    return faults;
+}
+
+} // namespace tekil::test::walk
