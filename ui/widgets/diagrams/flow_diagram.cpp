@@ -131,7 +131,7 @@ private:
             return;
         painter.setPen(tokensFor(this).ink2);
         QRect row(area.left(), area.top(), area.width(), px(kLine));
-        for (const QString& line : wrapSums(m_face.held, Face::Small, area.width(), lines) << m_face.more) {
+        for (const QString& line : wrapSums(m_face.held, Face::Small, area.width(), lines) + QStringList{m_face.more}) {
             painter.setFont(fontWithRoom(Face::Small, QFont::Normal, area.width(), line));
             painter.drawText(QPoint(row.left(), baselineOf(row)), line);
             row.translate(0, px(kLine));
