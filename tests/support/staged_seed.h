@@ -13,10 +13,14 @@ class StagedSeed {
 public:
     explicit StagedSeed(const TestDatabase& database) : m_database(database) {}
 
-    // Both return the payment's id.
+    // These return the payment's id.
     std::string hold(const std::string& invoice, std::int64_t amountMinor = 1'000) const
     {
         return start("authorization", "null", "authorized", invoice, amountMinor);
+    }
+    std::string unknownHold(const std::string& invoice, std::int64_t amountMinor = 1'000) const
+    {
+        return start("authorization", "null", "unknown", invoice, amountMinor);
     }
     std::string checkout(const std::string& invoice, std::int64_t amountMinor = 1'000) const
     {

@@ -16,6 +16,7 @@
 #include <QBoxLayout>
 #include <QItemSelectionModel>
 #include <QSettings>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -143,7 +144,11 @@ void ApprovalsPage::takeCounts(const Answer& answer)
     m_tabs->setCount(static_cast<int>(Tab::ForMe), lists.waiting);
     m_tabs->setCount(static_cast<int>(Tab::Mine), lists.mine);
     m_mine = lists.mine;
-    if (std::exchange(m_waiting, lists.waiting) != lists.waiting)
+    const int before = badge();
+    m_waiting = lists.waiting;
+    if (std::exchange(m_returned, lists.returned) < lists.returned && !isVisible())
+        QTimer::singleShot(0, this, [this] { showTab(Tab::Mine); }); // the badge leads to the returned request
+    if (badge() != before)
         Q_EMIT badgeChanged();
 }
 

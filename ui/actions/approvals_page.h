@@ -21,7 +21,7 @@ public:
     QStringList statusParts() const override;
     void showColumns() override {}
     void tick() override;
-    int badge() const override { return m_waiting; }
+    int badge() const override { return m_waiting + m_returned; }
     bool finds() const override { return true; }
     void find(const QString& text, std::function<void(const FindAnswer&)> then) override;
 
@@ -44,7 +44,7 @@ private:
     Label* m_footnote;
     quint64 m_find = 0;
     bool m_loaded = false;
-    int m_waiting = 0, m_mine = 0;
+    int m_waiting = 0, m_mine = 0, m_returned = 0;
     std::int64_t m_newsSinceUs = 0; // what came before was told
 };
 

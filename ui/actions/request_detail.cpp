@@ -6,9 +6,10 @@
 #include "ui/records/actions/bulk_view.h"
 #include "ui/records/actions/effect_view.h"
 #include "ui/records/actions/evidence_file.h"
-#include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_store.h"
+#include "ui/records/actions/revision.h"
+#include "ui/records/evidence/evidence_view.h"
 #include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/panels/facts_list.h"
@@ -231,7 +232,7 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList),
-      m_bulk(new BulkView(session))
+      m_bulk(new BulkView(session)), m_edit(new Button({})), m_found(new evidence::EvidenceView)
 {
     build();
     connectParts();
@@ -299,6 +300,7 @@ QWidget* RequestDetail::buildMiddle()
     main->setSpacing(px(8));
     for (FactsList* facts : {m_review, m_recent})
         facts->setContentsMargins(0, 0, 0, px(8));
+    main->addWidget(m_found);
     main->addWidget(m_bulk, 100);
     main->addWidget(m_review);
     main->addWidget(m_recentTitle);
@@ -340,30 +342,28 @@ QWidget* RequestDetail::buildFooter()
 {
     auto* footer = new Footer;
     footer->setMinimumHeight(px(72));
-    auto* row = new QHBoxLayout(footer);
-    row->setContentsMargins(px(24), px(10), px(24), px(8));
-    auto* left = new QVBoxLayout;
+    auto* left = new QVBoxLayout(footer);
+    left->setContentsMargins(px(24), px(10), px(24), px(8));
     left->setSpacing(px(6));
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(px(8));
     m_approve->setWeight(Button::Weight::Primary);
-    for (Button* button : {m_approve, m_sendBack, m_reject, m_withdraw})
+    m_edit->setWeight(Button::Weight::Primary);
+    // Only the width of Approve depends on the request, so it comes last and no button ever moves.
+    for (Button* button : {m_reject, m_sendBack, m_approve, m_withdraw, m_edit}) {
         button->setFocusPolicy(Qt::TabFocus); // a click leaves the focus in the list
-    for (Button* button : {m_approve, m_sendBack, m_reject, m_withdraw})
         buttons->addWidget(button);
+    }
     buttons->addStretch(1);
     left->addLayout(buttons);
     m_note->setElided(true);
-    left->addWidget(m_note);
-    row->addLayout(left, 1);
-    auto* right = new QVBoxLayout;
-    right->setSpacing(px(6));
-    for (Label* label : {m_unchanged, m_hash}) {
-        label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-        right->addWidget(label);
-    }
+    auto* notes = new QHBoxLayout;
+    notes->setSpacing(px(12));
+    notes->addWidget(m_note, 1);
+    notes->addWidget(m_unchanged);
+    notes->addWidget(m_hash);
+    left->addLayout(notes);
     m_hash->setSelectable();
-    row->addLayout(right);
     return footer;
 }
 
@@ -390,12 +390,15 @@ void RequestDetail::connectParts()
         else
             Q_EMIT recordWanted(u"payments"_s, head.objectId);
     });
-    connect(m_bulk, &BulkView::paymentWanted, this,
-            [this](const QString& id) { Q_EMIT recordWanted(u"payments"_s, id); });
+    connect(m_bulk, &BulkView::recordWanted, this, &RequestDetail::recordWanted);
+    connect(m_found, &evidence::EvidenceView::recordWanted, this, &RequestDetail::recordWanted);
     connect(m_bulk, &BulkView::itemsRead, this, [this] {
-        if (m_record)
-            showFooter();
+        if (!m_record)
+            return;
+        m_sentence->setText(effectSentence(currentHead()));
+        showFooter();
     });
+    connect(m_edit, &Button::clicked, this, &RequestDetail::edit);
     connect(m_approve, &Button::clicked, this, [this] { decide(u"approve"_s, {}); });
     connect(m_sendBack, &Button::clicked, this, [this] { askReason(u"send_back"_s); });
     connect(m_reject, &Button::clicked, this, [this] { askReason(u"reject"_s); });
@@ -465,10 +468,19 @@ void RequestDetail::answer(const QString& requestId, const Answer& got)
         showSide();
 }
 
+RequestHead RequestDetail::currentHead() const
+{
+    RequestHead head = m_record->head;
+    if (head.state == RequestState::Pending && m_bulk->hasRead(head.id))
+        head.about[u"current"_s] = m_bulk->current();
+    return head;
+}
+
 void RequestDetail::showRecord()
 {
     m_stack->setCurrentIndex(1);
-    m_sentence->setText(effectSentence(m_record->head));
+    m_sentence->setText(effectSentence(currentHead()));
+    m_found->setEvidence(m_record->found);
     m_bulk->setVisible(isBulk(m_record->head.kind));
     m_entriesTitle->setHidden(isBulk(m_record->head.kind));
     showMarks();
@@ -493,10 +505,10 @@ void RequestDetail::tick()
         return;
     const RequestHead& head = m_record->head;
     const std::int64_t now = m_session->serverNowUs();
-    m_number->setText(kindWord(head.kind) + u" · "_s + makerLine(head, now));
-    m_expiry->setText(waitsForDecision(head.state) ? expiryLine(head, now)
-                      : head.endedUs > 0           ? formatter().full(head.endedUs)
-                                                   : QString());
+    m_number->setText(kindWord(head) + u" · "_s + makerLine(head, now));
+    m_expiry->setText(head.state == RequestState::Pending ? expiryLine(head, now)
+                      : head.endedUs > 0                  ? formatter().full(head.endedUs)
+                                                          : QString());
     if (isBulk(head.kind) && (isVisible() || !m_bulk->hasRead(head.id)))
         m_bulk->follow(head);
     const bool forMe = head.mayDecide && waitsForDecision(head.state);
@@ -506,7 +518,7 @@ void RequestDetail::tick()
 void RequestDetail::showEffect()
 {
     const bool open = waitsForDecision(m_record->head.state);
-    const bool changed = open && !isSameEffect(m_record->head, m_record->now);
+    const bool changed = m_record->head.state == RequestState::Pending && !isSameEffect(m_record->head, m_record->now);
     m_changed->setVisible(changed);
     const QJsonObject factsNow = m_record->now.value(u"facts"_s).toObject();
     m_changed->setText(
@@ -515,12 +527,11 @@ void RequestDetail::showEffect()
         m_record->head.isMerchants() ? tr("The merchant is disabled, or may no longer withdraw. Reject the request.")
                                      : tr("Approving it would have a different effect. Reject it or send it back."));
     // Where it is still the same, with the balances of this moment; else as it was asked for.
-    const bool fresh = open && !changed && m_record->now.contains(u"effectHash"_s);
+    const bool fresh = open && m_record->now.value(u"effectHash"_s) == m_record->head.effectHash;
     const EffectView view = isBulk(m_record->head.kind)
                                 ? EffectView()
                                 : viewOf(fresh ? m_record->now : m_record->effect, m_record->head);
-    QStringList warnings = view.warnings + evidenceLines(m_record->facts) + evidenceLines(m_record->now)
-                           + evidenceLines(factsNow);
+    QStringList warnings = view.warnings;
     if (m_record->code == u"needs_superuser"_s || m_record->code == u"postings_open"_s)
         warnings << refusalWords(m_record->code, {}).sentence << refusalWords(m_record->code, {}).whatToDo;
     warnings.removeDuplicates();
@@ -622,14 +633,12 @@ QString RequestDetail::blockedBy() const
         return tr("Not connected. This request may be out of date, and approval is unavailable.");
     if (head.id != m_wanted || (isBulk(head.kind) && head.mayDecide && !m_bulk->hasRead(head.id)))
         return tr("The selected request is still loading.");
-    if (!waitsForDecision(head.state))
+    if (head.state != RequestState::Pending)
         return stateSentence(*m_record);
     if (head.isMine)
         return tr("You cannot approve your own request.");
     if (const QString why = whyNot(m_session->facts().role, u"finance"_s); !why.isEmpty())
         return why;
-    if (head.state == RequestState::SentBack)
-        return stateSentence(*m_record);
     if (!head.mayDecide)
         return head.decidersSoFar > 0 ? tr("You approved this request. It needs another approver.")
                                       : tr("The amount exceeds your approval limit.");
@@ -638,7 +647,7 @@ QString RequestDetail::blockedBy() const
 
 void RequestDetail::showFooter()
 {
-    const RequestHead& head = m_record->head;
+    const RequestHead head = currentHead();
     const QString blocked = blockedBy();
     const ActState* act = m_session->acts().find(m_openAct);
     // Until the request is read again, a second click would send a second decision.
@@ -646,21 +655,24 @@ void RequestDetail::showFooter()
     const bool open = waitsForDecision(head.state);
     m_approve->setText(tr("Approve %1", "what is approved, with amount and object").arg(actOn(head)));
     for (Button* button : {m_approve, m_sendBack, m_reject}) {
-        button->setVisible(open && !head.isMine && !(button == m_sendBack && head.isMerchants()));
-        button->setEnabled(blocked.isEmpty() && !underWay);
+        button->setVisible(head.state == RequestState::Pending && !head.isMine);
+        button->setEnabled(blocked.isEmpty() && !underWay && !(button == m_sendBack && head.isMerchants()));
         button->setAccessibleDescription(blocked);
     }
-    if (m_changed->isVisibleTo(this))
+    if (m_changed->isVisibleTo(this) || (isBulk(head.kind) && bulkTotals(head.about).isEmpty()))
         m_approve->setEnabled(false);
     m_withdraw->setVisible(open && head.isMine);
     m_withdraw->setEnabled(m_session->state().reads() && !underWay && head.id == m_wanted);
+    m_edit->setVisible(head.isMine && head.state == RequestState::SentBack && m_record->isReturned);
+    m_edit->setEnabled(m_withdraw->isEnabled());
+    m_edit->setText(isRevisable(head) ? tr("Edit and resubmit…") : tr("Enter it again in Setup"));
     m_note->setText(!blocked.isEmpty() ? blocked
                     : head.kind == u"reverse_payment"_s
                         ? tr("You are approving as %1. A refund cannot be undone.").arg(m_session->facts().login)
                         : tr("You are approving as %1. This cannot be undone.").arg(m_session->facts().login));
     m_note->setToolTip(m_note->text());
-    m_unchanged->setText(!open || !m_record->now.contains(u"effectHash"_s) || m_changed->isVisibleTo(this)
-                                 || isBulk(head.kind)
+    m_unchanged->setText(head.state != RequestState::Pending || !m_record->now.contains(u"effectHash"_s)
+                                 || m_changed->isVisibleTo(this) || isBulk(head.kind)
                              ? QString()
                              : tr("Unchanged since requested"));
     m_hash->setText(tr("checksum %1", "a hash").arg(shortHash(head.effectHash)));
@@ -688,12 +700,24 @@ void RequestDetail::askReason(const QString& decision)
 
 void RequestDetail::decide(const QString& decision, const QString& reason)
 {
-    send(decideAct(m_record->head, decision, reason));
+    send(decideAct(currentHead(), decision, reason));
 }
 
 void RequestDetail::withdraw()
 {
     send(withdrawAct(m_record->head));
+}
+
+void RequestDetail::edit()
+{
+    if (!isRevisable(m_record->head))
+        return Q_EMIT listWanted(u"setup"_s, {});
+    RequestDialog* dialog = revisionDialog(m_session, *m_record, this);
+    connect(dialog, &RequestDialog::requested, this, [this, old = m_record->head](const QString& id) {
+        m_session->acts().submit(withdrawAct(old), this, [this](const ActState&) { Q_EMIT decided(); });
+        Q_EMIT recordWanted(u"approvals"_s, id);
+    });
+    dialog->open();
 }
 
 void RequestDetail::send(const Act& act)

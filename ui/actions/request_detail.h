@@ -19,6 +19,10 @@ class MessageBand;
 class PostingTable;
 } // namespace tekil::ui
 
+namespace tekil::ui::evidence {
+class EvidenceView;
+}
+
 namespace tekil::ui::actions {
 
 class BulkView;
@@ -39,6 +43,8 @@ public:
     Button* approveButton() const { return m_approve; }
     Button* sendBackButton() const { return m_sendBack; }
     Button* rejectButton() const { return m_reject; }
+    Button* editButton() const { return m_edit; }
+    evidence::EvidenceView* evidenceView() const { return m_found; }
     Button* withdrawButton() const { return m_withdraw; }
     Button* openPaymentButton() const { return m_openPayment; }
     MessageBand* changedBand() const { return m_changed; }
@@ -78,6 +84,8 @@ private:
     void decide(const QString& decision, const QString& reason);
     void askReason(const QString& decision);
     void withdraw();
+    void edit();
+    RequestHead currentHead() const; // a bulk request counts only the items that still apply
     void send(const Act& act);
     void onAct(const QString& requestId, const ActState& state);
     QString blockedBy() const; // why this person cannot decide; empty where it may
@@ -105,6 +113,8 @@ private:
     Label* m_recentTitle;
     FactsList *m_review, *m_recent;
     BulkView* m_bulk;
+    Button* m_edit;
+    evidence::EvidenceView* m_found;
 };
 
 } // namespace tekil::ui::actions

@@ -20,6 +20,13 @@ namespace {
 constexpr int kEntry = 74, kLine = 22;
 constexpr int kHeadCell = 1; // after the only column, which holds the text for screen readers
 
+QString pendingText(const RequestHead& head, std::int64_t nowUs)
+{
+    return head.decidersSoFar > 0 && !head.mayDecide && head.expiresUs > nowUs
+               ? QCoreApplication::translate("RequestColumns", "Needs a second approval")
+               : timeLeft(head, nowUs);
+}
+
 class EntryDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -78,7 +85,7 @@ private:
             edge = right(painter, faceFont(Face::Body, QFont::DemiBold), t.ink, edge, line,
                          formatter().amount(head.amount->minor, head.amount->exponent));
         }
-        left(painter, faceFont(Face::Body, QFont::DemiBold), t.ink, line, edge, kindWord(head.kind));
+        left(painter, faceFont(Face::Body, QFont::DemiBold), t.ink, line, edge, kindWord(head));
     }
     static void paintSecond(QPainter& painter, const QRect& line, const RequestHead& head, const Tokens& t)
     {
@@ -96,8 +103,8 @@ private:
     {
         const QFont font = faceFont(Face::Second);
         int edge = line.right() + 1;
-        if (waitsForDecision(head.state)) {
-            edge = right(painter, font, t.ink2, edge, line, timeLeft(head, nowUs));
+        if (head.state == RequestState::Pending) {
+            edge = right(painter, font, t.ink2, edge, line, pendingText(head, nowUs));
         } else {
             edge = right(painter, font, wordColorOf(shapeOf(head.state), Strength::List, t), edge, line,
                          stateWord(head.state));
@@ -119,11 +126,11 @@ QVector<Column> requestColumns()
 
 RecordRow requestRow(const RequestHead& head, std::int64_t nowUs)
 {
-    QStringList words{kindWord(head.kind)};
+    QStringList words{kindWord(head)};
     if (head.amount)
         words << formatter().money(head.amount->minor, head.amount->exponent, head.amount->currency);
     words << objectLine(head) << makerLine(head, nowUs)
-          << (waitsForDecision(head.state) ? timeLeft(head, nowUs) : stateWord(head.state));
+          << (head.state == RequestState::Pending ? pendingText(head, nowUs) : stateWord(head.state));
     return {head.id, {}, {words.join(u", "_s), QVariant::fromValue(head)}};
 }
 

@@ -90,13 +90,15 @@ const char* patternOf(const QString& action)
     return patterns.value(action);
 }
 
-QString requestText(const QJsonObject& request)
+QString requestText(const QJsonObject& request, bool isAsRequested)
 {
     actions::RequestHead head;
     head.kind = request[u"kind"].toString();
     head.objectId = request[u"objectId"].toString();
     head.invoice = request[u"invoice"].toString();
     head.about = request[u"about"].toObject();
+    if (isAsRequested)
+        head.about.remove(u"current"_s);
     if (request[u"currency"].isString() && head.kind != u"change_limit"_s)
         head.amount = Amount{request[u"amountMinor"].toInteger(), request[u"exponent"].toInt(),
                              request[u"currency"].toString()};
@@ -107,7 +109,7 @@ QString objectText(const Row& entry)
 {
     const QJsonObject about = jsonAt(entry, About);
     if (about.contains(u"kind") && entry.text(Action).startsWith(u"action."))
-        return requestText(about);
+        return requestText(about, entry.text(Action) == u"action.request"_s);
     const QString object = about.contains(u"invoice") ? Sentence::tr("invoice %1").arg(about[u"invoice"].toString())
                                                       : entry.text(Subject);
     const QString kind = jsonAt(entry, Facts)[u"kind"].toString();

@@ -108,6 +108,7 @@ void Listener::settle()
     m_hears = m_connection->driver()->subscribeToNotification(u"tekil_changed"_s);
     m_role = facts->role;
     m_cell = facts->cell;
+    m_businessZone = facts->businessZone;
     m_attempt = 0;
     m_wasOpen = true;
     m_heart.start();
@@ -153,8 +154,15 @@ std::optional<SessionFacts> Listener::readFacts()
         waitToTry(QString::fromStdString(installation.error().detail));
         return std::nullopt;
     }
-    return SessionFacts{row.text(0), row.text(1),  row.text(3), row.text(4),
-                        schema,      row.int64(6), row.text(7), installation->front().text(1)};
+    return SessionFacts{row.text(0),
+                        row.text(1),
+                        row.text(3),
+                        row.text(4),
+                        schema,
+                        row.int64(6),
+                        row.text(7),
+                        installation->front().text(1),
+                        installation->front().text(2).toUtf8()};
 }
 
 void Listener::refuseSchema(int found, int own)
@@ -186,7 +194,8 @@ void Listener::checkFacts()
     if (!facts)
         return m_heart.stop();
     const bool hasOtherCell = std::exchange(m_cell, facts->cell) != facts->cell;
-    if (std::exchange(m_role, facts->role) != facts->role || hasOtherCell)
+    const bool hasOtherZone = std::exchange(m_businessZone, facts->businessZone) != facts->businessZone;
+    if (std::exchange(m_role, facts->role) != facts->role || hasOtherCell || hasOtherZone)
         Q_EMIT opened(*facts, m_hears); // what may be done here is another thing now
     else
         Q_EMIT alive(facts->serverNowUs);

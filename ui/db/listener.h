@@ -24,6 +24,7 @@ struct SessionFacts {
     std::int64_t serverNowUs = 0;
     QString wire; // "TLSv1.3, TLS_AES_256_GCM_SHA384"; "local": a socket of this computer; "open": not encrypted
     QString cell = {}; // the name that new API keys get; empty: none
+    QByteArray businessZone = {}; // the ledger's time zone
 };
 
 enum class Refusal : std::uint8_t {
@@ -80,6 +81,7 @@ private:
     QTimer m_retry;
     int m_attempt = 0;
     QString m_role, m_cell; // as the session knows them
+    QByteArray m_businessZone;
     bool m_hears = false;
     bool m_quiet = false;
     bool m_wasOpen = false; // once signed in, a refusal is a state of the server and is tried again

@@ -1,2 +1,2 @@
--- The oldest schema that a console may be built for, and the name of this database's cell.
-select i.oldest_program, i.cell from console.installation() i
+-- The oldest schema that a console may be built for, the name of this database's cell, and its business time zone.
+select i.oldest_program, i.cell, console.business_zone() from console.installation() i

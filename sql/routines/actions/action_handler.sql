@@ -9,6 +9,7 @@ as $$
         ('reverse_payment',      'preview_payment_action(object_id, null, amount_minor)',            'run_reversal(held, posted_by)'),
         ('resolve_charged',      'preview_payment_action(object_id, ''charged'', amount_minor)',     'run_resolution(held, posted_by)'),
         ('resolve_not_charged',  'preview_payment_action(object_id, ''not_charged'', amount_minor)', 'run_resolution(held, posted_by)'),
+        ('resolve_authorized',   'preview_payment_action(object_id, ''authorized'', amount_minor)',  'run_resolution(held, posted_by)'),
         ('resolve_many_charged', 'preview_bulk(kind, object_id, evidence)',                          'run_bulk()'),
         ('resolve_many_not_charged', 'preview_bulk(kind, object_id, evidence)',                      'run_bulk()'),
         ('capture_payment',      'preview_step(object_id, ''capture'', amount_minor)',               'run_step(held, ''capture'', posted_by)'),

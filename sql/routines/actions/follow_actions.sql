@@ -1,4 +1,4 @@
--- needs: actions/follow_request actions/look_at_action evidence/provider_evidence stages/open_step
+-- needs: actions/follow_request actions/look_at_action evidence/provider_evidence evidence/contrary_keys
 -- Brings requests to where they are: operations under way to their end, what nobody decided in time to expired. Returns how
 -- many still wait for an operation.
 create or replace function tekil.follow_actions(most int) returns int
@@ -29,8 +29,11 @@ begin
     for held in
         select * from tekil.action_request r
          where r.state = 'pending'
-           and case when r.kind in ('resolve_not_charged', 'resolve_not_refunded', 'resolve_not_paid')
-                    then tekil.provider_evidence(tekil.open_step(tekil.uuid_of(r.object_id))) <> coalesce(r.effect -> 'providerEvidence', '[]')
+           and case when r.kind like 'resolve%' and not r.effect ? 'bulk'
+                    then (select (r.kind like 'resolve\_not\_%' or r.kind = 'resolve_authorized')
+                                 and tekil.provider_evidence(s.open_id) <> coalesce(r.effect -> 'providerEvidence', '[]')
+                                 or not coalesce(r.effect -> 'contraryEvidence', '[]') @> tekil.contrary_keys(s, r.kind)
+                            from tekil.outcome_subject s where s.id = tekil.uuid_of(r.object_id))
                     when r.kind = 'send_withdrawal'
                     then (select w.approval <> 'pending' from tekil.withdrawal w where w.withdrawal_id = r.request_id)
                     when r.kind in ('capture_payment', 'cancel_payment')

@@ -1,5 +1,5 @@
--- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect operations/may_be_under_way evidence/with_evidence stages/open_step
--- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of not charged the amount
+-- needs: actions/outcome_facts actions/effect_json ledger/resolution_effect operations/may_be_under_way evidence/with_evidence stages/open_step stages/may_be_authorized
+-- What ending an Unknown payment would do. Of charged, a null amount means the payment's own; of any other outcome the amount
 -- is none, zero or the payment's own.
 create or replace function tekil.look_at_resolution(look tekil.action_look, paid tekil.payment, resolution text,
     amount_minor bigint) returns tekil.action_look
@@ -15,6 +15,7 @@ begin
     look.facts := tekil.outcome_facts(paid.operation_id);
     look.amount_minor := case when charged then coalesce(amount_minor, paid.captured_minor, paid.amount_minor) else paid.amount_minor end;
     look.code := case when coalesce(paid.stage, paid.status) <> 'Unknown' then 'object_state'
+                      when resolution = 'authorized' and not tekil.may_be_authorized(paid.operation_id) then 'object_state'
                       when look.amount_minor <= 0 or not charged and amount_minor not in (0, paid.amount_minor)
                       then 'amount_invalid' end;
     if look.code is null then
@@ -31,7 +32,7 @@ begin
            and not exists (select from tekil.payment_step o where o.operation_id = open_id and o.kind = 'capture') then
             look.warnings := look.warnings || '"hold_is_no_charge"';
         end if;
-        look := tekil.with_evidence(look, open_id, not charged);
+        look := tekil.with_evidence(look, paid.operation_id, 'resolve_' || resolution);
     end if;
     return look;
 end

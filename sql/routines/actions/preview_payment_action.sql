@@ -1,5 +1,5 @@
 -- needs: people/uuid_of actions/look_at_reversal actions/look_at_resolution
--- The effect of resolving a payment with this outcome (charged, not_charged), or of reversing it if the outcome is null.
+-- The effect of resolving a payment with this outcome (charged, not_charged, authorized), or of reversing it if the outcome is null.
 create or replace function tekil.preview_payment_action(object_id text, outcome text, amount_minor bigint) returns tekil.action_look
     language plpgsql stable
     set search_path = pg_catalog

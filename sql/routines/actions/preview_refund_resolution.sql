@@ -35,7 +35,7 @@ begin
                                   'after', jsonb_build_object('status', look.effect #> '{after,status}'));
     end if;
     look.warnings := case when tekil.may_be_under_way(refund.refund_id, not refunded) then '["send_under_way"]' else '[]' end::jsonb;
-    return tekil.with_evidence(look, refund.refund_id, not refunded);
+    return tekil.with_evidence(look, refund.refund_id, case when refunded then 'resolve_refunded' else 'resolve_not_refunded' end);
 end
 $$;
 revoke all on function tekil.preview_refund_resolution(text, boolean, bigint) from public;

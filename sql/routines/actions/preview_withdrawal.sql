@@ -42,7 +42,7 @@ begin
                              else '{"status":"Failed","reservation":"Released"}' end::jsonb);
     if kind <> 'send_withdrawal' then
         look.warnings := case when tekil.may_be_under_way(w.withdrawal_id, not is_paid) then '["send_under_way"]' else '[]' end::jsonb;
-        return tekil.with_evidence(look, w.withdrawal_id, not is_paid);
+        return tekil.with_evidence(look, w.withdrawal_id, kind);
     end if;
     look.warnings := '[]';
     look.facts := look.facts || jsonb_build_object(

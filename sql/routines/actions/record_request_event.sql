@@ -1,12 +1,12 @@
 -- needs: people/tell_key people/uuid_of
--- Adds an operator's action on a request to the key history of its payment or withdrawal, or of each of its payments.
+-- Adds an operator's action on a request to the key history of its payment or withdrawal, or of each of its items.
 create or replace function tekil.record_request_event(request uuid, act text) returns void
     language plpgsql
     set search_path = pg_catalog
 as $$
 begin
-    perform tekil.tell_key(coalesce(i.operation_id, r.operation_id, tekil.uuid_of(r.object_id)),
-                jsonb_build_object('act', act, 'kind', coalesce(k.item_kind, r.kind), 'requestId', r.request_id)
+    perform tekil.tell_key(coalesce(i.payment_id, i.operation_id, r.operation_id, tekil.uuid_of(r.object_id)),
+                jsonb_build_object('act', act, 'kind', coalesce(i.kind, k.item_kind, r.kind), 'requestId', r.request_id)
                 || case when act = 'request' then jsonb_build_object('amountMinor', coalesce(i.amount_minor, r.amount_minor)) else '{}' end)
        from tekil.action_request r join tekil.action_kind k on k.kind = r.kind
        left join tekil.action_item i on i.request_id = request

@@ -6,7 +6,7 @@ create or replace function tekil.run_resolution(held tekil.action_request, poste
 as $$
 declare
     charged boolean := held.kind = 'resolve_charged';
-    outcome text := tekil.end_unknown_payment(held.operation_id, case when charged then 'charged' else 'not_charged' end,
+    outcome text := tekil.end_unknown_payment(held.operation_id, substr(held.kind, length('resolve_') + 1),
         case when charged then held.amount_minor end, 'request ' || held.request_id, posted_by, clock_timestamp());
 begin
     if outcome = 'done' then

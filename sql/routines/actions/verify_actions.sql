@@ -42,7 +42,14 @@ as $$
       from tekil.action_item i join tekil.action_request r on r.request_id = i.request_id
      where r.state <> 'executing' and (i.state = 'waiting') = (r.state = 'executed' or r.state = 'failed' and r.facts ? 'skipped')
         or (i.state = 'applied') <> exists (select from tekil.payment_state_change c
-                                             where c.operation_id = i.operation_id and c.cause = 'request ' || i.request_id)
+                                             where c.operation_id = i.operation_id and c.cause = 'request ' || i.request_id
+                                            union all
+                                            select from tekil.refund_state_change c
+                                             where c.refund_id = i.operation_id and c.cause = 'request ' || i.request_id
+                                            union all
+                                            select from tekil.withdrawal w join tekil.key_event e using (merchant_id, idempotency_key)
+                                             where w.withdrawal_id = i.operation_id and e.operation_id = i.operation_id
+                                               and e.facts ->> 'cause' = 'request ' || i.request_id)
     union all
     select 'request ' || r.request_id, 'is ' || r.state || ', its step ' || coalesce(o.status, 'missing')
       from tekil.action_request r left join tekil.payment_step o on o.operation_id = r.request_id

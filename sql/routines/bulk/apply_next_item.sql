@@ -1,6 +1,6 @@
 -- needs: bulk/run_item
--- Applies or skips one payment of a bulk request that is being executed; returns false if none is due. The payment and its item change
--- in one transaction, so any engine can continue after a crash. One payment at a time keeps account locks short.
+-- Applies or skips one operation of a bulk request that is being executed; returns false if none is due. The operation and its item change
+-- in one transaction, so any engine can continue after a crash. One item at a time keeps account locks short.
 create or replace function tekil.apply_next_item() returns boolean
     language plpgsql security definer
     set search_path = pg_catalog
@@ -22,7 +22,7 @@ begin
     end if;
     begin
         run := tekil.run_item(item);
-        set constraints all immediate; -- a refusal at commit would block the other payments
+        set constraints all immediate; -- a refusal at commit would block the other items
     exception
         when lock_not_available or deadlock_detected then
             run := null;

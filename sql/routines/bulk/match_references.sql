@@ -1,5 +1,6 @@
 -- needs: people/uuid_of payments/payment_by_key
--- The Unknown payment that each reference names: by id, idempotency key, invoice or provider reference. Without one, `problem` is
+-- The Unknown operation that each reference names: a payment by id, idempotency key, invoice or provider reference, and a refund or
+-- withdrawal by id. A capture's or cancellation's id names its payment. Without one, `problem` is
 -- not_found, not_unknown or ambiguous. A reference that also fits another payment is ambiguous, because the evidence
 -- may be about that one: a list of declines names an invoice whose first attempt failed, while its retry is Unknown.
 create or replace function tekil.match_references(names text[])
@@ -12,6 +13,12 @@ as $$
         select n.name, p.operation_id, p.status
           from named n cross join lateral (
                select x.operation_id, coalesce(x.stage, x.status) as status from tekil.payment x where x.operation_id = tekil.uuid_of(n.name)
+               union all
+               select x.payment_id, x.status from tekil.payment_step x where x.operation_id = tekil.uuid_of(n.name) and x.operation_id <> x.payment_id
+               union all
+               select x.refund_id, x.status from tekil.refund x where x.refund_id = tekil.uuid_of(n.name)
+               union all
+               select x.withdrawal_id, x.status from tekil.withdrawal x where x.withdrawal_id = tekil.uuid_of(n.name)
                union all
                (select x.operation_id, coalesce(x.stage, x.status) from tekil.payment_by_key x where x.idempotency_key = n.name)
                union all

@@ -1,8 +1,8 @@
--- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions stages/resolve_stages stages/open_step
--- Ends an Unknown payment by what people have proved, in one transaction: charged (of amount_minor; null: its own amount)
--- or not_charged. The state, the record's answer, the reservation, the ledger, the message and the history go together, and
+-- needs: operations/may_be_under_way ledger/resolution_effect ledger/post_effects ledger/system_account recovery/write_resolution overview/count_transitions evidence/close_contradictions stages/resolve_stages stages/open_step stages/may_be_authorized
+-- Ends an Unknown payment by what people have proved, in one transaction: charged (of amount_minor; null: its own amount),
+-- not_charged, or for a hold authorized. The state, the record's answer, the reservation, the ledger, the message and the history go together, and
 -- the lease epoch rises, so that whoever held it can change nothing any more.
--- Outcomes: done | not_unknown | send_under_way (an attempt is open, or for not_charged one may still arrive) | amount.
+-- Outcomes: done | not_unknown | send_under_way (an attempt is open, or unless charged one may still arrive) | amount.
 -- Locks: record, payment, reservation, accounts.
 create or replace function tekil.end_unknown_payment(operation_id uuid, resolution text, amount_minor bigint, cause text,
     posted_by text, moment timestamptz) returns text
@@ -16,12 +16,13 @@ declare
     open_id constant uuid := tekil.open_step(end_unknown_payment.operation_id);
     taken bigint;
 begin
-    if resolution not in ('charged', 'not_charged') then
-        raise exception 'a payment is resolved as charged or not_charged' using errcode = '22023';
+    if resolution not in ('charged', 'not_charged', 'authorized') then
+        raise exception 'a payment is resolved as charged, not_charged or authorized' using errcode = '22023';
     end if;
     perform from tekil.idempotency_record r where r.operation_id = open_id for no key update;
     select * into held from tekil.payment p where p.operation_id = end_unknown_payment.operation_id for no key update;
-    if coalesce(held.stage, held.status) is distinct from 'Unknown' or tekil.open_step(held.operation_id) <> open_id then
+    if coalesce(held.stage, held.status) is distinct from 'Unknown' or tekil.open_step(held.operation_id) <> open_id
+       or resolution = 'authorized' and not tekil.may_be_authorized(held.operation_id) then
         return 'not_unknown';
     end if;
     taken := case resolution when 'charged' then coalesce(end_unknown_payment.amount_minor, held.captured_minor, held.amount_minor) end;
@@ -29,7 +30,7 @@ begin
         return 'amount';
     end if;
     -- A new statement: an attempt that was committed while the lock was waited for is seen.
-    if tekil.may_be_under_way(open_id, resolution = 'not_charged') then
+    if tekil.may_be_under_way(open_id, resolution <> 'charged') then
         return 'send_under_way';
     end if;
     if taken > held.amount_minor then

@@ -1,4 +1,4 @@
--- needs: stages/resolved_status stages/write_step stages/close_step stages/close_stages stages/update_stage operations/decided_row
+-- needs: stages/resolved_status stages/write_step stages/close_step stages/close_stages stages/update_stage stages/confirm_hold operations/decided_row
 -- Writes the resolution of an Unknown staged payment, and ends its open step to match. See tekil.end_unknown_payment.
 create or replace function tekil.resolve_stages(held tekil.payment, resolution text, charged_minor bigint, cause text,
     posted_by text, moment timestamptz) returns void
@@ -12,12 +12,12 @@ declare
 begin
     if step.operation_id is not null then
         decided := tekil.decided_row(step.operation_id,
-            case when (step.kind = 'cancellation') = (resolution = 'charged') then 'Failed' else 'Completed' end);
+            case when (step.kind = 'cancellation') <> (resolution = 'not_charged') then 'Failed' else 'Completed' end);
         decided.code := cause;
         step := tekil.write_step(decided, null, moment);
     end if;
     if becomes = 'Authorized' then
-        update tekil.staged_payment s set overdue_at = s.authorized_until where s.payment_id = held.operation_id;
+        perform tekil.confirm_hold(held, step.provider_reference);
     else
         perform tekil.close_stages(held, becomes, charged_minor, case becomes when 'Completed' then null else 'not_charged' end, false, moment);
     end if;

@@ -12,13 +12,15 @@ using namespace std::string_literals;
 class BulkTest : public QObject {
     Q_OBJECT
 
-    static Ask bulk(const std::string& outcome, const std::vector<std::string>& references)
+    static Ask bulk(const std::string& outcome, const std::vector<std::string>& references,
+                    const std::string& chosen = {})
     {
         QJsonObject evidence = jsonOf(kEvidence);
         QJsonArray list;
         for (const std::string& reference : references)
             list << QString::fromStdString(reference);
         evidence["references"_L1] = list;
+        evidence["include"_L1] = QJsonArray{QString::fromStdString(chosen)};
         return {.kind = "resolve_many_" + outcome,
                 .object = "new",
                 .evidence = QJsonDocument(evidence).toJson().toStdString(),
@@ -127,8 +129,8 @@ private Q_SLOTS:
         }
         desk.sql("update tekil.provider_attempt set send_before = now()");
         QCOMPARE(listed(desk.preview(desk.as("ops1"), bulk("charged", {"u1", "u3"}))["items"_L1].toArray()),
-                 "u1 waiting, u3 waiting hold_is_no_charge"s);
-        for (const Ask& ask : {bulk("charged", {"u1"}), bulk("not_charged", {"u2", "u3"})}) {
+                 "u1 waiting, u3 waiting"s);
+        for (const Ask& ask : {bulk("charged", {"u1", "u3"}), bulk("not_charged", {"u2"})}) {
             desk.approved(ask);
             desk.execute();
             applyAll(desk);
@@ -175,11 +177,12 @@ private Q_SLOTS:
     {
         ActionDesk desk("underway");
         const Wanted sending = desk.unknown("u1", 100);
-        report(desk, desk.unknown("u2", 200), "pending");
+        const Wanted reported = desk.unknown("u2", 200);
+        report(desk, reported, "pending");
         desk.sql("update tekil.provider_attempt set send_before = now() + interval '1 h', instance_id = "
                  "gen_random_uuid() where operation_id = "
                  + quoted(sending.id.text()));
-        const Said request = desk.approved(bulk("not_charged", {"u1", "u2"}));
+        const Said request = desk.approved(bulk("not_charged", {"u1", "u2"}, reported.id.text()));
         desk.execute();
         applyAll(desk);
         QCOMPARE(listed(storedItems(desk, request)), "u1 waiting, u2 applied provider_has_it"s);

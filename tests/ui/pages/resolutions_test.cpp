@@ -5,6 +5,7 @@
 #include "ui/actions/request_detail.h"
 #include "ui/reconciliation/cases/case_detail.h"
 #include "ui/records/actions/request_dialog.h"
+#include "ui/records/evidence/evidence_view.h"
 #include "ui/recovery/refunds_panel.h"
 
 #include <QComboBox>
@@ -74,8 +75,8 @@ private Q_SLOTS:
         window->showPage(u"approvals"_s);
         window->page()->open(QString::fromStdString(request));
         const actions::RequestDetail* detail = WholeConsole::approvals(window)->detail();
-        QTRY_VERIFY_WITH_TIMEOUT(detail->warningBand()->isVisible(), kWait);
-        QVERIFY(detail->warningBand()->sentence().contains(u"friday.csv"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(detail->evidenceView()->isVisible(), kWait);
+        QVERIFY(detail->evidenceView()->lines().front().contains(u"friday.csv"_s));
         QVERIFY(detail->changedBand()->isVisible());
     }
 

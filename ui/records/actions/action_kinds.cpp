@@ -56,15 +56,34 @@ ActionText refundCharge(const ActionFacts& f)
             .formButton = Text::tr("Request approval")};
 }
 
+// A resolution is named after the operation that it ends.
+ActionText paymentResolution(const ActionFacts& f, const QString& name, const QString& outcome, const QString& effect)
+{
+    return {.name = name,
+            .effect = effect,
+            .summary
+            = Text::tr("marking %1 as %2, %3", "an amount, an outcome, an invoice").arg(f.money, outcome, f.object),
+            .caseButton = name + u'…',
+            .formTitle = name,
+            .formButton = Text::tr("Request to mark %1 as %2", "an amount, an outcome").arg(f.money, outcome)};
+}
+
 ActionText resolveCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Mark as charged"),
-            .effect = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.")
-                          .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection),
-            .summary = Text::tr("marking %1 as charged, %2", "an amount, an invoice").arg(f.money, f.object),
-            .caseButton = Text::tr("Mark as charged…"),
-            .formTitle = Text::tr("Mark as charged"),
-            .formButton = Text::tr("Request to mark %1 as charged").arg(f.money)};
+    const QString effect = Text::tr("Mark invoice %1 as charged by %2. %3 moves from account %4 to account %6, for %5.")
+                               .arg(f.invoice, f.provider, f.money, f.payer, f.merchant, f.collection);
+    if (f.operation == u"capture"_s)
+        return paymentResolution(f, Text::tr("Mark as captured"), Text::tr("captured", "an outcome"), effect);
+    return paymentResolution(f, Text::tr("Mark as charged"), Text::tr("charged", "an outcome"), effect);
+}
+
+ActionText resolveAuthorized(const ActionFacts& f)
+{
+    return paymentResolution(
+        f, f.operation == u"cancellation"_s ? Text::tr("Mark as still authorized") : Text::tr("Mark as authorized"),
+        Text::tr("authorized", "an outcome"),
+        Text::tr("Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.")
+            .arg(f.invoice, f.provider, f.money));
 }
 
 QString notChargedEffect(const ActionFacts& f)
@@ -73,9 +92,9 @@ QString notChargedEffect(const ActionFacts& f)
         return Text::tr("Mark the capture of invoice %1 as not made by %2. The payment of %3 is Authorized again.")
             .arg(f.invoice, f.provider, f.money);
     if (f.becomes == u"Canceled"_s)
-        return Text::
-            tr("Mark invoice %1 as not charged by %2. The payment of %3 is Canceled, and any reservation is released.")
-                .arg(f.invoice, f.provider, f.money);
+        return Text::tr(
+                   "Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.")
+            .arg(f.invoice, f.provider, f.money);
     return Text::tr("Mark invoice %1 as not charged by %2. The payment of %3 fails, and any reservation on "
                     "account %4 is released.")
         .arg(f.invoice, f.provider, f.money, f.payer);
@@ -83,41 +102,44 @@ QString notChargedEffect(const ActionFacts& f)
 
 ActionText resolveNotCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Mark as not charged"),
-            .effect = notChargedEffect(f),
-            .summary = Text::tr("marking %1 as not charged, %2", "an amount, an invoice").arg(f.money, f.object),
-            .caseButton = Text::tr("Mark as not charged…"),
-            .formTitle = Text::tr("Mark as not charged"),
-            .formButton = Text::tr("Request to mark %1 as not charged").arg(f.money)};
+    const QString effect = notChargedEffect(f);
+    if (f.operation == u"capture"_s)
+        return paymentResolution(f, Text::tr("Mark as not captured"), Text::tr("not captured", "an outcome"), effect);
+    if (f.operation == u"cancellation"_s || f.operation == u"hold"_s)
+        return paymentResolution(f, Text::tr("Mark as canceled"), Text::tr("canceled", "an outcome"), effect);
+    if (f.operation == u"authorization"_s)
+        return paymentResolution(f, Text::tr("Mark as not authorized"), Text::tr("not authorized", "an outcome"),
+                                 effect);
+    return paymentResolution(f, Text::tr("Mark as not charged"), Text::tr("not charged", "an outcome"), effect);
 }
 
-QString bulkSubtitle()
+ActionText bulkResolution(const ActionFacts& f, const QString& name, const QString& outcome)
 {
-    return Text::tr("One request and one piece of evidence for all payments. Limits apply to the total.");
+    return {
+        .name = name,
+        .effect = Text::tr("Mark %1 as %2 by %3, %4 in total.", "a number of payments, an outcome, providers, amounts")
+                      .arg(f.object, outcome, f.provider, f.money),
+        .summary = Text::tr("marking %1 as %2", "a number of payments, an outcome").arg(f.object, outcome),
+        .formTitle = name,
+        .formSubtitle = Text::tr("One request and one piece of evidence for all. Each operation gets the outcome that "
+                                 "fits it. Limits apply to the total."),
+        .formButton = f.object.isEmpty()
+                          ? Text::tr("Request approval")
+                          : Text::tr("Request to mark %1 as %2", "an amount, an outcome").arg(f.object, outcome)};
 }
 
 ActionText resolveManyCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Mark many as charged"),
-            .effect = Text::tr("Mark %1 as charged by %2, %3 in total.", "a number of payments, providers, amounts")
-                          .arg(f.object, f.provider, f.money),
-            .summary = Text::tr("marking %1 as charged", "a number of payments").arg(f.object),
-            .formTitle = Text::tr("Mark payments as charged"),
-            .formSubtitle = bulkSubtitle(),
-            .formButton = f.object.isEmpty() ? Text::tr("Request approval")
-                                             : Text::tr("Request to mark %1 as charged").arg(f.object)};
+    if (f.operation == u"mixed"_s)
+        return bulkResolution(f, Text::tr("Mark many as executed"), Text::tr("executed", "an outcome"));
+    return bulkResolution(f, Text::tr("Mark many as charged"), Text::tr("charged", "an outcome"));
 }
 
 ActionText resolveManyNotCharged(const ActionFacts& f)
 {
-    return {.name = Text::tr("Mark many as not charged"),
-            .effect = Text::tr("Mark %1 as not charged by %2, %3 in total.", "a number of payments, providers, amounts")
-                          .arg(f.object, f.provider, f.money),
-            .summary = Text::tr("marking %1 as not charged", "a number of payments").arg(f.object),
-            .formTitle = Text::tr("Mark payments as not charged"),
-            .formSubtitle = bulkSubtitle(),
-            .formButton = f.object.isEmpty() ? Text::tr("Request approval")
-                                             : Text::tr("Request to mark %1 as not charged").arg(f.object)};
+    if (f.operation == u"mixed"_s)
+        return bulkResolution(f, Text::tr("Mark many as not executed"), Text::tr("not executed", "an outcome"));
+    return bulkResolution(f, Text::tr("Mark many as not charged"), Text::tr("not charged", "an outcome"));
 }
 
 ActionText reversePayment(const ActionFacts& f)
@@ -386,6 +408,7 @@ const QVector<ActionKind>& actionKinds()
         {u"return_charge"_s, Case, true, returnCharge},
         {u"resolve_charged"_s, Payment, true, resolveCharged},
         {u"resolve_not_charged"_s, Payment, true, resolveNotCharged},
+        {u"resolve_authorized"_s, Payment, true, resolveAuthorized},
         {u"resolve_many_charged"_s, Payments, true, resolveManyCharged},
         {u"resolve_many_not_charged"_s, Payments, true, resolveManyNotCharged},
         {u"reverse_payment"_s, Payment, false, reversePayment},

@@ -29,6 +29,7 @@ struct ActionFacts {
     QString caseKind = {};
     QString change = {}; // of the setup, in words
     QString becomes = {}; // Authorized or Canceled, if a resolution leads there
+    QString operation = {}; // that a resolution ends, such as capture; `mixed` for a bulk request of several kinds
 };
 
 struct ActionText {

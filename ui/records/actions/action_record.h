@@ -7,6 +7,7 @@
 #include "ui/records/transfers/withdrawal_review.h"
 #include "ui/widgets/tables/record_model.h"
 
+#include <QJsonArray>
 #include <QJsonObject>
 
 #include <optional>
@@ -58,12 +59,15 @@ struct RequestRecord {
     RequestHead head;
     QString reasonCode, reason;
     QString evidenceKind, evidenceText; // the text is empty where the role does not read it
+    QJsonObject members; // the rest of its evidence: what the kind asks for
+    QJsonArray found;    // console.outcome_evidence of its object, now
     QVector<EvidenceFile> files;
     QVector<RequestEvent> events;
     QJsonObject effect;  // as the request was made with it
     QJsonObject now;     // the answer of a preview of this moment; empty where it waits for nobody any more
     QString code;        // why it failed, is stale or is unknown
     QJsonObject facts;   // the details of that
+    bool isReturned = false; // sent back, and not replaced yet
     int askedInADay = 1; // by its maker, in the day up to it, this one included
     bool engineExecutes = true;  // an engine runs that executes requests
     QVector<RequestHead> others; // for the same payment or withdrawal, the newest first

@@ -3,6 +3,7 @@
 
 #include "ui/records/actions/bulk_items.h"
 #include "ui/records/actions/day_words.h"
+#include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/setup_text.h"
 #include "ui/records/cases/case_kinds.h"
 #include "ui/shell/act_words.h"
@@ -76,24 +77,6 @@ QString invoiceOr(const RequestHead& head)
     return head.about[u"name"_s].toString(head.objectId);
 }
 
-ActionFacts factsOf(const RequestHead& head)
-{
-    if (isBulk(head.kind))
-        return {.money = bulkTotalsText(head.about),
-                .provider = head.about[u"providers"_s].toVariant().toStringList().join(u", "_s),
-                .object = invoiceOr(head)};
-    return {.money = head.amount ? moneyOf(*head.amount) : QString(),
-            .invoice = head.about[u"reference"_s].toString(head.invoice),
-            .merchant = head.merchant,
-            .provider = head.provider,
-            .payer = QString::number(head.accountId),
-            .collection = QString::number(head.collectionAccountId),
-            .objectId = head.objectId,
-            .object = invoiceOr(head),
-            .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString()),
-            .becomes = head.about[u"becomes"_s].toString()};
-}
-
 // Empty where the general sentence holds.
 QString withdrawalStateSentence(RequestState state)
 {
@@ -109,6 +92,38 @@ QString withdrawalStateSentence(RequestState state)
 }
 
 } // namespace
+
+ActionFacts factsOf(const RequestHead& head)
+{
+    if (isBulk(head.kind))
+        return {.money = bulkTotalsText(head.about),
+                .provider = head.about[u"providers"_s].toVariant().toStringList().join(u", "_s),
+                .object = invoiceOr(head),
+                .operation = head.about[u"isMixed"_s].toBool() ? u"mixed"_s : QString()};
+    return {.money = head.amount ? moneyOf(*head.amount) : QString(),
+            .invoice = head.about[u"reference"_s].toString(head.invoice),
+            .merchant = head.merchant,
+            .provider = head.provider,
+            .payer = QString::number(head.accountId),
+            .collection = QString::number(head.collectionAccountId),
+            .objectId = head.objectId,
+            .object = invoiceOr(head),
+            .change = setupChangeTitle(head.kind, head.about[u"change"_s].toString()),
+            .becomes = head.about[u"becomes"_s].toString(),
+            .operation = head.about[u"operation"_s].toString()};
+}
+
+QString outcomeText(const QString& kind, const QString& openOperationKind)
+{
+    return actionKind(kind).text({.operation = openOperationKind}).name + u'…';
+}
+
+QString kindWord(const RequestHead& head)
+{
+    return head.kind.startsWith(u"resolve_"_s) && actionKind(head.kind).object != ActionObject::Unknown
+               ? actionKind(head.kind).text(factsOf(head)).name
+               : kindWord(head.kind);
+}
 
 bool isBulk(const QString& kind)
 {
@@ -150,6 +165,9 @@ QString decisionWords(const QString& decision, const RequestHead& head)
 QString effectSentence(const RequestHead& head)
 {
     const ActionFacts facts = factsOf(head);
+    if (isBulk(head.kind) && facts.money.isEmpty())
+        return Words::tr("This request resolves none of its %1.", "a number of payments")
+            .arg(bulkCountText({{u"payments"_s, head.about[u"payments"_s]}, {u"isMixed"_s, head.about[u"isMixed"_s]}}));
     QString effect = actionKind(head.kind).text(facts).effect;
     if (effect.isEmpty())
         effect = Words::tr("%1: %2.").arg(kindWord(head.kind), head.amount ? facts.money : head.objectId);
@@ -234,7 +252,9 @@ QString stateSentence(const RequestRecord& record)
         return head.decidersSoFar > 0 ? Words::tr("One approval received. Another approver is required.")
                                       : Words::tr("Pending approval. No money has been moved.");
     case RequestState::SentBack:
-        return Words::tr("Sent back to %1. Withdraw it and submit a new request.").arg(head.maker);
+        if (!record.isReturned)
+            return Words::tr("Sent back, and no longer waiting for %1.").arg(head.maker);
+        return Words::tr("Sent back to %1, who can edit and resubmit it, or withdraw it.").arg(head.maker);
     case RequestState::Approved:
         return record.engineExecutes
                    ? Words::tr("Queued for execution. No money has been moved yet.")
@@ -406,15 +426,31 @@ QString sizeWords(std::int64_t bytes)
     return formatter().amount(bytes * 10 / (1024 * 1024), 1) + u" MiB"_s;
 }
 
+QString approversText(const QJsonObject& preview)
+{
+    constexpr int kMostNames = 5;
+    const QStringList all = preview[u"approvers"_s].toVariant().toStringList();
+    const QString names = all.mid(0, kMostNames).join(u", "_s) + (all.size() > kMostNames ? u", …"_s : QString());
+    const int needed = preview[u"decidersNeeded"_s].toInt();
+    const QString remedy = Words::tr("An admin can add an operator with the finance role, or raise a limit, in Setup. "
+                                     "If nobody can approve that change either, run “tekild admin operator add”.");
+    if (all.isEmpty())
+        return Words::tr("Nobody can approve this request yet.") + u' ' + remedy;
+    if (all.size() < needed)
+        return Words::tr("This request needs two approvers, and only %1 can approve it.").arg(names) + u' ' + remedy;
+    return needed > 1 ? Words::tr("Nothing changes until two of these operators approve: %1.").arg(names)
+                      : Words::tr("Nothing changes until one of these operators approves: %1.").arg(names);
+}
+
 QString warningWords(const QString& code)
 {
     if (code == u"send_under_way"_s)
         return Words::tr("A call to the provider may still be in flight. You can approve now; execution waits until "
                          "the send deadline has passed.");
     if (code == u"hold_is_no_charge"_s)
-        return Words::tr("This payment only asked for a hold. Mark it as charged only if the provider has captured it. "
-                         "Otherwise release the hold there, and mark it as not charged.");
-    if (code == u"provider_has_it"_s)
+        return Words::tr(
+            "This payment only asked for a hold. Mark it as charged only if the provider has captured it.");
+    if (code == u"provider_has_it"_s || code == u"provider_lacks_it"_s)
         return Words::tr("The provider's own evidence contradicts this request.");
     if (code == u"possibly_refunded"_s)
         return Words::tr("This payment may already be refunded at the provider. Check there first.");
@@ -487,6 +523,11 @@ QVector<Mark> marksOf(const RequestRecord& record)
         marks << Mark{true, Words::tr("%1 of %2 approvals").arg(head.decidersSoFar).arg(head.decidersNeeded)};
     if (const int conflicts = head.about[u"conflicts"_s].toInt(); conflicts > 0)
         marks << Mark{true, Words::tr("Contrary evidence: %1").arg(formatter().count(conflicts))};
+    for (const QJsonValue balance : record.now[u"balances"_s].toArray())
+        if (const qint64 owed = balance[u"owedMinor"_s].toInteger(); owed > 0)
+            marks << Mark{true, Words::tr("Account %1 owes %2")
+                                    .arg(QString::number(balance[u"accountId"_s].toInteger()),
+                                         moneyIn({{u"amountMinor"_s, owed}, {u"currency"_s, balance[u"currency"_s]}}))};
     if (head.amount && record.paymentStatus) {
         const auto money = [&head](std::int64_t minor) {
             return moneyOf({minor, head.amount->exponent, head.amount->currency});
@@ -495,7 +536,7 @@ QVector<Mark> marksOf(const RequestRecord& record)
         const std::int64_t whole = isRefund ? record.cost.chargedMinor : head.paymentMinor;
         if (isAboutCase(head))
             marks << Mark{false, Words::tr("Invoice %1, %2").arg(head.invoice, head.merchant)};
-        else
+        else if (actionKind(head.kind).object == ActionObject::Payment)
             marks << Mark{false, head.amount->minor == whole ? Words::tr("Full amount")
                                                              : Words::tr("Partial, of %1").arg(money(whole))};
         if (const StateWord status = payments::paymentStatus(*record.paymentStatus, record.cost);

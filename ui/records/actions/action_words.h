@@ -10,6 +10,10 @@
 namespace tekil::ui::actions {
 
 QString kindWord(const QString& kind);       // "Reversal"
+// The menu text of a resolution: "Mark as authorized…". The operation's kind, such as capture, may be empty.
+QString outcomeText(const QString& kind, const QString& openOperationKind);
+ActionFacts factsOf(const RequestHead& head);
+QString kindWord(const RequestHead& head); // a resolution is named after the operation that it ends
 bool isBulk(const QString& kind);
 bool isAboutCase(const RequestHead& head);   // its object is a case's number
 QString actOn(const RequestHead& head);      // "reversal of 1,250.00 TRY, invoice 45733"
@@ -30,6 +34,7 @@ QString entryKindWord(const QString& kind); // of a ledger transaction
 QString evidenceWord(const QString& kind);
 QString eventWords(const RequestEvent& event);
 QString warningWords(const QString& code); // of a preview
+QString approversText(const QJsonObject& preview); // who can approve, or how to add an approver
 QString sizeWords(std::int64_t bytes); // "184 KiB"
 
 // Short facts beside the sentence: two deciders, whole or part.

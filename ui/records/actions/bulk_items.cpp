@@ -1,12 +1,15 @@
 #include "ui/records/actions/bulk_items.h"
 
 #include "core/base/currency.h"
+#include "ui/records/actions/action_kinds.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/shell/act_words.h"
+#include "ui/widgets/text/format.h"
 
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 
 namespace tekil::ui::actions {
 
@@ -47,13 +50,18 @@ QString omissionText(const QJsonObject& item)
 {
     const QString code = item[u"code"_s].toString(), status = item[u"status"_s].toString();
     if (code == u"not_found" || code == u"not_unknown")
-        return code == u"not_found" ? ItemText::tr("Matches no Unknown payment.") : ItemText::tr("Not Unknown.");
+        return code == u"not_found" ? ItemText::tr("Matches no Unknown operation.") : ItemText::tr("Not Unknown.");
     if (code == u"ambiguous")
         return ItemText::tr("Matches several payments. Use the payment ID.");
     if (code == u"other_amount")
         return ItemText::tr("The amounts differ. Resolve it by itself.");
     if (code == u"open_request")
         return ItemText::tr("Another request is open.");
+    if (code == u"no_outcome")
+        return ItemText::tr("No outcome follows from this answer. Resolve it by itself.");
+    if (code == u"not_chosen")
+        return item[u"conflict"_s] == u"unfitting"_s ? ItemText::tr("This answer does not say that the customer paid.")
+                                                     : ItemText::tr("The evidence contradicts this.");
     if (item[u"detail"_s] == u"restored"_s)
         return ItemText::tr("The database was restored.");
     if (const std::optional<Shape> shape = statusFromName(status); shape && status != u"Unknown")
@@ -72,6 +80,11 @@ QString itemRemark(const QJsonObject& item)
         parts << omissionText(item);
     else if (item[u"conflict"_s] == u"hold_is_no_charge"_s)
         parts << ItemText::tr("Only a hold was requested.");
+    else if (const QString operation = item[u"operation"_s].toString(); itemState(item) == u"applied")
+        parts << ItemText::tr("It is now %1.", "a status")
+                     .arg(wordOf(statusFromName(item[u"status"_s].toString()).value_or(Shape::Completed)));
+    else
+        parts << actionKind(item[u"kind"_s].toString()).text({.operation = operation}).name + u'.';
     return (parts + evidenceLines(item)).join(u' ');
 }
 
@@ -100,12 +113,13 @@ QVector<Column> bulkColumns()
             {u"remark"_s, ItemText::tr("Details"), ColumnKind::Text, 160},
             {.id = u"merchant"_s, .title = ItemText::tr("Merchant"), .width = 90, .dropOrder = 1, .secondary = true},
             {.id = u"provider"_s, .title = ItemText::tr("Provider"), .width = 90, .dropOrder = 2, .secondary = true},
-            {.id = u"payment"_s, .title = ItemText::tr("Payment"), .kind = ColumnKind::Id, .dropOrder = 3}};
+            {.id = u"payment"_s, .title = ItemText::tr("ID"), .kind = ColumnKind::Id, .dropOrder = 3}};
 }
 
 BulkItems bulkItemsOf(const QJsonArray& items)
 {
     BulkItems result;
+    std::map<QString, std::pair<qint64, int>> totals; // amount and count by currency
     QVector<std::tuple<int, QString, SnapshotRecord>> ranked;
     for (const QJsonValue value : items) {
         const QJsonObject item = value.toObject();
@@ -116,25 +130,50 @@ BulkItems bulkItemsOf(const QJsonArray& items)
            : state == u"changed" ? result.changed
                                  : result.leftOut);
         result.conflicts += isContrary(item) ? 1 : 0;
-        const int rank = isContrary(item) ? 0 : state == u"waiting" || state == u"applied" ? 2 : 1;
+        const bool isIncluded = state == u"waiting" || state == u"applied";
+        const bool isOptional = item[u"code"_s] == u"not_chosen"_s;
+        result.contradicted += !isIncluded && item[u"conflict"_s].toString().startsWith(u"provider_") ? 1 : 0;
+        if (isOptional || (isIncluded && isContrary(item)))
+            result.optional << item[u"paymentId"_s].toString();
+        if (isIncluded) {
+            auto& [minor, count] = totals[item[u"currency"_s].toString()];
+            minor += item[u"amountMinor"_s].toInteger();
+            ++count;
+        }
+        const int rank = isContrary(item) || isOptional ? 0 : isIncluded ? 2 : 1;
         SnapshotRecord record = itemRecord(item);
         ranked.emplace_back(rank, item[u"invoice"_s].toString() + record.id, record);
     }
     std::ranges::sort(ranked, {}, [](const auto& one) { return std::tie(std::get<0>(one), std::get<1>(one)); });
     for (const auto& one : ranked)
         result.records << std::get<2>(one);
+    QJsonArray sums;
+    for (const auto& [currency, total] : totals)
+        sums << QJsonObject{{u"currency"_s, currency}, {u"amountMinor"_s, total.first}, {u"payments"_s, total.second}};
+    result.current = {{u"payments"_s, result.waiting + result.applied}, {u"totals"_s, sums}};
     return result;
 }
 
 QString bulkCountText(const QJsonObject& bulk)
 {
-    return ItemText::tr("%n payments", nullptr, bulk[u"payments"_s].toInt());
+    const int all = bulk[u"payments"_s].toInt(), current = bulk[u"current"_s][u"payments"_s].toInt(all);
+    const bool isMixed = bulk[u"isMixed"_s].toBool();
+    if (current != all)
+        return (isMixed ? ItemText::tr("%1 of %n operations", nullptr, all)
+                        : ItemText::tr("%1 of %n payments", nullptr, all))
+            .arg(formatter().count(current));
+    return isMixed ? ItemText::tr("%n operations", nullptr, all) : ItemText::tr("%n payments", nullptr, all);
+}
+
+QJsonArray bulkTotals(const QJsonObject& bulk)
+{
+    return bulk.value(u"current"_s).toObject(bulk).value(u"totals"_s).toArray();
 }
 
 QString bulkTotalsText(const QJsonObject& bulk)
 {
     QStringList totals;
-    const QJsonArray currencies = bulk[u"totals"_s].toArray();
+    const QJsonArray currencies = bulkTotals(bulk);
     for (const QJsonValue total : currencies)
         totals << moneyIn(total.toObject());
     return totals.join(u" + "_s);

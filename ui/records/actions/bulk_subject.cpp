@@ -40,6 +40,11 @@ public:
         return list.isEmpty() || !errorIn(list).isEmpty() ? std::nullopt : std::optional(referenceMembers(list));
     }
 
+    void setMembers(const QJsonObject& members) override
+    {
+        m_list->setPlainText(members[u"references"_s].toVariant().toStringList().join(u'\n'));
+    }
+
     void updateTexts() override
     {
         m_row->setLabel(tr("References, one per line"));

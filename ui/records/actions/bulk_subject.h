@@ -5,7 +5,7 @@
 
 namespace tekil::ui::actions {
 
-// Without payment ids, the form has a field for a pasted list of references.
+// The ids name payments, refunds or withdrawals. Without any, the form has a field for a pasted list of references.
 RequestSubject bulkSubject(const QString& kind, const QStringList& paymentIds);
 
 } // namespace tekil::ui::actions

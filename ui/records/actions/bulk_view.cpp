@@ -22,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 BulkView::BulkView(Session* session)
     : m_session(session), m_totals(new FactsList), m_summary(new Label({}, Face::Body, QFont::DemiBold)),
       m_remark(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_progress(new QProgressBar),
-      m_model(new SnapshotModel(bulkColumns, this)), m_table(new RecordTable({}))
+      m_model(new SnapshotModel(bulkColumns, this)), m_table(new RecordTable({})), m_include(new Button({}))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -37,9 +37,22 @@ BulkView::BulkView(Session* session)
     column->addWidget(m_summary);
     column->addWidget(m_progress);
     column->addWidget(m_table, 1);
-    column->addWidget(m_remark);
+    auto* selected = new QHBoxLayout;
+    selected->addWidget(m_remark, 1);
+    selected->addWidget(m_include, 0, Qt::AlignTop);
+    column->addLayout(selected);
+    connect(m_include, &Button::clicked, this, [this] {
+        if (!m_chosen.removeOne(m_table->currentId()))
+            m_chosen << m_table->currentId();
+        Q_EMIT choiceChanged();
+    });
     connect(m_table, &RecordTable::currentChanged, this, &BulkView::showRemark);
-    connect(m_table, &RecordTable::activated, this, &BulkView::paymentWanted);
+    connect(m_table, &RecordTable::activated, this, [this](const QString& id) {
+        const bool isWithdrawal = std::ranges::any_of(std::as_const(m_items), [&id](const QJsonValue& item) {
+            return item[u"paymentId"_s] == id && item[u"object"_s] == u"withdrawal"_s;
+        });
+        Q_EMIT recordWanted(isWithdrawal ? u"transfers"_s : u"payments"_s, isWithdrawal ? u"withdrawal/"_s + id : id);
+    });
     showItems();
 }
 
@@ -94,27 +107,36 @@ QString BulkView::summary() const
 
 void BulkView::showItems()
 {
+    const BulkItems items = bulkItemsOf(m_items);
+    m_current = items.current;
+    m_optional = m_head.id.isEmpty() ? items.optional : QStringList();
     QVector<Fact> totals;
-    const QJsonArray currencies = m_bulk[u"totals"_s].toArray();
+    const QJsonArray currencies = bulkTotals(m_items.isEmpty() ? m_bulk : m_current);
     for (const QJsonValue total : currencies)
-        totals << Fact{tr("Total in %1", "a currency").arg(total[u"currency"_s].toString()),
-                       moneyIn(total.toObject()) + u" · "_s + bulkCountText(total.toObject()), true};
+        totals << Fact{
+            tr("Total in %1", "a currency").arg(total[u"currency"_s].toString()),
+            moneyIn(total.toObject()) + u" · "_s
+                + bulkCountText({{u"payments"_s, total[u"payments"_s]}, {u"isMixed"_s, m_bulk.value(u"isMixed"_s)}}),
+            true};
     m_totals->setFacts(totals);
 
-    const BulkItems items = bulkItemsOf(m_items);
     const int all = items.waiting + items.applied + items.skipped, done = items.applied + items.skipped;
     const bool isRunning = m_head.state == RequestState::Executing;
     QStringList lines{m_error};
     if (isRunning || done > 0)
         lines << tr("Resolved: %1 of %2. Skipped: %3.")
                      .arg(formatter().count(items.applied), formatter().count(all), formatter().count(items.skipped));
-    if (all > 0)
-        lines << (items.conflicts > 0 ? tr("Contrary evidence on %n payments, listed first.", nullptr, items.conflicts)
-                                      : tr("No contrary evidence."));
+    if (items.conflicts > 0)
+        lines
+            << tr("Included despite contrary evidence, and listed first: %1.").arg(formatter().count(items.conflicts));
+    else if (all > 0 && items.contradicted == 0)
+        lines << tr("No contrary evidence.");
     if (items.changed > 0)
         lines << tr("Changed since the request, and will be skipped: %1.").arg(formatter().count(items.changed));
     if (items.leftOut > 0)
         lines << tr("Left out: %1.").arg(formatter().count(items.leftOut));
+    if (items.contradicted > 0)
+        lines << tr("With contrary evidence: %1.").arg(formatter().count(items.contradicted));
     m_summary->setText(lines.join(u' ').trimmed());
     m_progress->setVisible(isRunning);
     m_progress->setRange(0, std::max(all, 1));
@@ -123,6 +145,8 @@ void BulkView::showItems()
     m_table->mainView()->setAccessibleName(tr("Payments of this request"));
     m_table->setEmptyText({EmptyText::Kind::NothingYet, tr("Loading the payments."), {}, {}});
     m_model->setRecords(items.records);
+    if (m_table->currentId().isEmpty() && !items.optional.isEmpty())
+        m_table->select(items.records.front().id);
     showRemark();
 }
 
@@ -131,6 +155,8 @@ void BulkView::showRemark()
 {
     const int row = m_model->rowOf(m_table->currentId());
     m_remark->setText(row < 0 ? QString() : m_model->raw(row, m_model->columnOf(u"remark"_s)).toString());
+    m_include->setVisible(m_optional.contains(m_table->currentId()));
+    m_include->setText(m_chosen.contains(m_table->currentId()) ? tr("Leave out") : tr("Include anyway"));
 }
 
 void BulkView::changeEvent(QEvent* event)

@@ -10,6 +10,7 @@
 class QProgressBar;
 
 namespace tekil::ui {
+class Button;
 class FactsList;
 class Label;
 class RecordTable;
@@ -27,13 +28,17 @@ public:
     void follow(const RequestHead& head);
     bool hasRead(const QString& requestId) const { return m_readId == requestId; }
 
+    QJsonObject current() const { return m_current; } // see BulkItems
+    QStringList chosen() const { return m_chosen; } // the ids to include despite a conflict
+    Button* includeButton() const { return m_include; }
     RecordTable* table() const { return m_table; }
     QProgressBar* progress() const { return m_progress; }
     QString summary() const;
 
 Q_SIGNALS:
     void itemsRead();
-    void paymentWanted(const QString& paymentId);
+    void choiceChanged();
+    void recordWanted(const QString& pageId, const QString& recordId);
 
 private:
     void changeEvent(QEvent* event) override;
@@ -47,7 +52,9 @@ private:
     QProgressBar* m_progress;
     SnapshotModel* m_model;
     RecordTable* m_table;
-    QJsonObject m_bulk;
+    Button* m_include;
+    QStringList m_optional, m_chosen;
+    QJsonObject m_bulk, m_current;
     QJsonArray m_items;
     RequestHead m_head; // without an id for a preview
     QString m_readId, m_error;

@@ -92,7 +92,7 @@ public:
         const QJsonArray warnings = m_effect.value(u"warnings"_s).toArray();
         for (const QJsonValue warning : warnings)
             m_view.warnings << warningWords(warning.toString());
-        m_view.warnings << evidenceLines(m_effect) << setupNotes(m_effect) << dayCloseNotes(m_effect);
+        m_view.warnings << setupNotes(m_effect) << dayCloseNotes(m_effect);
         return m_view;
     }
 
@@ -242,7 +242,7 @@ private:
         m_view.changes << ChangeRow{
             m_head.kind.endsWith(u"refunded"_s) ? Words::tr("Refund") : Words::tr("Payment"),
             {stateWordOf(before.value(u"status"_s).toString()), stateWordOf(after.value(u"status"_s).toString())}};
-        if (after.value(u"status"_s) == u"Authorized"_s)
+        if (after.value(u"status"_s) == u"Authorized"_s && m_head.kind == u"resolve_not_charged"_s)
             m_view.warnings << Words::tr("Only the capture fails. The payment can be captured or canceled again.");
         if (after.value(u"status"_s) == u"Canceled"_s)
             m_view.warnings << Words::tr("The provider is not called. Confirm that it no longer holds this money.");

@@ -1,7 +1,10 @@
 #include "ui/records/actions/provider_evidence.h"
 
 #include "core/base/currency.h"
+#include "ui/records/actions/day_words.h"
+#include "ui/records/cases/case_kinds.h"
 #include "ui/widgets/text/format.h"
+#include "ui/widgets/theme/state_shape.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -16,29 +19,57 @@ struct Text {
     Q_DECLARE_TR_FUNCTIONS(ProviderEvidence)
 };
 
-QString sentenceOf(const QJsonObject& item)
+QString reportSentence(const QString& code, const QString& reference)
 {
-    const QString reference = item.value(u"providerReference"_s).toString(u"–"_s);
-    const QString code = item.value(u"code"_s).toString();
     if (code == u"pending"_s)
         return Text::tr("The provider reported it as pending (reference %1).").arg(reference);
     if (code == u"amount_mismatch"_s)
         return Text::tr("The provider reported a different amount (reference %1).").arg(reference);
-    if (!code.isEmpty())
-        return Text::tr("The provider's response could not be posted (reference %1).").arg(reference);
-    return Text::tr("%1, line %2, lists %3 (reference %4).")
-        .arg(item.value(u"file"_s).toString(), formatter().count(item.value(u"physicalLine"_s).toInteger()),
-             moneyIn(item), reference);
+    return Text::tr("The provider's response could not be posted (reference %1).").arg(reference);
+}
+
+QString suggestionPattern(const QString& object)
+{
+    if (object == u"refund"_s)
+        return Text::tr("A settlement line of %1 probably is this refund (reference %2).");
+    if (object == u"withdrawal"_s)
+        return Text::tr("A settlement line of %1 probably is this withdrawal (reference %2).");
+    return Text::tr("A settlement line of %1 probably is this charge (reference %2).");
 }
 
 } // namespace
 
+QString evidenceSentence(const QJsonObject& item)
+{
+    const QString source = item[u"source"_s].toString(), file = item[u"file"_s].toString();
+    const QString reference = item[u"providerReference"_s].toString(u"–"_s);
+    const QString line = formatter().count(item[u"physicalLine"_s].toInteger());
+    if (source == u"provider_report"_s)
+        return reportSentence(item[u"code"_s].toString(), reference);
+    if (source == u"suggested_match"_s)
+        return suggestionPattern(item[u"object"_s].toString()).arg(dayText(item[u"day"_s].toString()), reference);
+    if (source == u"void_line"_s)
+        return Text::tr("%1, line %2, lists this charge as voided.").arg(file, line);
+    if (source == u"absent_from_file"_s)
+        return Text::tr("%1 covers its time and does not list it.").arg(file);
+    if (source == u"case"_s)
+        return cases::caseWords(item[u"caseKind"_s].toString()).sentence;
+    if (source == u"other_payment"_s)
+        return Text::tr("This invoice has another payment of %1, made on %2: %3.")
+            .arg(moneyIn(item), formatter().date(item[u"createdUs"_s].toInteger()),
+                 wordOf(statusFromName(item[u"status"_s].toString()).value_or(Shape::Unknown)));
+    const QString listed = Text::tr("%1, line %2, lists %3 (reference %4).").arg(file, line, moneyIn(item), reference);
+    if (source == u"held_file"_s)
+        return listed + u' ' + Text::tr("The file awaits approval.");
+    return source == u"unapplied_file"_s ? listed + u' ' + Text::tr("The line has not been applied yet.") : listed;
+}
+
 QStringList evidenceLines(const QJsonObject& source)
 {
     QStringList lines;
-    const QJsonArray items = source.value(u"providerEvidence"_s).toArray();
+    const QJsonArray items = source.value(u"evidence"_s).toArray();
     for (const QJsonValue item : items)
-        lines << sentenceOf(item.toObject());
+        lines << evidenceSentence(item.toObject());
     return lines;
 }
 

@@ -1,4 +1,4 @@
-// Sentences for the evidence that the database found about a payment or refund: provider reports and settlement lines.
+// Sentences for the evidence that the database found about a payment, refund or withdrawal.
 #pragma once
 
 #include <QJsonObject>
@@ -6,7 +6,8 @@
 
 namespace tekil::ui::actions {
 
-// One sentence for each item of the member providerEvidence of an effect, or of a refusal's facts.
+QString evidenceSentence(const QJsonObject& item); // of console.outcome_evidence
+// One sentence for each item of the member `evidence` of a preview, a bulk item or a refusal's facts.
 QStringList evidenceLines(const QJsonObject& source);
 
 // The members amountMinor and currency as money.

@@ -8,6 +8,7 @@
 #include "ui/records/actions/evidence_file.h"
 #include "ui/records/actions/provider_evidence.h"
 #include "ui/records/actions/reason_dialog.h"
+#include "ui/records/evidence/evidence_view.h"
 #include "ui/shell/act_words.h"
 #include "ui/widgets/tables/change_table.h"
 
@@ -68,8 +69,8 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
       m_reasonRow(nullptr), m_kindRow(nullptr), m_evidenceRow(nullptr), m_reasonCode(new QComboBox),
       m_evidenceKind(new QComboBox), m_reason(linesField(2)), m_evidence(linesField(2)), m_attach(new Button({})),
       m_fileRows(new QVBoxLayout), m_effectTitle(new Label({}, Face::Body, QFont::Bold)),
-      m_effectNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_changes(new ChangeTable),
-      m_postings(new PostingTable)
+      m_effectNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_found(new evidence::EvidenceView),
+      m_warnings(new MessageBand(MessageBand::Kind::Warning)), m_changes(new ChangeTable), m_postings(new PostingTable)
 {
     build();
     m_previewSoon.setSingleShot(true);
@@ -88,6 +89,10 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
         if (!m_previewSoon.isActive() && !m_bulk)
             m_previewSoon.start();
     });
+    if (m_bulk) { // an outage is resolved on the provider's answer
+        m_firstReason = u"provider_answer"_s;
+        m_firstEvidenceKind = u"provider_statement"_s;
+    }
     readChoices();
     if (hasAmount())
         onAmount();
@@ -96,14 +101,45 @@ RequestDialog::RequestDialog(Session* session, const QString& kind, const Reques
     showAct();
     (m_amount             ? static_cast<QWidget*>(m_amount)
      : m_bulk && m_fields ? static_cast<QWidget*>(m_fields)
+     : m_bulk             ? static_cast<QWidget*>(m_reason)
                           : m_reasonCode)
         ->setFocus();
+}
+
+void RequestDialog::fillFrom(const RequestRecord& request)
+{
+    m_firstReason = request.reasonCode;
+    m_firstEvidenceKind = request.evidenceKind;
+    m_firstAmount.clear();
+    if (m_amount && request.head.amount)
+        m_amount->setText(typedAmount(request.head.amount->minor, m_subject.amount.exponent, formatter().language()));
+    if (m_fields)
+        m_fields->setMembers(request.members);
+    m_reason->setPlainText(request.reason);
+    m_evidence->setPlainText(request.evidenceText);
+    for (const EvidenceFile& file : request.files)
+        m_files << File{m_nextFile++, file.name, file.sha256, file.bytes};
+    showFiles();
+    resetPreview();
+}
+
+ActionText RequestDialog::kindText(const QString& money) const
+{
+    const bool namesCount = m_bulk && hasPreview();
+    return actionKind(m_kind).text({.money = money,
+                                    .invoice = m_subject.invoice,
+                                    .provider = m_subject.provider,
+                                    .objectId = m_subject.operationId,
+                                    .object = namesCount ? bulkCountText(m_preview[u"bulk"_s].toObject()) : QString(),
+                                    .operation = m_operation});
 }
 
 bool RequestDialog::hasAmount() const
 {
     return m_subject.fields ? !m_subject.hasFixedAmount
-                            : !m_subject.words && m_kind != u"resolve_not_charged"_s && m_kind != u"cancel_payment"_s;
+                            : !m_subject.words
+                                  && (m_kind == u"reverse_payment"_s || m_kind == u"capture_payment"_s
+                                      || m_kind == u"resolve_charged"_s);
 }
 
 void RequestDialog::build()
@@ -146,11 +182,13 @@ void RequestDialog::retranslate()
                                             m_subject.amount.currency);
     const QString left = formatter().money(m_subject.leftMinor, m_subject.amount.exponent, m_subject.amount.currency);
     const bool reverses = m_kind == u"reverse_payment"_s;
-    if (m_subject.words)
+    if (m_subject.words && !m_bulk)
         setHeading(m_subject.words().title, m_subject.words().subtitle);
+    else if (!kindText().formSubtitle.isEmpty())
+        setHeading(kindText().formTitle, kindText(money).formSubtitle);
     else
         setHeading(
-            actionKind(m_kind).text({}).formTitle,
+            kindText().formTitle,
             reverses
                 ? tr("Invoice %1 from %2, %3. Refundable: %4.").arg(m_subject.invoice, m_subject.merchant, money, left)
                 : tr("Invoice %1 from %2, %3 through %4.")
@@ -184,6 +222,8 @@ void RequestDialog::addAmount(QVBoxLayout* form)
     m_amount->setFixedSize(px(220), px(32));
     m_amount->setText(typedAmount(m_kind == u"reverse_payment"_s ? m_subject.leftMinor : m_subject.amount.minor,
                                   m_subject.amount.exponent, formatter().language()));
+    if (m_kind == u"resolve_charged"_s)
+        m_firstAmount = m_amount->text();
     m_amountRow = new FormRow({}, m_amount);
     m_amountRow->setBeside(new Label(m_subject.amount.currency, Face::Body, QFont::Normal, Ink::Third));
     form->addWidget(m_amountRow);
@@ -225,12 +265,20 @@ QWidget* RequestDialog::buildPreview()
     effect->addWidget(m_effectTitle);
     m_effectNote->setWordWrap(true);
     effect->addWidget(m_effectNote);
+    m_found->setLinked(false);
+    effect->addWidget(m_warnings);
+    effect->addWidget(m_found);
     effect->addWidget(m_changes);
     effect->addWidget(m_postings);
     if (isBulk(m_kind)) {
         m_bulk = new BulkView(m_session);
         m_bulk->hide();
         effect->addWidget(m_bulk, 100);
+        connect(m_bulk, &BulkView::choiceChanged, this, [this] {
+            m_preview = {};
+            onEvidence();
+            askPreview();
+        });
     }
     effect->addStretch(1);
     return preview;
@@ -250,6 +298,8 @@ void RequestDialog::readChoices()
             if (row.boolean(1))
                 m_kindsWithFile << row.text(0);
         }
+        m_reasonCode->setCurrentIndex(std::max(m_reasonCode->findData(m_firstReason), 0));
+        m_evidenceKind->setCurrentIndex(std::max(m_evidenceKind->findData(m_firstEvidenceKind), 0));
         retranslate();
     });
 }
@@ -345,6 +395,10 @@ Wanted RequestDialog::wanted() const
     for (const File& file : m_files)
         wanted.evidence.files << file.sha256;
     wanted.evidence.beside = m_fields ? m_fields->members().value_or(QJsonObject()) : m_subject.beside;
+    if (m_bulk && !m_bulk->chosen().isEmpty())
+        wanted.evidence.beside[u"include"_s] = QJsonArray::fromStringList(m_bulk->chosen());
+    if (m_amount && m_amount->text() == m_firstAmount)
+        wanted.amountMinor.reset(); // an open capture may be for less than the payment
     return wanted;
 }
 
@@ -390,6 +444,14 @@ void RequestDialog::takePreview(const Answer& got)
             m_previewFailed = true;
         } else {
             m_preview = answer;
+            m_operation = answer[u"bulk"_s][u"isMixed"_s].toBool() ? u"mixed"_s : answer[u"operation"_s].toString();
+            retranslate();
+            if (const QString first = std::exchange(m_firstAmount, {}); m_amount && m_amount->text() == first) {
+                const QString own = typedAmount(answer[u"amountMinor"_s].toInteger(), m_subject.amount.exponent,
+                                                formatter().language());
+                if (own != first)
+                    m_amount->setText(own);
+            }
         }
     }
     showPreview();
@@ -401,13 +463,15 @@ void RequestDialog::showPreview()
     const bool has = !m_preview.isEmpty();
     m_changes->setVisible(has && !m_bulk);
     m_postings->setVisible(has && !m_bulk);
+    m_found->setEvidence(m_preview.value(u"evidence"_s).toArray());
+    m_warnings->hide();
     if (!has) {
         m_effectNote->setText(m_previewFailed ? QString() : tr("Complete the form to see the preview."));
         return;
     }
-    QStringList notes{tr("No money moves until another operator approves. You cannot approve your own request.")};
+    m_effectNote->setText(approversText(m_preview));
     if (m_bulk)
-        return m_effectNote->setText(notes.front());
+        return;
     RequestHead head;
     head.kind = m_kind;
     head.provider = m_subject.provider;
@@ -417,24 +481,29 @@ void RequestDialog::showPreview()
     if (!m_subject.words)
         head.amount = Amount{m_reading.minor, m_subject.amount.exponent, m_subject.amount.currency};
     const EffectView view = viewOf(m_preview, head);
-    notes << view.warnings;
-    m_effectNote->setText(notes.join(u'\n'));
+    m_warnings->setText(view.warnings.value(0), view.warnings.mid(1).join(u' '));
+    m_warnings->setVisible(!view.warnings.isEmpty());
     m_changes->setSteps(view.steps);
     m_changes->setRows(view.changes);
     m_postings->setPostings(view.postings, view.sums, view.balanced);
     m_postings->setVisible(!view.postings.isEmpty());
 }
 
+QString RequestDialog::previewNote() const
+{
+    return m_effectNote->text();
+}
+
 QString RequestDialog::actText() const
 {
-    if (m_bulk && hasPreview())
-        return actionKind(m_kind).text({.object = bulkCountText(m_preview[u"bulk"_s].toObject())}).formButton;
+    if (m_bulk)
+        return kindText().formButton;
     if (m_subject.words)
         return m_subject.words().act;
     const bool read = m_reading.kind == AmountReading::Kind::Read;
     const QString money = formatter().money(read ? m_reading.minor : m_subject.amount.minor, m_subject.amount.exponent,
                                             m_subject.amount.currency);
-    return actionKind(m_kind).text({.money = read || !hasAmount() ? money : u"–"_s}).formButton;
+    return kindText(read || !hasAmount() ? money : u"–"_s).formButton;
 }
 
 void RequestDialog::showAct()
@@ -571,7 +640,9 @@ void RequestDialog::submit()
     const QString what = actText() + u", "_s
                          + (m_bulk            ? bulkTotalsText(m_preview[u"bulk"_s].toObject())
                             : m_subject.words ? m_subject.words().object
-                                              : tr("invoice %1").arg(m_subject.invoice));
+                            : actionKind(m_kind).object == ActionObject::Withdrawal
+                                ? m_subject.invoice
+                                : tr("invoice %1").arg(m_subject.invoice));
     freeze(true);
     m_actId = m_session->acts().submit(requestAct(wanted(), m_preview, what), this,
                                        [this](const ActState& state) { onAct(state); });

@@ -20,6 +20,10 @@ class ChangeTable;
 class PostingTable;
 } // namespace tekil::ui
 
+namespace tekil::ui::evidence {
+class EvidenceView;
+}
+
 namespace tekil::ui::actions {
 
 class BulkView;
@@ -54,6 +58,10 @@ public:
     // kind: "reverse_payment", "resolve_charged", "resolve_not_charged", or another one with words of its own.
     RequestDialog(Session* session, const QString& kind, const RequestSubject& subject, QWidget* over);
 
+    void fillFrom(const RequestRecord& request);
+
+    evidence::EvidenceView* evidenceView() const { return m_found; }
+    QString previewNote() const;
     QLineEdit* amountField() const { return m_amount; }
     RequestFields* ownFields() const { return m_fields; }
     FormRow* amountRow() const { return m_amountRow; }
@@ -109,6 +117,7 @@ private:
     void freeze(bool frozen);
     Wanted wanted() const;
     QString actText() const;
+    ActionText kindText(const QString& money = {}) const;
     bool hasAmount() const;
     bool needsEvidence() const { return actionKind(m_kind).needsEvidence; }
 
@@ -119,6 +128,9 @@ private:
     QVector<File> m_files;
     int m_nextFile = 0;
     QStringList m_kindsWithFile; // evidence that is a file
+    QString m_firstReason, m_firstEvidenceKind; // selected once the choices are read
+    QString m_operation; // see ActionFacts
+    QString m_firstAmount; // the text that the amount field started with, until the database's default is known
     QJsonObject m_preview;
     quint64 m_previewRequest = 0;
     QTimer m_previewSoon;
@@ -134,6 +146,8 @@ private:
     Button* m_attach;
     QVBoxLayout* m_fileRows;
     Label *m_effectTitle, *m_effectNote;
+    evidence::EvidenceView* m_found;
+    MessageBand* m_warnings;
     ChangeTable* m_changes;
     PostingTable* m_postings;
     BulkView* m_bulk = nullptr;

@@ -15,6 +15,7 @@ public:
 
     // Nothing while a field is missing or wrong.
     virtual std::optional<QJsonObject> members() const = 0;
+    virtual void setMembers(const QJsonObject& /*members*/) {} // of a request that is edited
     // Sets the labels, and the notes about what is typed.
     virtual void updateTexts() = 0;
 

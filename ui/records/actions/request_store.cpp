@@ -4,6 +4,7 @@
 #include "sql_console.h"
 #include "ui/db/list_query.h"
 #include "ui/records/actions/action_words.h"
+#include "ui/records/actions/bulk_items.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -86,6 +87,8 @@ RequestHead headOf(const Row& row)
     head.collectionAccountId = row.int64Or(22, 0);
     head.paymentMinor = row.int64Or(23, 0);
     head.about = objectOf(row.text(24));
+    if (const QJsonArray totals = bulkTotals(head.about); isBulk(head.kind) && head.amount)
+        head.amount->minor = totals.at(0)[u"amountMinor"_s].toInteger();
     return head;
 }
 
@@ -96,10 +99,12 @@ RequestLists listsOf(const Answer& answer)
     const Row& counts = answer.rows.at(1).front();
     lists.waiting = static_cast<int>(counts.int64(0));
     lists.mine = static_cast<int>(counts.int64(1));
+    lists.returned = static_cast<int>(counts.int64(2));
     for (const Row& row : answer.rows.at(2)) {
         RequestRecord ended;
         ended.head = headOf(row);
         ended.code = row.text(25);
+        ended.isReturned = true; // it has only just been sent back, if at all
         lists.news << RequestNews{ended, row.int64(26)};
     }
     return lists;
@@ -135,6 +140,11 @@ std::optional<RequestRecord> recordOf(const Answer& answer)
     const QJsonObject evidence = objectOf(row.text(27));
     record.evidenceKind = evidence.value(u"kind"_s).toString();
     record.evidenceText = evidence.value(u"text"_s).toString();
+    record.members = evidence;
+    for (const QString& member : {u"kind"_s, u"text"_s, u"files"_s})
+        record.members.remove(member);
+    record.found = QJsonDocument::fromJson(row.text(35).toUtf8()).array();
+    record.isReturned = row.boolean(36);
     record.effect = objectOf(row.text(28));
     record.code = row.text(29);
     record.facts = objectOf(row.text(32));

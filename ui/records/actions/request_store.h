@@ -15,6 +15,7 @@ struct RequestNews {
 struct RequestLists {
     int waiting = 0; // for this person to decide; for those who decide nothing, at all
     int mine = 0;    // open ones
+    int returned = 0; // of those, sent back
     QVector<RequestNews> news; // the oldest first
 };
 // which: "for_me", "mine", "decided", "expired".

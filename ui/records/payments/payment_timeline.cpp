@@ -115,6 +115,8 @@ QString resolvedSentence(const PaymentRecord& record, const KeyEvent& event)
     if (event.facts.value(u"cause"_s).toString() == u"settlement"_s)
         return Words::tr("Not charged, according to the settlement files of %1", "the provider's name")
             .arg(record.provider);
+    if (event.facts.value(u"resolution"_s).toString() == u"authorized"_s)
+        return Words::tr("Marked as authorized, with maker-checker approval");
     if (event.facts.value(u"resolution"_s).toString() != u"charged"_s)
         return Words::tr("Marked as not charged, with maker-checker approval");
     const std::int64_t minor = event.facts.value(u"chargedMinor"_s).toInteger(record.cost.chargedMinor);

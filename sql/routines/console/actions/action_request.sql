@@ -1,4 +1,4 @@
--- needs: console/people/reads_customers people/bound_operator
+-- needs: console/people/reads_customers people/bound_operator actions/returned_request evidence/outcome_subject
 -- What was asked for and how far it is, by (created_at, request_id). The words and the evidence are masked for support, except
 -- to whoever wrote them. may_decide: this person, as things stand; the database decides again.
 -- A volatile function among the columns would keep the planner from the list's index: hence statement_timestamp().
@@ -46,13 +46,24 @@ select r.request_id, r.kind, r.object_id, r.operation_id, r.state, s.is_open, r.
                            'toUs', (extract(epoch from f.covers_to) * 1000000)::bigint)
                   from tekil.settlement_file f left join tekil.provider w on w.provider_id = f.provider_id
                  where f.file_id = case when r.kind in ('apply_settlement', 'void_settlement') then r.object_id::bigint end)
-            when r.kind = 'resolve_not_charged' and r.effect #>> '{after,status}' <> 'Failed'
-                then jsonb_build_object('becomes', r.effect #> '{after,status}')
+            when r.kind in ('resolve_charged', 'resolve_not_charged', 'resolve_authorized') and p.stage is not null
+                then jsonb_strip_nulls(jsonb_build_object('becomes', nullif(r.effect #>> '{after,status}', 'Failed'), 'operation', (
+                    select o.kind from tekil.payment_step o
+                     where o.payment_id = p.operation_id and o.created_at <= r.created_at and coalesce(o.completed_at > r.created_at, true) limit 1)))
             when y.withdrawal_id is not null then jsonb_build_object('reference', y.reference)
-            when r.effect ? 'bulk' then r.effect -> 'bulk' || jsonb_strip_nulls(jsonb_build_object('skipped', r.facts -> 'skipped'))
+            when r.effect ? 'bulk' then r.effect -> 'bulk' || jsonb_strip_nulls(jsonb_build_object('skipped', r.facts -> 'skipped',
+                -- The items that were resolved, or still can be.
+                'current', case when s.is_open or r.state in ('executed', 'failed') then (
+                    select jsonb_build_object('payments', coalesce(sum(t.payments), 0), 'totals', jsonb_agg(t order by t.currency collate "C"))
+                      from (select x.currency, count(*) as payments, least(sum(i.amount_minor), 9e18)::bigint as "amountMinor"
+                              from tekil.action_item i
+                             cross join lateral (select u.currency, u.status from tekil.outcome_subject u where u.id = i.operation_id offset 0) x
+                             where i.request_id = r.request_id and (i.state = 'applied' or i.state = 'waiting' and s.is_open and x.status = 'Unknown')
+                             group by x.currency) t) end))
             when r.effect ? 'caseKind' then jsonb_build_object('caseKind', r.effect -> 'caseKind')
             else r.effect -> 'setup' end as about,
-       y.withdrawal_id
+       y.withdrawal_id,
+       r.state = 'sent_back' and (select true from tekil.returned_request b where b.request_id = r.request_id) is true as is_returned
   from tekil.action_request r
   join tekil.action_state s on s.state = r.state
   left join tekil.operator q on q.operator_id = r.requested_by
