@@ -103,13 +103,18 @@ CREATE TABLE action_item (
     code text,
     detail text,
     due_at timestamp with time zone NOT NULL DEFAULT '-infinity'::timestamp with time zone,
+    -- The action that resolves it. Null: the item_kind of the request's kind.
+    kind text,
+    -- The payment, or the payment of the refund.
+    payment_id uuid,
     CONSTRAINT action_item_pkey PRIMARY KEY (request_id, operation_id),
     CONSTRAINT action_item_code_fkey FOREIGN KEY (code) REFERENCES action_code(code),
-    CONSTRAINT action_item_operation_id_fkey FOREIGN KEY (operation_id) REFERENCES payment(operation_id),
+    CONSTRAINT action_item_kind_fkey FOREIGN KEY (kind) REFERENCES action_kind(kind) NOT VALID,
+    CONSTRAINT action_item_operation_id_fkey FOREIGN KEY (payment_id) REFERENCES payment(operation_id) NOT VALID,
     CONSTRAINT action_item_request_id_fkey FOREIGN KEY (request_id) REFERENCES action_request(request_id),
     CONSTRAINT action_item_amount_minor_check CHECK (amount_minor > 0),
     CONSTRAINT action_item_check CHECK ((state = 'skipped'::text) = (code IS NOT NULL)),
-    CONSTRAINT action_item_conflict_check CHECK (conflict = ANY (ARRAY['provider_has_it'::text, 'other_amount'::text, 'hold_is_no_charge'::text])),
+    CONSTRAINT action_item_conflict_check CHECK (conflict = ANY (ARRAY['provider_has_it'::text, 'provider_lacks_it'::text, 'other_amount'::text, 'hold_is_no_charge'::text, 'unfitting'::text])) NOT VALID,
     CONSTRAINT action_item_state_check CHECK (state = ANY (ARRAY['waiting'::text, 'applied'::text, 'skipped'::text]))
 );
 CREATE INDEX action_item_payment ON action_item USING btree (operation_id);
@@ -213,8 +218,10 @@ CREATE TABLE action_request (
 ) WITH (fillfactor=70);
 CREATE INDEX action_request_bulk ON action_request USING btree (object_id) WHERE kind = ANY (ARRAY['resolve_many_charged'::text, 'resolve_many_not_charged'::text]);
 CREATE INDEX action_request_created ON action_request USING btree (created_at, request_id);
+CREATE INDEX action_request_object ON action_request USING btree (object_id, kind, created_at);
 CREATE INDEX action_request_operation ON action_request USING btree (operation_id);
 CREATE INDEX action_request_rejected ON action_request USING btree (object_id) WHERE kind = 'apply_settlement'::text AND state = 'rejected'::text;
+CREATE INDEX action_request_returned ON action_request USING btree (requested_by) WHERE state = 'sent_back'::text;
 CREATE INDEX action_request_withdrawal ON action_request USING btree (object_id) WHERE kind = ANY (ARRAY['send_withdrawal'::text, 'resolve_paid'::text, 'resolve_not_paid'::text]);
 CREATE INDEX action_request_work ON action_request USING btree (state, updated_at) WHERE state = ANY (ARRAY['pending'::text, 'approved'::text, 'executing'::text, 'unknown'::text]);
 CREATE TRIGGER notify_consoles AFTER INSERT OR UPDATE OF state, version ON action_request FOR EACH ROW EXECUTE FUNCTION notify_consoles('work');

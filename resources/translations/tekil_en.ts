@@ -99,6 +99,27 @@
             <numerusform>%n payments</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %n operations</source>
+        <translation>
+            <numerusform>%1 of %n operation</numerusform>
+            <numerusform>%1 of %n operations</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n payments</source>
+        <translation>
+            <numerusform>%1 of %n payment</numerusform>
+            <numerusform>%1 of %n payments</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n operations</source>
+        <translation>
+            <numerusform>%n operation</numerusform>
+            <numerusform>%n operations</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>DeskStanding</name>
@@ -407,16 +428,6 @@
         <translation>
             <numerusform>%n of yours open</numerusform>
             <numerusform>%n of yours open</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>tekil::ui::actions::BulkView</name>
-    <message numerus="yes">
-        <source>Contrary evidence on %n payments, listed first.</source>
-        <translation>
-            <numerusform>Contrary evidence on %n payment, listed first.</numerusform>
-            <numerusform>Contrary evidence on %n payments, listed first.</numerusform>
         </translation>
     </message>
 </context>

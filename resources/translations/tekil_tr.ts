@@ -2,6 +2,57 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="tr" sourcelanguage="en">
 <context>
+    <name>AccountClass</name>
+    <message>
+        <source>Bank</source>
+        <translation>Banka</translation>
+    </message>
+    <message>
+        <source>Funding</source>
+        <translation>Fonlama</translation>
+    </message>
+    <message>
+        <source>Clearing</source>
+        <translation>Takas</translation>
+    </message>
+    <message>
+        <source>Provider reserves</source>
+        <translation>Sağlayıcı blokeleri</translation>
+    </message>
+    <message>
+        <source>Receivables</source>
+        <translation>Alacaklar</translation>
+    </message>
+    <message>
+        <source>Customer accounts</source>
+        <translation>Müşteri hesapları</translation>
+    </message>
+    <message>
+        <source>Merchant accounts</source>
+        <translation>İşyeri hesapları</translation>
+    </message>
+    <message>
+        <source>Merchant collections</source>
+        <translation>İşyeri tahsilatları</translation>
+    </message>
+    <message>
+        <source>Suspense</source>
+        <translation>Askı hesabı</translation>
+    </message>
+    <message>
+        <source>Provider fees</source>
+        <translation>Sağlayıcı komisyonları</translation>
+    </message>
+    <message>
+        <source>Provider adjustments</source>
+        <translation>Sağlayıcı düzeltmeleri</translation>
+    </message>
+    <message>
+        <source>Losses</source>
+        <translation>Zararlar</translation>
+    </message>
+</context>
+<context>
     <name>AccountColumns</name>
     <message>
         <source>Owner</source>
@@ -328,6 +379,10 @@
     <message>
         <source>A quotation mark is not closed.</source>
         <translation>Bir tırnak işareti kapanmamış.</translation>
+    </message>
+    <message>
+        <source>dispute won</source>
+        <translation>kazanılan itiraz</translation>
     </message>
 </context>
 <context>
@@ -1080,34 +1135,8 @@
         <translation>Tahsil edildi olarak işaretle</translation>
     </message>
     <message>
-        <source>marking %1 as charged, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>%1 tahsil edildi, %2</translation>
-    </message>
-    <message>
-        <source>Mark as charged…</source>
-        <translation>Tahsil edildi…</translation>
-    </message>
-    <message>
-        <source>Request to mark %1 as charged</source>
-        <translation>Onaya gönder: %1 tahsil edildi</translation>
-    </message>
-    <message>
         <source>Mark as not charged</source>
         <translation>Tahsil edilmedi olarak işaretle</translation>
-    </message>
-    <message>
-        <source>marking %1 as not charged, %2</source>
-        <comment>an amount, an invoice</comment>
-        <translation>%1 tahsil edilmedi, %2</translation>
-    </message>
-    <message>
-        <source>Mark as not charged…</source>
-        <translation>Tahsil edilmedi…</translation>
-    </message>
-    <message>
-        <source>Request to mark %1 as not charged</source>
-        <translation>Onaya gönder: %1 tahsil edilmedi</translation>
     </message>
     <message>
         <source>Refund</source>
@@ -1372,10 +1401,6 @@
         <translation>%1 faturasının provizyon kapaması, %2 tarafından yapılmadı olarak işaretlenecek. %3 tutarlı ödeme yeniden Provizyonda olacak.</translation>
     </message>
     <message>
-        <source>Mark invoice %1 as not charged by %2. The payment of %3 is Canceled, and any reservation is released.</source>
-        <translation>%1 faturası, %2 tarafından tahsil edilmedi olarak işaretlenecek. %3 tutarlı ödeme iptal edilecek ve varsa blokesi kaldırılacak.</translation>
-    </message>
-    <message>
         <source>Capture</source>
         <translation>Provizyon kapama</translation>
     </message>
@@ -1451,48 +1476,125 @@
         <translation>%2 referanslı %1 para çekme, %3 tarafından ödenmedi olarak işaretlenecek. Bloke kalkar ve tutar yeniden çekilebilir.</translation>
     </message>
     <message>
-        <source>One request and one piece of evidence for all payments. Limits apply to the total.</source>
-        <translation>Tüm ödemeler için tek talep ve tek kanıt. Limitler toplam tutara uygulanır.</translation>
-    </message>
-    <message>
         <source>Mark many as charged</source>
         <translation>Toplu: tahsil edildi</translation>
-    </message>
-    <message>
-        <source>Mark %1 as charged by %2, %3 in total.</source>
-        <comment>a number of payments, providers, amounts</comment>
-        <translation>%1, %2 tarafından tahsil edildi olarak işaretlenecek. Toplam %3.</translation>
-    </message>
-    <message>
-        <source>marking %1 as charged</source>
-        <comment>a number of payments</comment>
-        <translation>%1 için tahsil edildi kaydı</translation>
-    </message>
-    <message>
-        <source>Mark payments as charged</source>
-        <translation>Ödemeleri tahsil edildi olarak işaretle</translation>
     </message>
     <message>
         <source>Mark many as not charged</source>
         <translation>Toplu: tahsil edilmedi</translation>
     </message>
     <message>
-        <source>Mark %1 as not charged by %2, %3 in total.</source>
-        <comment>a number of payments, providers, amounts</comment>
-        <translation>%1, %2 tarafından tahsil edilmedi olarak işaretlenecek. Toplam %3.</translation>
-    </message>
-    <message>
-        <source>marking %1 as not charged</source>
-        <comment>a number of payments</comment>
-        <translation>%1 için tahsil edilmedi kaydı</translation>
-    </message>
-    <message>
-        <source>Mark payments as not charged</source>
-        <translation>Ödemeleri tahsil edilmedi olarak işaretle</translation>
-    </message>
-    <message>
         <source>Notification change</source>
         <translation>Bildirim değişikliği</translation>
+    </message>
+    <message>
+        <source>marking %1 as %2, %3</source>
+        <comment>an amount, an outcome, an invoice</comment>
+        <translation>%1 tutarının “%2” olarak işaretlenmesi, %3</translation>
+    </message>
+    <message>
+        <source>Request to mark %1 as %2</source>
+        <comment>an amount, an outcome</comment>
+        <translation>%1 için “%2” talep et</translation>
+    </message>
+    <message>
+        <source>Mark as captured</source>
+        <translation>Kapatıldı olarak işaretle</translation>
+    </message>
+    <message>
+        <source>captured</source>
+        <comment>an outcome</comment>
+        <translation>kapatıldı</translation>
+    </message>
+    <message>
+        <source>charged</source>
+        <comment>an outcome</comment>
+        <translation>tahsil edildi</translation>
+    </message>
+    <message>
+        <source>Mark as still authorized</source>
+        <translation>Hâlâ provizyonda olarak işaretle</translation>
+    </message>
+    <message>
+        <source>Mark as authorized</source>
+        <translation>Provizyonda olarak işaretle</translation>
+    </message>
+    <message>
+        <source>authorized</source>
+        <comment>an outcome</comment>
+        <translation>provizyonda</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as authorized by %2. The hold of %3 can then be captured or canceled.</source>
+        <translation>%1 faturasını %2 tarafından provizyon alındı olarak işaretle. %3 tutarındaki provizyon bundan sonra kapatılabilir veya iptal edilebilir.</translation>
+    </message>
+    <message>
+        <source>Mark invoice %1 as canceled at %2. The payment of %3 is Canceled, and any reservation is released.</source>
+        <translation>%1 faturasını %2 sağlayıcısında iptal edildi olarak işaretle. %3 tutarındaki ödeme iptal edilir ve varsa blokesi kaldırılır.</translation>
+    </message>
+    <message>
+        <source>Mark as not captured</source>
+        <translation>Kapatılmadı olarak işaretle</translation>
+    </message>
+    <message>
+        <source>not captured</source>
+        <comment>an outcome</comment>
+        <translation>kapatılmadı</translation>
+    </message>
+    <message>
+        <source>Mark as canceled</source>
+        <translation>İptal edildi olarak işaretle</translation>
+    </message>
+    <message>
+        <source>canceled</source>
+        <comment>an outcome</comment>
+        <translation>iptal edildi</translation>
+    </message>
+    <message>
+        <source>Mark as not authorized</source>
+        <translation>Provizyon alınmadı olarak işaretle</translation>
+    </message>
+    <message>
+        <source>not authorized</source>
+        <comment>an outcome</comment>
+        <translation>provizyon alınmadı</translation>
+    </message>
+    <message>
+        <source>not charged</source>
+        <comment>an outcome</comment>
+        <translation>tahsil edilmedi</translation>
+    </message>
+    <message>
+        <source>Mark %1 as %2 by %3, %4 in total.</source>
+        <comment>a number of payments, an outcome, providers, amounts</comment>
+        <translation>%3 sağlayıcısındaki %1 “%2” olarak işaretlenir, toplam %4.</translation>
+    </message>
+    <message>
+        <source>marking %1 as %2</source>
+        <comment>a number of payments, an outcome</comment>
+        <translation>%1 için “%2” işareti</translation>
+    </message>
+    <message>
+        <source>One request and one piece of evidence for all. Each operation gets the outcome that fits it. Limits apply to the total.</source>
+        <translation>Tümü için tek talep ve tek kanıt. Her işlem kendisine uyan sonucu alır. Limitler toplama uygulanır.</translation>
+    </message>
+    <message>
+        <source>Mark many as executed</source>
+        <translation>Toplu: gerçekleşti</translation>
+    </message>
+    <message>
+        <source>executed</source>
+        <comment>an outcome</comment>
+        <translation>gerçekleşti</translation>
+    </message>
+    <message>
+        <source>Mark many as not executed</source>
+        <translation>Toplu: gerçekleşmedi</translation>
+    </message>
+    <message>
+        <source>not executed</source>
+        <comment>an outcome</comment>
+        <translation>gerçekleşmedi</translation>
     </message>
 </context>
 <context>
@@ -1667,10 +1769,6 @@
     <message>
         <source>Pending approval. No money has been moved.</source>
         <translation>Onay bekliyor. Henüz para hareketi olmadı.</translation>
-    </message>
-    <message>
-        <source>Sent back to %1. Withdraw it and submit a new request.</source>
-        <translation>Talep edene (%1) geri gönderildi. Geri çekip yeni bir talep oluşturun.</translation>
     </message>
     <message>
         <source>Queued for execution. No money has been moved yet.</source>
@@ -2028,10 +2126,6 @@
         <translation>Sipariş iptal edildi</translation>
     </message>
     <message>
-        <source>This payment only asked for a hold. Mark it as charged only if the provider has captured it. Otherwise release the hold there, and mark it as not charged.</source>
-        <translation>Bu ödeme için yalnızca provizyon istendi. Yalnızca sağlayıcı tutarı tahsil ettiyse tahsil edildi olarak işaretleyin. Aksi hâlde provizyonu sağlayıcıda kaldırın ve tahsil edilmedi olarak işaretleyin.</translation>
-    </message>
-    <message>
         <source>withdrawal %1</source>
         <translation>para çekme %1</translation>
     </message>
@@ -2090,6 +2184,51 @@
     <message>
         <source>Another merchant can debit this account too.</source>
         <translation>Bu hesabı başka bir işyeri de borçlandırabiliyor.</translation>
+    </message>
+    <message>
+        <source>This request resolves none of its %1.</source>
+        <comment>a number of payments</comment>
+        <translation>Bu talep, içerdiği %1 arasından hiçbirini sonuçlandırmıyor.</translation>
+    </message>
+    <message>
+        <source>Sent back, and no longer waiting for %1.</source>
+        <translation>Geri gönderildi; artık %1 kullanıcısını beklemiyor.</translation>
+    </message>
+    <message>
+        <source>Sent back to %1, who can edit and resubmit it, or withdraw it.</source>
+        <translation>%1 kullanıcısına geri gönderildi. Talep düzenlenip yeniden gönderilebilir veya geri çekilebilir.</translation>
+    </message>
+    <message>
+        <source>Dispute won</source>
+        <translation>Kazanılan itiraz</translation>
+    </message>
+    <message>
+        <source>An admin can add an operator with the finance role, or raise a limit, in Setup. If nobody can approve that change either, run “tekild admin operator add”.</source>
+        <translation>Bir yönetici Tanımlar sayfasında finans rolünde operatör ekleyebilir veya limiti yükseltebilir. Bu değişikliği de onaylayacak kimse yoksa “tekild admin operator add” komutunu çalıştırın.</translation>
+    </message>
+    <message>
+        <source>Nobody can approve this request yet.</source>
+        <translation>Bu talebi onaylayabilecek kimse henüz yok.</translation>
+    </message>
+    <message>
+        <source>This request needs two approvers, and only %1 can approve it.</source>
+        <translation>Bu talep iki onaycı gerektiriyor, ancak yalnızca %1 onaylayabilir.</translation>
+    </message>
+    <message>
+        <source>Nothing changes until two of these operators approve: %1.</source>
+        <translation>Şu operatörlerden ikisi onaylayana kadar hiçbir şey değişmez: %1.</translation>
+    </message>
+    <message>
+        <source>Nothing changes until one of these operators approves: %1.</source>
+        <translation>Şu operatörlerden biri onaylayana kadar hiçbir şey değişmez: %1.</translation>
+    </message>
+    <message>
+        <source>This payment only asked for a hold. Mark it as charged only if the provider has captured it.</source>
+        <translation>Bu ödeme yalnızca provizyon istedi. Yalnızca sağlayıcı provizyonu kapattıysa tahsil edildi olarak işaretleyin.</translation>
+    </message>
+    <message>
+        <source>Account %1 owes %2</source>
+        <translation>%1 numaralı hesabın borcu: %2</translation>
     </message>
 </context>
 <context>
@@ -2987,10 +3126,6 @@
         <translation>Kapsam dışı</translation>
     </message>
     <message>
-        <source>Matches no Unknown payment.</source>
-        <translation>Hiçbir belirsiz ödemeyle eşleşmiyor.</translation>
-    </message>
-    <message>
         <source>Not Unknown.</source>
         <translation>Belirsiz değil.</translation>
     </message>
@@ -3043,10 +3178,6 @@
         <source>Provider</source>
         <translation>Sağlayıcı</translation>
     </message>
-    <message>
-        <source>Payment</source>
-        <translation>Ödeme</translation>
-    </message>
     <message numerus="yes">
         <source>%n payments</source>
         <translation>
@@ -3056,6 +3187,44 @@
     <message>
         <source>The amounts differ. Resolve it by itself.</source>
         <translation>Tutarlar farklı. Ayrıca sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>Matches no Unknown operation.</source>
+        <translation>Belirsiz bir işlemle eşleşmiyor.</translation>
+    </message>
+    <message>
+        <source>No outcome follows from this answer. Resolve it by itself.</source>
+        <translation>Bu yanıttan bir sonuç çıkmıyor. Tek başına sonuçlandırın.</translation>
+    </message>
+    <message>
+        <source>This answer does not say that the customer paid.</source>
+        <translation>Bu yanıt müşterinin ödediğini göstermiyor.</translation>
+    </message>
+    <message>
+        <source>The evidence contradicts this.</source>
+        <translation>Kanıtlar bununla çelişiyor.</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>Kimlik</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n operations</source>
+        <translation>
+            <numerusform>%1/%n işlem</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n payments</source>
+        <translation>
+            <numerusform>%1/%n ödeme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n operations</source>
+        <translation>
+            <numerusform>%n işlem</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4289,74 +4458,6 @@
         <source>Note</source>
         <translation>Not</translation>
     </message>
-    <message>
-        <source>Account</source>
-        <translation>Hesap</translation>
-    </message>
-    <message>
-        <source>Opening</source>
-        <translation>Açılış</translation>
-    </message>
-    <message>
-        <source>Debit</source>
-        <translation>Borç</translation>
-    </message>
-    <message>
-        <source>Credit</source>
-        <translation>Alacak</translation>
-    </message>
-    <message>
-        <source>Closing</source>
-        <translation>Kapanış</translation>
-    </message>
-    <message>
-        <source>Bank</source>
-        <translation>Banka</translation>
-    </message>
-    <message>
-        <source>Funding</source>
-        <translation>Fonlama</translation>
-    </message>
-    <message>
-        <source>Clearing</source>
-        <translation>Takas</translation>
-    </message>
-    <message>
-        <source>Provider reserves</source>
-        <translation>Sağlayıcı blokeleri</translation>
-    </message>
-    <message>
-        <source>Receivables</source>
-        <translation>Alacaklar</translation>
-    </message>
-    <message>
-        <source>Customer accounts</source>
-        <translation>Müşteri hesapları</translation>
-    </message>
-    <message>
-        <source>Merchant accounts</source>
-        <translation>İşyeri hesapları</translation>
-    </message>
-    <message>
-        <source>Merchant collections</source>
-        <translation>İşyeri tahsilatları</translation>
-    </message>
-    <message>
-        <source>Suspense</source>
-        <translation>Askı hesabı</translation>
-    </message>
-    <message>
-        <source>Provider fees</source>
-        <translation>Sağlayıcı komisyonları</translation>
-    </message>
-    <message>
-        <source>Provider adjustments</source>
-        <translation>Sağlayıcı düzeltmeleri</translation>
-    </message>
-    <message>
-        <source>Losses</source>
-        <translation>Zararlar</translation>
-    </message>
 </context>
 <context>
     <name>DayWords</name>
@@ -4419,6 +4520,10 @@
     <message>
         <source>Unknown withdrawal</source>
         <translation>Belirsiz para çekme</translation>
+    </message>
+    <message>
+        <source>Late payout</source>
+        <translation>Geciken hakediş</translation>
     </message>
 </context>
 <context>
@@ -5386,6 +5491,10 @@
         <source>Record</source>
         <translation>Kayıt</translation>
     </message>
+    <message>
+        <source>Invoice or reference</source>
+        <translation>Fatura veya referans</translation>
+    </message>
 </context>
 <context>
     <name>EvidenceFile</name>
@@ -6103,6 +6212,10 @@
     <message>
         <source>Out of</source>
         <translation>Toplam</translation>
+    </message>
+    <message>
+        <source>Not charged, by settlement file or approval</source>
+        <translation>Tahsil edilmedi (dosya veya onayla)</translation>
     </message>
 </context>
 <context>
@@ -8423,6 +8536,10 @@
         <source>“%1” is not a value of this field.</source>
         <translation>“%1” bu alanın değerlerinden biri değil.</translation>
     </message>
+    <message>
+        <source>Marked as authorized, with maker-checker approval</source>
+        <translation>Çift onayla provizyonda olarak işaretlendi</translation>
+    </message>
 </context>
 <context>
     <name>PayoutColumns</name>
@@ -8794,6 +8911,38 @@
     <message>
         <source>%1, line %2, lists %3 (reference %4).</source>
         <translation>%1 dosyasının %2. satırında %3 görünüyor (referans %4).</translation>
+    </message>
+    <message>
+        <source>A settlement line of %1 probably is this refund (reference %2).</source>
+        <translation>%1 tarihli bir mutabakat satırı büyük olasılıkla bu iade (referans %2).</translation>
+    </message>
+    <message>
+        <source>A settlement line of %1 probably is this withdrawal (reference %2).</source>
+        <translation>%1 tarihli bir mutabakat satırı büyük olasılıkla bu para çekme işlemi (referans %2).</translation>
+    </message>
+    <message>
+        <source>A settlement line of %1 probably is this charge (reference %2).</source>
+        <translation>%1 tarihli bir mutabakat satırı büyük olasılıkla bu tahsilat (referans %2).</translation>
+    </message>
+    <message>
+        <source>%1, line %2, lists this charge as voided.</source>
+        <translation>%1, satır %2, bu tahsilatı iptal edilmiş gösteriyor.</translation>
+    </message>
+    <message>
+        <source>%1 covers its time and does not list it.</source>
+        <translation>%1 bu işlemin zamanını kapsıyor, ancak işlemi içermiyor.</translation>
+    </message>
+    <message>
+        <source>This invoice has another payment of %1, made on %2: %3.</source>
+        <translation>Bu faturanın %2 tarihli, %1 tutarında başka bir ödemesi var: %3.</translation>
+    </message>
+    <message>
+        <source>The file awaits approval.</source>
+        <translation>Dosya onay bekliyor.</translation>
+    </message>
+    <message>
+        <source>The line has not been applied yet.</source>
+        <translation>Satır henüz uygulanmadı.</translation>
     </message>
 </context>
 <context>
@@ -10487,12 +10636,24 @@
         <source>Each merchant&apos;s transfers, withdrawals and returns, by the day of posting.</source>
         <translation>Muhasebeleştiği güne göre her işyerinin virmanları, para çekmeleri ve geri dönenleri.</translation>
     </message>
+    <message>
+        <source>Settlement file %1</source>
+        <translation>Mutabakat dosyası %1</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Otomatik</translation>
+    </message>
 </context>
 <context>
     <name>RequestColumns</name>
     <message>
         <source>Request</source>
         <translation>Talep</translation>
+    </message>
+    <message>
+        <source>Needs a second approval</source>
+        <translation>İkinci onayı bekliyor</translation>
     </message>
 </context>
 <context>
@@ -10561,10 +10722,6 @@
         <translation>Süre</translation>
     </message>
     <message>
-        <source>Invoice</source>
-        <translation>Fatura</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Durum</translation>
     </message>
@@ -10575,6 +10732,10 @@
     <message>
         <source>Record</source>
         <translation>Kayıt</translation>
+    </message>
+    <message>
+        <source>Invoice or reference</source>
+        <translation>Fatura veya referans</translation>
     </message>
 </context>
 <context>
@@ -13420,6 +13581,69 @@
     </message>
 </context>
 <context>
+    <name>tekil::ui::PeriodPicker</name>
+    <message>
+        <source>“%1” is not a date between 2000 and 2199.</source>
+        <translation>“%1”, 2000 ile 2199 arasında bir tarih değil.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be after the end date.</source>
+        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
+    </message>
+    <message>
+        <source>The start date cannot be in the future.</source>
+        <translation>Başlangıç tarihi gelecekte olamaz.</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Bugün</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Dün</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Son 7 gün</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Son 30 gün</translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation>Bu ay</translation>
+    </message>
+    <message>
+        <source>Last month</source>
+        <translation>Geçen ay</translation>
+    </message>
+    <message>
+        <source>Last 90 days</source>
+        <translation>Son 90 gün</translation>
+    </message>
+    <message>
+        <source>Last 12 months</source>
+        <translation>Son 12 ay</translation>
+    </message>
+    <message>
+        <source>Custom period</source>
+        <translation>Özel dönem</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
+    </message>
+    <message>
+        <source>First day</source>
+        <translation>İlk gün</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Son gün</translation>
+    </message>
+</context>
+<context>
     <name>tekil::ui::PersonButton</name>
     <message>
         <source>Signed in as %1, %2</source>
@@ -14496,12 +14720,6 @@
         <source>Resolved: %1 of %2. Skipped: %3.</source>
         <translation>Sonuçlanan: %1 / %2. Atlanan: %3.</translation>
     </message>
-    <message numerus="yes">
-        <source>Contrary evidence on %n payments, listed first.</source>
-        <translation>
-            <numerusform>%n ödemede aksi yönde kanıt var; en üstte listelenir.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No contrary evidence.</source>
         <translation>Aksi yönde kanıt yok.</translation>
@@ -14525,6 +14743,22 @@
     <message>
         <source>Loading the payments.</source>
         <translation>Ödemeler yükleniyor.</translation>
+    </message>
+    <message>
+        <source>Included despite contrary evidence, and listed first: %1.</source>
+        <translation>Aksi kanıta rağmen dahil edilen ve başta listelenen: %1.</translation>
+    </message>
+    <message>
+        <source>With contrary evidence: %1.</source>
+        <translation>Aksi kanıtı olan: %1.</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>Hariç tut</translation>
+    </message>
+    <message>
+        <source>Include anyway</source>
+        <translation>Yine de dahil et</translation>
     </message>
 </context>
 <context>
@@ -14751,6 +14985,18 @@
         <source>Same withdrawal</source>
         <translation>Aynı para çekme</translation>
     </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+    <message>
+        <source>Edit and resubmit…</source>
+        <translation>Düzenle ve yeniden gönder…</translation>
+    </message>
+    <message>
+        <source>Enter it again in Setup</source>
+        <translation>Tanımlar&apos;da yeniden gir</translation>
+    </message>
 </context>
 <context>
     <name>tekil::ui::actions::RequestDialog</name>
@@ -14885,10 +15131,6 @@
     <message>
         <source>Complete the form to see the preview.</source>
         <translation>Önizleme için formu doldurun.</translation>
-    </message>
-    <message>
-        <source>No money moves until another operator approves. You cannot approve your own request.</source>
-        <translation>Para hareketleri ikinci onay gerektirir. Kendi talebinizi onaylayamazsınız.</translation>
     </message>
     <message>
         <source>Resend</source>
@@ -15469,12 +15711,12 @@
         <translation>Açık kalem yok.</translation>
     </message>
     <message>
-        <source>No balances and no entries.</source>
-        <translation>Bakiye ve kayıt yok.</translation>
-    </message>
-    <message>
         <source>No day selected.</source>
         <translation>Gün seçilmedi.</translation>
+    </message>
+    <message>
+        <source>The figures are as of when you opened this day.</source>
+        <translation>Rakamlar bu günü açtığınız ana aittir.</translation>
     </message>
 </context>
 <context>
@@ -15494,6 +15736,45 @@
     <message>
         <source>Day close</source>
         <translation>Gün sonu</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::days::TrialBalanceView</name>
+    <message>
+        <source>Account</source>
+        <translation>Hesap</translation>
+    </message>
+    <message>
+        <source>Opening</source>
+        <translation>Açılış</translation>
+    </message>
+    <message>
+        <source>Debit</source>
+        <translation>Borç</translation>
+    </message>
+    <message>
+        <source>Credit</source>
+        <translation>Alacak</translation>
+    </message>
+    <message>
+        <source>Closing</source>
+        <translation>Kapanış</translation>
+    </message>
+    <message>
+        <source>Trial balance</source>
+        <translation>Mizan</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Yükleniyor…</translation>
+    </message>
+    <message>
+        <source>No balances and no entries.</source>
+        <translation>Bakiye ve kayıt yok.</translation>
+    </message>
+    <message>
+        <source>Could not load the trial balance.</source>
+        <translation>Mizan yüklenemedi.</translation>
     </message>
 </context>
 <context>
@@ -15721,6 +16002,17 @@
     <message>
         <source>and their database</source>
         <translation>ve veritabanı</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::evidence::EvidenceView</name>
+    <message>
+        <source>Compare</source>
+        <translation>Karşılaştır</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Açık</translation>
     </message>
 </context>
 <context>
@@ -15997,10 +16289,6 @@
         <translation>%1 belirsiz</translation>
     </message>
     <message>
-        <source>payments by the day they were created, compared with %1</source>
-        <translation>oluşturma gününe göre ödemeler; karşılaştırılan dönem: %1</translation>
-    </message>
-    <message>
         <source>Counted up to %1</source>
         <translation>%1 anına kadar sayıldı</translation>
     </message>
@@ -16008,68 +16296,9 @@
         <source>Insights</source>
         <translation>Analizler</translation>
     </message>
-</context>
-<context>
-    <name>tekil::ui::insights::PeriodPicker</name>
     <message>
-        <source>“%1” is not a date between 2000 and 2199.</source>
-        <translation>“%1”, 2000 ile 2199 arasında bir tarih değil.</translation>
-    </message>
-    <message>
-        <source>The start date cannot be after the end date.</source>
-        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
-    </message>
-    <message>
-        <source>The start date cannot be in the future.</source>
-        <translation>Başlangıç tarihi gelecekte olamaz.</translation>
-    </message>
-    <message>
-        <source>Today</source>
-        <translation>Bugün</translation>
-    </message>
-    <message>
-        <source>Yesterday</source>
-        <translation>Dün</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>Son 7 gün</translation>
-    </message>
-    <message>
-        <source>Last 30 days</source>
-        <translation>Son 30 gün</translation>
-    </message>
-    <message>
-        <source>This month</source>
-        <translation>Bu ay</translation>
-    </message>
-    <message>
-        <source>Last month</source>
-        <translation>Geçen ay</translation>
-    </message>
-    <message>
-        <source>Last 90 days</source>
-        <translation>Son 90 gün</translation>
-    </message>
-    <message>
-        <source>Last 12 months</source>
-        <translation>Son 12 ay</translation>
-    </message>
-    <message>
-        <source>Custom period</source>
-        <translation>Özel dönem</translation>
-    </message>
-    <message>
-        <source>Period</source>
-        <translation>Dönem</translation>
-    </message>
-    <message>
-        <source>First day</source>
-        <translation>İlk gün</translation>
-    </message>
-    <message>
-        <source>Last day</source>
-        <translation>Son gün</translation>
+        <source>by day of creation in %1, compared with %2</source>
+        <translation>%1 saatiyle oluşturulma gününe göre, %2 ile karşılaştırma</translation>
     </message>
 </context>
 <context>
@@ -16303,6 +16532,26 @@
     <message>
         <source>Owes %1</source>
         <translation>Borcu: %1</translation>
+    </message>
+</context>
+<context>
+    <name>tekil::ui::ledger::BalanceChart</name>
+    <message>
+        <source>Available and reserved money over time</source>
+        <translation>Zaman içinde kullanılabilir ve blokeli tutar</translation>
+    </message>
+    <message>
+        <source>Available</source>
+        <translation>Kullanılabilir</translation>
+    </message>
+    <message>
+        <source>Reserved</source>
+        <translation>Bloke</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <comment>the lowest and highest amount</comment>
+        <translation>%1 – %2</translation>
     </message>
 </context>
 <context>
@@ -19359,36 +19608,8 @@
         <translation>Hesap numarası</translation>
     </message>
     <message>
-        <source>From</source>
-        <translation>Başlangıç</translation>
-    </message>
-    <message>
         <source>As of</source>
         <translation>Tarih</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>Bitiş</translation>
-    </message>
-    <message>
-        <source>Time zone</source>
-        <translation>Saat dilimi</translation>
-    </message>
-    <message>
-        <source>Enter a time zone such as Europe/Istanbul or UTC.</source>
-        <translation>Europe/Istanbul veya UTC gibi bir saat dilimi girin.</translation>
-    </message>
-    <message>
-        <source>Enter a date such as %1.</source>
-        <translation>Tarihi %1 biçiminde girin.</translation>
-    </message>
-    <message>
-        <source>The date cannot be in the future.</source>
-        <translation>İleri bir tarih girilemez.</translation>
-    </message>
-    <message>
-        <source>The start date cannot be after the end date.</source>
-        <translation>Başlangıç tarihi bitiş tarihinden sonra olamaz.</translation>
     </message>
     <message>
         <source>Enter a number from the Accounts page.</source>
@@ -19397,6 +19618,10 @@
     <message>
         <source>Account %1 does not exist.</source>
         <translation>%1 numaralı hesap bulunamadı.</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>Dönem</translation>
     </message>
 </context>
 <context>
@@ -19422,10 +19647,6 @@
         <translation>Tüm satırlar ve toplamlar için raporu dışa aktarın.</translation>
     </message>
     <message>
-        <source>Select Preview to see the report here.</source>
-        <translation>Raporu burada görmek için Önizle düğmesine basın.</translation>
-    </message>
-    <message>
         <source>Rows: %1</source>
         <translation>Satır sayısı: %1</translation>
     </message>
@@ -19436,10 +19657,6 @@
     <message>
         <source>Report</source>
         <translation>Rapor</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Önizle</translation>
     </message>
     <message>
         <source>Export CSV</source>
@@ -19545,6 +19762,14 @@
     <message>
         <source>Setup</source>
         <translation>Tanımlar</translation>
+    </message>
+    <message>
+        <source>Business time zone: %1</source>
+        <translation>İş günü saat dilimi: %1</translation>
+    </message>
+    <message>
+        <source>Day close, Reports and Insights count days in it. Change it with “tekild day zone”.</source>
+        <translation>Gün sonu, Raporlar ve Analizler günleri bu saat dilimine göre sayar. Değiştirmek için “tekild day zone” komutunu kullanın.</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 #include "ui/records/actions/reason_dialog.h"
 #include "ui/records/actions/request_store.h"
 #include "ui/records/actions/revision.h"
+#include "ui/records/days/trial_balance_view.h"
 #include "ui/records/evidence/evidence_view.h"
 #include "ui/records/transfers/record_link.h"
 #include "ui/shell/act_words.h"
@@ -232,7 +233,8 @@ RequestDetail::RequestDetail(Session* session, QWidget* parent)
       m_unchanged(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_hash(new Label({}, Face::Mono, QFont::Normal, Ink::Second)),
       m_recentTitle(new Label({}, Face::Body, QFont::Bold)), m_review(new FactsList), m_recent(new FactsList),
-      m_bulk(new BulkView(session)), m_edit(new Button({})), m_found(new evidence::EvidenceView)
+      m_bulk(new BulkView(session)), m_balancesTitle(new Label({}, Face::Body, QFont::Bold)),
+      m_balances(new days::TrialBalanceView(session)), m_edit(new Button({})), m_found(new evidence::EvidenceView)
 {
     build();
     connectParts();
@@ -300,6 +302,9 @@ QWidget* RequestDetail::buildMiddle()
     main->setSpacing(px(8));
     for (FactsList* facts : {m_review, m_recent})
         facts->setContentsMargins(0, 0, 0, px(8));
+    m_balances->setFixedHeight(px(120));
+    main->addWidget(m_balancesTitle);
+    main->addWidget(m_balances);
     main->addWidget(m_found);
     main->addWidget(m_bulk, 100);
     main->addWidget(m_review);
@@ -398,6 +403,12 @@ void RequestDetail::connectParts()
         m_sentence->setText(effectSentence(currentHead()));
         showFooter();
     });
+    connect(m_balances, &days::TrialBalanceView::loaded, this, [this] {
+        if (!m_record)
+            return;
+        m_balances->setFixedHeight(px(28) * (std::clamp(m_balances->model()->rowCount(), 3, 10) + 1) + px(8));
+        showFooter();
+    });
     connect(m_edit, &Button::clicked, this, &RequestDetail::edit);
     connect(m_approve, &Button::clicked, this, [this] { decide(u"approve"_s, {}); });
     connect(m_sendBack, &Button::clicked, this, [this] { askReason(u"send_back"_s); });
@@ -485,6 +496,7 @@ void RequestDetail::showRecord()
     m_entriesTitle->setHidden(isBulk(m_record->head.kind));
     showMarks();
     showReview();
+    showTrialBalance();
     showEffect();
     showLink();
     showFooter();
@@ -566,6 +578,16 @@ void RequestDetail::showReview()
     m_recent->setVisible(showsRecent);
 }
 
+void RequestDetail::showTrialBalance()
+{
+    const QJsonObject close = m_record->effect.value(u"close"_s).toObject();
+    m_balancesTitle->setText(tr("Trial balance"));
+    m_balancesTitle->setHidden(close.isEmpty());
+    m_balances->setHidden(close.isEmpty());
+    if (!close.isEmpty())
+        m_balances->showDays(close[u"firstDay"_s].toString(), close[u"lastDay"_s].toString(), m_record->head.id);
+}
+
 void RequestDetail::showLink()
 {
     const QString& kind = m_record->head.kind;
@@ -631,7 +653,8 @@ QString RequestDetail::blockedBy() const
     const RequestHead& head = m_record->head;
     if (!m_session->state().reads())
         return tr("Not connected. This request may be out of date, and approval is unavailable.");
-    if (head.id != m_wanted || (isBulk(head.kind) && head.mayDecide && !m_bulk->hasRead(head.id)))
+    if (head.id != m_wanted || (head.mayDecide && !m_balances->isHidden() && m_balances->isLoading())
+        || (isBulk(head.kind) && head.mayDecide && !m_bulk->hasRead(head.id)))
         return tr("The selected request is still loading.");
     if (head.state != RequestState::Pending)
         return stateSentence(*m_record);

@@ -19,6 +19,10 @@ class MessageBand;
 class PostingTable;
 } // namespace tekil::ui
 
+namespace tekil::ui::days {
+class TrialBalanceView;
+}
+
 namespace tekil::ui::evidence {
 class EvidenceView;
 }
@@ -75,6 +79,7 @@ private:
     void showRecord();
     void showEffect();
     void showReview();
+    void showTrialBalance();
     void showLink();
     void showSide();
     void showFooter();
@@ -113,6 +118,8 @@ private:
     Label* m_recentTitle;
     FactsList *m_review, *m_recent;
     BulkView* m_bulk;
+    Label* m_balancesTitle;
+    days::TrialBalanceView* m_balances;
     Button* m_edit;
     evidence::EvidenceView* m_found;
 };

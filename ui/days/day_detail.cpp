@@ -23,6 +23,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
+constexpr int kChecklistTab = 1; // after the trial balance
+
 // The fields of record.sql.
 enum DayField : std::uint8_t {
     DayStatus,
@@ -54,8 +56,8 @@ DayDetail::DayDetail(Session* session)
     : RecordInspector(session), m_title(new Label({}, Face::Title, QFont::Bold)),
       m_period(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_summary(new Label({}, Face::Body)),
       m_itemNote(new Label({}, Face::Second, QFont::Normal, Ink::Second)), m_tabs(new CountTabs),
-      m_itemModel(new SnapshotModel(itemColumns, this)), m_balanceModel(new SnapshotModel(balanceColumns, this)),
-      m_items(new RecordTable({})), m_balances(new RecordTable({})), m_acts(new ActionBar)
+      m_itemModel(new SnapshotModel(itemColumns, this)), m_items(new RecordTable({})),
+      m_balances(new TrialBalanceView(session)), m_acts(new ActionBar)
 {
     auto* head = new QVBoxLayout;
     head->setContentsMargins(px(16), px(12), px(16), px(8));
@@ -70,7 +72,6 @@ DayDetail::DayDetail(Session* session)
     m_tabs->add({});
     m_tabs->add({});
     m_items->setModel(m_itemModel);
-    m_balances->setModel(m_balanceModel);
     for (const QString& action :
          QStringList{u"item"_s, u"carry"_s, u"carry_all"_s, u"close"_s, u"request"_s} + dayReports())
         m_acts->add(action, {});
@@ -91,6 +92,7 @@ void DayDetail::open(const QString& id)
 {
     if (id != recordId())
         m_pause = {};
+    m_balances->forget();
     RecordInspector::open(id);
 }
 
@@ -120,8 +122,7 @@ void DayDetail::tick()
 QVector<Query> DayDetail::queries() const
 {
     const QVector<std::pair<QString, QVariant>> day{{u":day"_s, recordId()}};
-    return {statement(sql::console::days::record, day), statement(sql::console::days::items, day),
-            statement(sql::console::days::balances, day)};
+    return {statement(sql::console::days::record, day), statement(sql::console::days::items, day)};
 }
 
 void DayDetail::received(const Answer& got)
@@ -138,13 +139,11 @@ void DayDetail::received(const Answer& got)
     m_rows = got.rows.at(1);
     m_openCount = m_rows.isEmpty() ? 0 : m_rows.front().int64(ItemOpenCount);
 
-    QVector<SnapshotRecord> items, balances;
+    QVector<SnapshotRecord> items;
     for (const Row& row : std::as_const(m_rows))
         items << itemRecord(row);
-    for (const Row& row : got.rows.at(2))
-        balances << balanceRecord(row);
     m_itemModel->setRecords(items);
-    m_balanceModel->setRecords(balances);
+    m_balances->showDays(m_day, m_day, m_status + m_zone);
 
     const bool isClosed = m_status == u"closed"_s;
     const Formatter inZone(formatter().language(), QTimeZone(m_zone.toUtf8()));
@@ -152,11 +151,8 @@ void DayDetail::received(const Answer& got)
     m_period->setText(u"%1 – %2, %3"_s.arg(minuteText(inZone, day.int64(DayStartsUs)),
                                            minuteText(inZone, day.int64(DayEndsUs)), m_zone));
     m_summary->setText(summaryOf(day));
-    m_tabs->setTabText(0, isClosed ? tr("Carried items") : tr("Checklist"));
-    m_tabs->setCount(0, m_rows.isEmpty() ? 0 : static_cast<int>(m_rows.front().int64(ItemCount)));
-    m_tabs->setTabVisible(1, isClosed);
-    if (!isClosed)
-        m_tabs->setCurrentIndex(0);
+    m_tabs->setTabText(kChecklistTab, isClosed ? tr("Carried items") : tr("Checklist"));
+    m_tabs->setCount(kChecklistTab, m_rows.isEmpty() ? 0 : static_cast<int>(m_rows.front().int64(ItemCount)));
     showTab();
     showBody();
 }
@@ -183,8 +179,8 @@ QString DayDetail::summaryOf(const Row& day) const
 
 void DayDetail::showTab()
 {
-    m_items->setVisible(m_tabs->currentIndex() == 0);
-    m_balances->setVisible(m_tabs->currentIndex() != 0);
+    m_items->setVisible(m_tabs->currentIndex() == kChecklistTab);
+    m_balances->setVisible(m_tabs->currentIndex() != kChecklistTab);
     showItemNote();
     updateActions();
 }
@@ -200,8 +196,10 @@ void DayDetail::showItemNote()
     const QStringList selected = m_items->selectedIds();
     const Row* item = selected.size() == 1 ? itemOf(selected.front()) : nullptr;
     QString text;
-    if (m_tabs->currentIndex() != 0)
-        text = tr("Debit balances are positive, credit balances negative.");
+    if (m_tabs->currentIndex() != kChecklistTab)
+        text = tr("Debit balances are positive, credit balances negative.")
+               + (m_status == u"running"_s ? QString(u' ' + tr("The figures are as of when you opened this day."))
+                                           : QString());
     else if (item && !item->isNull(ItemCarriedBy))
         text = tr("Carried by %1 at %2. %3")
                    .arg(item->text(ItemCarriedBy), minuteText(formatter(), item->int64(ItemCarriedUs)),
@@ -224,9 +222,10 @@ void DayDetail::updateActions()
 {
     const bool isOpen = m_status == u"open"_s, isFree = m_obstacle.isEmpty();
     const qsizetype selected = m_items->selectedIds().size();
-    m_acts->setOffered(u"item"_s, !m_rows.isEmpty() && m_tabs->currentIndex() == 0);
+    m_acts->setOffered(u"item"_s, !m_rows.isEmpty() && m_tabs->currentIndex() == kChecklistTab);
     m_acts->setAllowed(u"item"_s, selected == 1);
-    for (const QString& action : {u"carry"_s, u"carry_all"_s, u"close"_s})
+    m_acts->setOffered(u"carry"_s, isOpen && m_tabs->currentIndex() == kChecklistTab);
+    for (const QString& action : {u"carry_all"_s, u"close"_s})
         m_acts->setOffered(action, isOpen);
     m_acts->setAllowed(u"carry"_s, isFree && selected > 0);
     m_acts->setAllowed(u"carry_all"_s, isFree && m_openCount > 0);
@@ -268,11 +267,12 @@ void DayDetail::openItem(const QString& id)
     else if (kind.startsWith(u"unknown_"_s))
         Q_EMIT recordWanted(u"payments"_s, item->text(ItemObject));
     else
-        Q_EMIT recordWanted(u"reconciliation"_s, id); // case/ID or file/ID
+        Q_EMIT recordWanted(u"reconciliation"_s, id); // case/ID, file/ID or payout/ID
 }
 
 void DayDetail::carry(const QStringList& items)
 {
+    m_tabs->setCurrentIndex(kChecklistTab); // the items stay in sight behind the form
     const QString day = actions::dayText(m_day),
                   count = formatter().count(items.isEmpty() ? m_openCount : items.size());
     auto* dialog = new recovery::NoteDialog(this, {});
@@ -308,11 +308,9 @@ void DayDetail::retranslate()
           std::pair(u"detailed-journal"_s, tr("Export detailed journal"))})
         m_acts->button(action)->setText(text);
     m_tabs->setAccessibleName(tr("Day tabs"));
-    m_tabs->setTabText(1, tr("Trial balance"));
+    m_tabs->setTabText(0, tr("Trial balance"));
     m_items->mainView()->setAccessibleName(tr("Checklist"));
     m_items->setEmptyText({EmptyText::Kind::AllDone, tr("No open items."), {}, {}});
-    m_balances->mainView()->setAccessibleName(tr("Trial balance"));
-    m_balances->setEmptyText({EmptyText::Kind::NothingYet, tr("No balances and no entries."), {}, {}});
     if (recordId().isEmpty())
         showNotice(tr("No day selected."), tr("Select a day in the list."));
     readNow();

@@ -1,7 +1,8 @@
-// One day: its checklist while it is open; its carried items, trial balance and exports once it is closed.
+// One day: its trial balance; its checklist while it is open; its carried items and exports once it is closed.
 #pragma once
 
 #include "ui/lists/record_inspector.h"
+#include "ui/records/days/trial_balance_view.h"
 
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
@@ -9,7 +10,6 @@
 namespace tekil::ui {
 class ActionBar;
 class CountTabs;
-class RecordTable;
 class SnapshotModel;
 } // namespace tekil::ui
 
@@ -56,8 +56,9 @@ private:
     bool m_isReadDue = false;
     Label *m_title, *m_period, *m_summary, *m_itemNote;
     CountTabs* m_tabs;
-    SnapshotModel *m_itemModel, *m_balanceModel;
-    RecordTable *m_items, *m_balances;
+    SnapshotModel* m_itemModel;
+    RecordTable* m_items;
+    TrialBalanceView* m_balances;
     ActionBar* m_acts;
 };
 

@@ -104,38 +104,4 @@ SnapshotRecord itemRecord(const Row& row)
              row.text(ItemCurrency), textCell(row, ItemCarriedBy), textCell(row, ItemNote)}};
 }
 
-QString accountTitle(const QString& stored)
-{
-    for (const char* name :
-         {QT_TRANSLATE_NOOP("DayTables", "Bank"), QT_TRANSLATE_NOOP("DayTables", "Funding"),
-          QT_TRANSLATE_NOOP("DayTables", "Clearing"), QT_TRANSLATE_NOOP("DayTables", "Provider reserves"),
-          QT_TRANSLATE_NOOP("DayTables", "Receivables"), QT_TRANSLATE_NOOP("DayTables", "Customer accounts"),
-          QT_TRANSLATE_NOOP("DayTables", "Merchant accounts"), QT_TRANSLATE_NOOP("DayTables", "Merchant collections"),
-          QT_TRANSLATE_NOOP("DayTables", "Suspense"), QT_TRANSLATE_NOOP("DayTables", "Provider fees"),
-          QT_TRANSLATE_NOOP("DayTables", "Provider adjustments"), QT_TRANSLATE_NOOP("DayTables", "Losses")})
-        if (const QLatin1StringView english(name); stored.startsWith(english))
-            return DayTables::tr(name) + stored.mid(english.size());
-    return stored;
-}
-
-QVector<Column> balanceColumns()
-{
-    const auto money = [](const QString& id, const QString& title, int dropOrder = 0) {
-        return Column{.id = id, .title = title, .kind = ColumnKind::Money, .width = 96, .dropOrder = dropOrder};
-    };
-    return {{.id = u"account"_s, .title = DayTables::tr("Account"), .width = 200, .hideable = false},
-            money(u"opening"_s, DayTables::tr("Opening"), 1),
-            money(u"debit"_s, DayTables::tr("Debit")),
-            money(u"credit"_s, DayTables::tr("Credit")),
-            money(u"closing"_s, DayTables::tr("Closing")),
-            {.id = u"currency"_s, .title = {}, .kind = ColumnKind::Currency, .width = 44}};
-}
-
-SnapshotRecord balanceRecord(const Row& row)
-{
-    return {row.text(0) + u' ' + row.text(2),
-            {QString(row.text(0) + u' ' + accountTitle(row.text(1))), moneyCell(row, 4, 2), moneyCell(row, 5, 2),
-             moneyCell(row, 6, 2), moneyCell(row, 7, 2), row.text(2)}};
-}
-
 } // namespace tekil::ui::days

@@ -1,4 +1,4 @@
-// The columns and rows of the page's three tables, from the statements in sql/console/days.
+// The columns and rows of the page's list and checklist, from the statements in sql/console/days.
 #pragma once
 
 #include "ui/db/connection.h"
@@ -31,9 +31,5 @@ QVector<Column> dayColumns();
 RecordRow dayRow(const Row& row);
 QVector<Column> itemColumns();
 SnapshotRecord itemRecord(const Row& row);
-// Translates a name that a closed day stores: that of tekil.account_class, followed by the provider for clearing.
-QString accountTitle(const QString& stored);
-QVector<Column> balanceColumns();
-SnapshotRecord balanceRecord(const Row& row);
 
 } // namespace tekil::ui::days

@@ -2,15 +2,15 @@
 
 #include "ui/exports/export_dialog.h"
 #include "ui/insights/insight_export.h"
-#include "ui/insights/period_picker.h"
 #include "ui/insights/trend_chart.h"
 #include "ui/lists/choice_box.h"
+#include "ui/records/days/business_day.h"
+#include "ui/records/days/period_picker.h"
 #include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/inputs/action_bar.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
-#include "ui/widgets/text/day.h"
 #include "ui/widgets/text/format.h"
 
 #include <QBoxLayout>
@@ -38,8 +38,8 @@ protected:
 } // namespace
 
 InsightsPage::InsightsPage(Session* session)
-    : PolledPage(session), m_period(new PeriodPicker(dayAt(session->serverNowUs(), formatter().zone()))),
-      m_provider(new ChoiceBox), m_merchant(new ChoiceBox), m_currency(new ChoiceBox), m_export(new Button({})),
+    : PolledPage(session), m_period(new PeriodPicker(businessToday(*session))), m_provider(new ChoiceBox),
+      m_merchant(new ChoiceBox), m_currency(new ChoiceBox), m_export(new Button({})),
       m_periodError(new MessageBand(MessageBand::Kind::Failed)),
       m_progress(new MessageBand(MessageBand::Kind::Pending)), m_figure(new QComboBox),
       m_definition(new Label({}, Face::Small, QFont::Normal, Ink::Second)), m_chart(new TrendChart),
@@ -149,8 +149,8 @@ Figure InsightsPage::figure() const
 PolledPage::Read InsightsPage::nextRead()
 {
     const std::int64_t now = session()->serverNowUs();
-    m_period->setToday(dayAt(now, formatter().zone()));
-    const Selection selection{periodOf(m_period->first(), m_period->last(), now),
+    m_period->setToday(businessToday(*session()));
+    const Selection selection{periodOf(m_period->first(), m_period->last(), now, businessZone(*session())),
                               static_cast<Tab>(m_tabs->currentIndex()), m_merchant->value(), m_provider->value(),
                               m_currency->value()};
     return {Reading::queriesFor(selection), [this, selection](const QVector<Rows>& rows) {
@@ -175,7 +175,7 @@ void InsightsPage::present()
     showProgress(reading);
     for (int i = 0; i < kTiles; ++i)
         showTile(reading, static_cast<Figure>(i));
-    m_chart->setRows(titleOf(figure()), trendRows(reading, figure()));
+    m_chart->setRows(titleOf(figure()), trendRows(reading, figure()), reading.selection.period.zone);
     m_rows = tabRows(reading, figure());
     QVector<SnapshotRecord> records;
     for (const Comparison& row : std::as_const(m_rows))
@@ -218,7 +218,7 @@ void InsightsPage::retranslate()
     m_actions->button(u"current"_s)->setText(tr("Show payments"));
     m_actions->button(u"previous"_s)->setText(tr("Show those of the period before"));
     if (!m_reading)
-        m_chart->setRows(titleOf(figure()), {});
+        m_chart->setRows(titleOf(figure()), {}, {});
 }
 
 void InsightsPage::showProgress(const Reading& reading)
@@ -294,8 +294,9 @@ QString InsightsPage::subtitle() const
 {
     if (!m_reading)
         return {};
-    return tr("payments by the day they were created, compared with %1")
-        .arg(rangeText(m_reading->selection.period.previous));
+    const Period& period = m_reading->selection.period;
+    return tr("by day of creation in %1, compared with %2")
+        .arg(QString::fromUtf8(period.zone.id()), rangeText(period.previous, period.zone));
 }
 
 QStringList InsightsPage::statusParts() const

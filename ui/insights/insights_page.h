@@ -10,13 +10,13 @@ namespace tekil::ui {
 class ActionBar;
 class ChoiceBox;
 class CountTabs;
+class PeriodPicker;
 class MetricTile;
 class RecordTable;
 } // namespace tekil::ui
 
 namespace tekil::ui::insights {
 
-class PeriodPicker;
 class TrendChart;
 
 class InsightsPage : public PolledPage {

@@ -29,8 +29,9 @@ TrendChart::TrendChart()
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
 }
 
-void TrendChart::setRows(const QString& title, const QVector<Comparison>& rows)
+void TrendChart::setRows(const QString& title, const QVector<Comparison>& rows, const QTimeZone& zone)
 {
+    m_zone = zone;
     const bool isSamePeriod = rows.size() == m_rows.size();
     m_rows = rows;
     m_ticks = valueTicks();
@@ -144,7 +145,7 @@ void TrendChart::paintAxes(QPainter& painter, const QVector<charts::Tick>& ticks
                                                                                      : u"d MMM"_s;
     const auto stride = static_cast<qsizetype>(qreal(m_rows.size() * px(64)) / std::max(area.width(), 1.0)) + 1;
     for (qsizetype row = 0; row < m_rows.size(); row += stride) {
-        const QDateTime time = QDateTime::fromSecsSinceEpoch(m_rows.at(row).range.from, formatter().zone());
+        const QDateTime time = QDateTime::fromSecsSinceEpoch(m_rows.at(row).range.from, m_zone);
         painter.drawText(QRectF(xOf(row) - px(40), area.bottom() + px(4), px(80), px(16)), Qt::AlignCenter,
                          locale.toString(time, format));
     }

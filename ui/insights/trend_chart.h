@@ -13,7 +13,7 @@ class TrendChart : public QWidget {
 public:
     TrendChart();
 
-    void setRows(const QString& title, const QVector<Comparison>& rows);
+    void setRows(const QString& title, const QVector<Comparison>& rows, const QTimeZone& zone);
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
@@ -36,6 +36,7 @@ private:
 
     QVector<Comparison> m_rows;
     QVector<charts::Tick> m_ticks;
+    QTimeZone m_zone;
     qsizetype m_chosen = -1;
 };
 

@@ -7,6 +7,7 @@
 #include "ui/exports/export_dialog.h"
 #include "ui/ledger/account_words.h"
 #include "ui/ledger/balance_block.h"
+#include "ui/ledger/balance_chart.h"
 #include "ui/ledger/entry_source.h"
 #include "ui/ledger/reservation_model.h"
 #include "ui/records/transfers/record_link.h"
@@ -107,9 +108,9 @@ AccountDetail::AccountDetail(Session* session, QWidget* parent)
       m_holdsScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
       m_ledgerTitle(new Label({}, Face::Body, QFont::Bold)),
       m_ledgerScope(new Label({}, Face::Second, QFont::Normal, Ink::Second)),
-      m_failure(new MessageBand(MessageBand::Kind::Failed)), m_balance(new BalanceBlock), m_check(new CheckLine),
-      m_asOf(new Field(Field::Kind::Filter, {})), m_legs(new EntriesBlock), m_toPayment(new Button({})),
-      m_toOther(new Button({})), m_export(new Button({}))
+      m_failure(new MessageBand(MessageBand::Kind::Failed)), m_balance(new BalanceBlock),
+      m_chart(new BalanceChart(session)), m_check(new CheckLine), m_asOf(new Field(Field::Kind::Filter, {})),
+      m_legs(new EntriesBlock), m_toPayment(new Button({})), m_toOther(new Button({})), m_export(new Button({}))
 {
     build();
     makeTables();
@@ -163,6 +164,7 @@ void AccountDetail::build()
     column->addWidget(m_failure);
     m_failure->hide();
     column->addWidget(m_balance);
+    column->addWidget(m_chart);
     m_holdsScope->setElided(true);
     row({m_holdsTitle, m_holdsScope}, 10, 8)->setStretch(1, 1);
     column->addWidget(m_holdsPlace);
@@ -365,6 +367,7 @@ void AccountDetail::showRecord()
     m_marks->setText(marksOf(*m_record));
     m_marks->setVisible(!m_marks->text().isEmpty());
     m_balance->setAccount(*m_record);
+    m_chart->follow(*m_record);
     m_check->setAccount(*m_record);
     showHolds();
     showAsOf();

@@ -23,6 +23,7 @@ class TableNotice;
 namespace tekil::ui::ledger {
 
 class BalanceBlock;
+class BalanceChart;
 class CheckLine;
 class EntrySource;
 class ReservationModel;
@@ -43,6 +44,7 @@ public:
     const std::optional<AccountRecord>& record() const { return m_record; }
     QString statusPart() const; // "Ledger 13 of 248 entries"
     BalanceBlock* balance() const { return m_balance; }
+    BalanceChart* chart() const { return m_chart; }
     RecordTable* ledger() const { return m_table; }
     RecordTable* reservations() const { return m_holds; }
     KeysetModel* entries() const { return m_model; }
@@ -88,6 +90,7 @@ private:
         *m_ledgerScope;
     MessageBand* m_failure;
     BalanceBlock* m_balance;
+    BalanceChart* m_chart;
     CheckLine* m_check;
     Field* m_asOf;
     EntriesBlock* m_legs;

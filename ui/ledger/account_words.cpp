@@ -108,6 +108,8 @@ QString entryWord(const QString& kind)
         return Words::tr("adjustment");
     if (kind == u"chargeback"_s)
         return Words::tr("chargeback");
+    if (kind == u"dispute_won"_s)
+        return Words::tr("dispute won");
     if (kind == u"refund_failure"_s)
         return Words::tr("failed refund");
     if (kind == u"fee"_s)

@@ -20,15 +20,16 @@ QVector<Column> entryColumns()
         {u"time"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Time")), ColumnKind::Time, 164, false, true, false},
         {u"entry"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Entry")), ColumnKind::Text, 84},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Record")), ColumnKind::Id, 88},
+        {u"reference"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Invoice or reference")), ColumnKind::Text, 140},
         {u"other"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Counterparty")), ColumnKind::Text, 150},
         {u"debit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Debit")), ColumnKind::Money, 96},
         {u"credit"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Credit")), ColumnKind::Money, 96},
         {u"balance"_s, word(QT_TRANSLATE_NOOP("EntryColumns", "Balance")), ColumnKind::Money, 116, false, false, false},
     };
-    columns[1].dropOrder = 2;
+    columns[1].dropOrder = 3;
     columns[2].dropOrder = 1;
-    columns[3].dropOrder = 3;
-    columns[3].secondary = true;
+    columns[4].dropOrder = 2;
+    columns[4].secondary = true;
     return columns;
 }
 
@@ -72,6 +73,7 @@ RecordRow EntrySource::rowOf(const Row& row) const
     record.cells = {qint64(row.int64(2)),
                     entryWord(row.text(3)),
                     row.isNull(4) ? QVariant() : QVariant(row.text(4)),
+                    row.isNull(12) ? QVariant() : QVariant(row.text(12)),
                     other,
                     moved < 0 ? amount : QVariant(),
                     moved > 0 ? amount : QVariant(),

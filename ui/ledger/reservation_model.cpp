@@ -25,11 +25,11 @@ QVector<Column> reservationColumns()
         {u"amount"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Amount")), ColumnKind::Money, 92},
         {u"currency"_s, {}, ColumnKind::Currency, 44},
         {u"age"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Age")), ColumnKind::Age, 104},
-        {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice")), ColumnKind::Text, 110},
+        {u"invoice"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Invoice or reference")), ColumnKind::Text, 140},
         {u"payment"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Record")), ColumnKind::Id, 88},
         {u"outcome"_s, word(QT_TRANSLATE_NOOP("ReservationColumns", "Outcome")), ColumnKind::Text, 200},
     };
-    columns[InvoiceAt].dropOrder = 2;
+    columns[AgeAt].dropOrder = 2;
     columns[PaymentAt].dropOrder = 1;
     columns[OutcomeAt].secondary = true;
     return columns;

@@ -83,6 +83,16 @@ void addStatementColumns(TableExport& table)
     table.withoutTotal = {u"balance"_s};
 }
 
+// A posting without a request names its engine or its settlement file.
+QString requesterName(const QString& poster)
+{
+    if (poster.endsWith(u" (API)"))
+        return poster;
+    if (poster.startsWith(u"settlement file "))
+        return Text::tr("Settlement file %1").arg(poster.section(u' ', -1));
+    return poster.startsWith(u"engine ") || poster == u"engine" ? Text::tr("Automatic") : poster;
+}
+
 void addCorrectionColumns(TableExport& table)
 {
     addEntryHead(table);
@@ -101,7 +111,9 @@ void addCorrectionColumns(TableExport& table)
                                                                  : QVariant(actions::reasonWord(row.text(9)));
     };
     table.setColumn(u"reason"_s, ColumnKind::Text, reason, Text::tr("Reason"));
-    table.useField(u"requester"_s, ColumnKind::Text, 10, Text::tr("Requester"));
+    table.setColumn(
+        u"requester"_s, ColumnKind::Text, [](const Row& row) { return requesterName(row.text(10)); },
+        Text::tr("Requester"));
     table.useField(u"approvers"_s, ColumnKind::Text, 11, Text::tr("Approvers"));
 }
 
@@ -198,6 +210,7 @@ TableExport reportTable(Report report, const Parameters& parameters)
     switch (report) {
     case Report::TrialBalance:
         table.subject = u"report trial_balance"_s;
+        values.append({u":last_day"_s, last});
         table.query = statement(sql::console::reports::trialBalance, values);
         addTrialBalanceColumns(table);
         break;

@@ -1,7 +1,8 @@
-// The parameters of a report. Errors are marked at their fields.
+// The parameters of a report: its days, in the business time zone, and a statement's account.
 #pragma once
 
 #include "ui/db/session.h"
+#include "ui/records/days/period_picker.h"
 #include "ui/reports/report.h"
 #include "ui/widgets/inputs/form_dialog.h"
 
@@ -12,28 +13,25 @@ namespace tekil::ui::reports {
 class ReportForm : public QWidget {
     Q_OBJECT
 public:
-    enum class Input : std::uint8_t { Account, FirstDay, LastDay, Zone };
-
     explicit ReportForm(Session* session);
 
     void setReport(Report report); // also retranslates
     // Calls `then` if every field is valid. A statement's account is looked up first.
     void submit(std::function<void(const Parameters&)> then);
-    QLineEdit* field(Input input) const { return m_fields.at(static_cast<std::size_t>(input)); }
-    FormRow* row(Input input) const { return m_rows.at(static_cast<std::size_t>(input)); }
+    PeriodPicker* period() const { return m_period; }
+    QLineEdit* accountField() const { return m_account; }
+    FormRow* periodRow() const { return m_periodRow; }
+    FormRow* accountRow() const { return m_accountRow; }
 
 Q_SIGNALS:
-    void edited();
-    void returnPressed();
+    void changed();
 
 private:
-    std::optional<Parameters> validate();
-    void mark(Input input, const QString& error) const;
-
     Session* m_session;
+    PeriodPicker* m_period;
+    QLineEdit* m_account;
+    FormRow *m_periodRow, *m_accountRow;
     Report m_report = Report::TrialBalance;
-    std::array<QLineEdit*, 4> m_fields{};
-    std::array<FormRow*, 4> m_rows{};
     quint64 m_lookup = 0;
 };
 

@@ -26,12 +26,10 @@ ReportsPage::ReportsPage(Session* session)
     m_hint->setWordWrap(true);
     for (std::size_t i = 0; i < kReports.size(); ++i)
         m_tabs->add({});
-    m_actions->add(u"preview"_s, {})->setWeight(Button::Weight::Primary);
     m_actions->add(u"csv"_s, {})->setLineIcon(Icon::Export);
     m_actions->add(u"pdf"_s, {})->setLineIcon(Icon::Export);
     connect(m_actions, &ActionBar::triggered, this, &ReportsPage::trigger);
-    connect(m_form, &ReportForm::returnPressed, this, [this] { trigger(u"preview"_s); });
-    connect(m_form, &ReportForm::edited, this, &ReportsPage::clearPreview);
+    connect(m_form, &ReportForm::changed, this, &ReportsPage::refreshNow);
     connect(m_tabs, &QTabBar::currentChanged, this, &ReportsPage::retranslate);
     retranslate();
 }
@@ -56,8 +54,16 @@ void ReportsPage::trigger(const QString& action)
 
 void ReportsPage::refreshNow()
 {
-    if (m_model)
-        trigger(u"preview"_s);
+    clearPreview();
+    if (isVisible())
+        trigger({});
+}
+
+void ReportsPage::showEvent(QShowEvent* event)
+{
+    DeskPage::showEvent(event);
+    if (!m_model && !m_task)
+        trigger({});
 }
 
 // A report can read the whole ledger, which takes longer than the session allows a list.
@@ -108,7 +114,7 @@ void ReportsPage::clearPreview()
     delete std::exchange(m_table, nullptr);
     delete std::exchange(m_model, nullptr);
     m_band->hide();
-    m_hint->setText(tr("Select Preview to see the report here."));
+    m_hint->clear();
     m_hint->show();
     Q_EMIT statusChanged();
 }
@@ -130,11 +136,10 @@ void ReportsPage::retranslate()
     m_tabs->setAccessibleName(tr("Report"));
     for (const Report each : kReports)
         m_tabs->setTabText(static_cast<int>(each), titleOf(each));
-    m_actions->button(u"preview"_s)->setText(tr("Preview"));
     m_actions->button(u"csv"_s)->setText(tr("Export CSV"));
     m_actions->button(u"pdf"_s)->setText(tr("Export PDF"));
     m_form->setReport(report());
-    clearPreview();
+    refreshNow();
 }
 
 void ReportsPage::changeEvent(QEvent* event)

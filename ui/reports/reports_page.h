@@ -1,4 +1,4 @@
-// The Reports page: choose a report and its period, preview it, and save it as CSV or PDF.
+// The Reports page: choose a report and its period, see it at once, and save it as CSV or PDF.
 #pragma once
 
 #include "ui/db/task.h"
@@ -33,6 +33,7 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
 
 private:
     Report report() const { return kReports.at(static_cast<std::size_t>(m_tabs->currentIndex())); }

@@ -15,6 +15,11 @@ public:
     QString id() const override { return QStringLiteral("setup"); }
     QString word() const override { return tr("Setup"); }
     Icon icon() const override { return Icon::Setup; }
+
+private:
+    void retranslate() override;
+
+    Session* m_session;
 };
 
 } // namespace tekil::ui::setup

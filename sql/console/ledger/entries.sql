@@ -19,13 +19,17 @@ above as materialized (
       from newest n join console.account_entry x
         on x.account_id = :account_id::bigint
        and (x.posted_at, x.transaction_id, x.line) > (n.posted_at, n.transaction_id, n.line))
-select e.transaction_id::text, e.line, e.posted_us, o.kind,
+select e.transaction_id::text, e.line, e.posted_us,
+       case when o.kind = 'chargeback' and (select c.amount_minor < 0 from console.posted_correction c where c.transaction_id = e.transaction_id)
+                   then 'dispute_won' else o.kind end,
        coalesce(o.operation_id, (select t.kind || '/' || t.movement_id from console.movement_posting t where t.transaction_id = e.transaction_id)),
        e.amount_minor, a.currency, a.exponent,
        (a.posted_minor - case a.normal_side when 'credit' then 1 else -1 end
            * (m.moved + coalesce(sum(e.amount_minor) over (order by e.posted_at desc, e.transaction_id desc, e.line desc
                                      rows between unbounded preceding and 1 preceding), 0)))::bigint,
-       o.accounts, o.account_id, o.owner_name
+       o.accounts, o.account_id, o.owner_name,
+       coalesce((select p.invoice_id from console.payment p where p.operation_id = o.operation_id::uuid),
+                (select t.reference from console.movement_posting t where t.transaction_id = e.transaction_id))
   from page e
   cross join above m
   cross join (select b.* from console.account b where b.account_id = :account_id::bigint offset 0) a

@@ -1,5 +1,5 @@
 -- Refunds, write-offs, adjustments and chargebacks that were posted in a period.
-select c.posted_us, c.kind, c.transaction_id::text,
+select c.posted_us, case when c.kind = 'chargeback' and c.amount_minor < 0 then 'dispute_won' else c.kind end, c.transaction_id::text,
        coalesce(c.invoice_id, (select m.reference from console.movement_posting m where m.transaction_id = c.transaction_id)), c.case_id, c.currency, c.exponent,
        case when c.kind in ('reversal', 'refund_failure') then c.amount_minor end, case when c.kind = 'write_off' then c.amount_minor end,
        c.reason_code, c.requested_by, c.approved_by,

@@ -26,7 +26,9 @@ select r.posted_us, case r.part when 1 then 'opening' when 3 then 'closing' else
   from running r
  cross join account a
   left join lateral (
-       select l.kind, coalesce((select p.invoice_id from console.payment p where p.operation_id = l.operation_id),
+       select case when l.kind = 'chargeback' and (select c.amount_minor < 0 from console.posted_correction c where c.transaction_id = l.transaction_id)
+                   then 'dispute_won' else l.kind end as kind,
+              coalesce((select p.invoice_id from console.payment p where p.operation_id = l.operation_id),
                                (select m.reference from console.movement_posting m where m.transaction_id = l.transaction_id)) as invoice_id
          from console.ledger_entry l where l.transaction_id = r.transaction_id and l.line = r.line offset 0) t on true
  order by r.part, r.posted_us, r.transaction_id, r.line

@@ -1,7 +1,8 @@
--- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item overview/oldest_unknown_payments
+-- needs: days/days_to_close days/unreported_activity clearing/report/clearing_item overview/oldest_unknown_payments days/clearing_balance settlement/payouts/awaited_payout
 -- What is still open of everything that began before the end of `last_day`, with the newest note that carries it. Missing and
 -- quarantined files count only for their own day, because nothing may ever replace them. `object_id` names the payment, withdrawal, case,
--- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day or an invoice.
+-- file or provider that the item is about; `detail` is a case's kind, a file's name, a missing file's day, an invoice or a payout's
+-- reference. Clearing has its balance at the end of the day. A late payout is listed until a case covers it.
 create or replace function tekil.day_checklist(last_day date) returns setof tekil.closed_day_item
     language plpgsql stable rows 100
     set search_path = pg_catalog
@@ -45,8 +46,18 @@ begin
                c.kind, c.at_risk_minor, c.currency, c.opened_at
           from tekil.reconciliation_case c where c.state = 'open' and c.opened_at < (select p.ends_at from period p)
         union all
+        select 'payout/' || o.payout_id, 'late_payout', o.payout_id::text, o.provider_id, coalesce(o.names[1], o.merchant_no), o.amount_minor,
+               o.currency, tekil.day_start(d.due_on, (select min(x.time_zone) from days x))
+          from tekil.awaited_payout o cross join lateral (select console.due_day(o.pays_on, 3) as due_on offset 0) d
+         where not o.is_rest and o.pays_on < last_day and d.due_on <= last_day
+           and (select x.written_off_minor = 0 from tekil.payout x where x.payout_id = o.payout_id)
+           and (select f.consequences <> 'held' from tekil.settlement_file f where f.file_id = o.file_id)
+           and not exists (select from tekil.reconciliation_case c
+                            where c.kind = 'payout_not_arrived' and c.subject = o.payout_id and c.state = 'open'
+                              and c.opened_at < (select p.ends_at from period p))
+        union all
         select concat_ws('/', 'clearing', i.provider_id, i.currency), 'clearing', i.provider_id::text, i.provider_id, null,
-               sum(i.amount_minor), i.currency, min(i.since)
+               tekil.clearing_balance(i.provider_id, i.currency, (select p.ends_at from period p)), i.currency, min(i.since)
           from tekil.clearing_item i where i.since < (select p.ends_at from period p) group by i.provider_id, i.currency)
     select last_day, i.*, c.note, c.operator_id, c.carried_at
       from items i

@@ -73,6 +73,12 @@ public:
                       "closing_minor), ', ' order by account_code) from console.day_balance where day = "
                       + test::quoted(day));
     }
+    std::string trialBalance(const std::string& first, const std::string& last)
+    {
+        return textOf("select string_agg(concat_ws(' ', account_code, opening_minor, debit_minor, credit_minor, "
+                      "closing_minor), ', ' order by account_code) from console.trial_balance("
+                      + test::quoted(first) + ", " + test::quoted(last) + ")");
+    }
     std::string hoursOfDays() const
     {
         return sql("select string_agg((extract(epoch from ends_at - starts_at) / 3600)::int::text, ' ' order by day) "
@@ -106,6 +112,39 @@ class DayCloseTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aDayHasTheSameFiguresBeforeAndAfterItsClose()
+    {
+        ClosingBooks books;
+        const Wanted toppedUp = books.topUp("t1", 5'000);
+        books.moveTo("2024-03-02 15:00+03");
+        books.topUp("t2", 700);
+        books.moveTo("2024-03-03 15:00+03");
+        books.event(toppedUp, "disputed", "dp_1", "20.00"); // today
+        for (const auto& [day, clearing] :
+             {std::pair("2024-03-02", "clearing 5000"), {"2024-03-03", "clearing 5700"}}) {
+            const std::string open = books.trialBalance(day, day);
+            QVERIFY2(books.checklist(day).starts_with(clearing), books.checklist(day).c_str());
+            QCOMPARE(books.close(day), "executed"s);
+            QCOMPARE(open, books.balances(day));
+            QCOMPARE(books.trialBalance(day, day), open);
+            QVERIFY(books.checklist(day).starts_with(clearing));
+        }
+        QVERIFY(books.trialBalance("2024-03-02", "2024-03-04").find(" 0 5700 0 -5700") != std::string::npos);
+    }
+
+    void aLatePayoutIsOnTheChecklist()
+    {
+        ClosingBooks books;
+        must(importInto(books, bankFile({})));
+        books.sql("insert into tekil.payout (payout_id, provider_id, file_id, names, amount_minor, currency, pays_on, "
+                  "next_at) "
+                  "select gen_random_uuid(), provider_id, file_id, '{po_1}', 1773380, 'TRY', '2024-03-04', now() from "
+                  "tekil.settlement_file");
+        QCOMPARE(books.checklist("2024-03-06").find("late_payout"), std::string::npos);
+        QVERIFY2(books.checklist("2024-03-07").find("late_payout 1773380") != std::string::npos,
+                 books.checklist("2024-03-07").c_str());
+    }
+
     void everyItemIsResolvedOrCarriedBeforeTheClose()
     {
         ClosingBooks books;

@@ -19,12 +19,14 @@ class OutcomesTest : public QObject {
     }
     static Ask bulk(const std::string& outcome, const std::vector<std::string>& ids, const std::string& chosen = {})
     {
-        std::string list;
+        QJsonObject evidence = jsonOf(kEvidence);
+        QJsonArray list;
         for (const std::string& id : ids)
-            list += (list.empty() ? "\"" : ",\"") + id + "\"";
+            list << QString::fromStdString(id);
+        evidence["references"_L1] = list;
+        evidence["include"_L1] = QJsonArray{QString::fromStdString(chosen)};
         Ask ask = askFor("resolve_many_" + outcome, "new");
-        ask.evidence = R"({"kind":"provider_statement","text":"t","references":[)" + list + R"(],"include":[")" + chosen
-                       + "\"]}";
+        ask.evidence = QJsonDocument(evidence).toJson().toStdString();
         return ask;
     }
     static std::string seenBy(ActionDesk& desk, const std::string& expression)

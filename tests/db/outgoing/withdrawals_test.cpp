@@ -197,6 +197,26 @@ private Q_SLOTS:
                  "Completed, Failed not_paid 70/0"s);
     }
 
+    void aBulkRequestEndsUnknownOnes()
+    {
+        const auto resolve = [this](const std::string& kind, const OperationPtr& withdrawal) {
+            QJsonObject evidence = jsonOf(kEvidence);
+            evidence["references"_L1] = QJsonArray{QString::fromStdString(withdrawal->id.text())};
+            const Said request = m_shop->books.approved({.kind = kind,
+                                                         .object = "new",
+                                                         .evidence = QJsonDocument(evidence).toJson().toStdString(),
+                                                         .reasonCode = "other"});
+            m_shop->books.execute();
+            must(m_shop->books.engine.exec("select tekil.apply_next_item()"));
+            m_shop->books.follow();
+            return m_shop->books.stateOf(request) + " " + m_shop->status(withdrawal);
+        };
+        QCOMPARE(resolve("resolve_many_charged", m_shop->unknown("P", "30")), "executed Completed"s);
+        QCOMPARE(resolve("resolve_many_not_charged", m_shop->unknown("U", "20")), "executed Failed not_paid"s);
+        QCOMPARE(m_shop->funds() + m_shop->books.sql("select string_agg(problem, '') from tekil.verify_actions()"),
+                 "70/0"s);
+    }
+
     void aLargeOneIsReservedAndUnsentUntilFinanceApproves()
     {
         setLimits(R"("approveAbove":"25")");

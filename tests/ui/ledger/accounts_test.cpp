@@ -10,6 +10,7 @@
 #include "ui/ledger/accounts_page.h"
 #include "ui/ledger/as_of.h"
 #include "ui/ledger/balance_block.h"
+#include "ui/ledger/balance_chart.h"
 #include "ui/payments/payments_page.h"
 #include "ui/records/overview/books_line.h"
 #include "ui/records/payments/payment_inspector.h"
@@ -189,6 +190,30 @@ class AccountsTest : public ConsoleTest {
     }
 
 private Q_SLOTS:
+    void theChartShowsPastReservationsAndEntriesNameTheirInvoice()
+    {
+        m_console->seed().payment("Completed", "paid", 1'000);
+        m_console->seed().payment("Failed", "released", 200);
+        m_console->seed().payment("Unknown", "open", 30);
+        m_console->sql(
+            "set session_replication_role = replica;"
+            "update tekil.ledger_entry set posted_at = now() - interval '10 h' where abs(amount_minor) > 1000;"
+            "update tekil.stored_reservation set created_at = now() - interval '8 h', ended_at = now() - interval '6 "
+            "h' where amount_minor = 200;"
+            "update tekil.stored_reservation set created_at = now() - interval '4 h' where amount_minor = 30");
+        signIn();
+        open(101);
+        QTRY_COMPARE(detail()->chart()->points().size(), 121);
+        QStringList levels;
+        for (const Row& point : detail()->chart()->points())
+            if (const QString level
+                = u"%1/%2"_s.arg(point.int64(1) - detail()->record()->availableMinor).arg(point.int64(2));
+                levels.isEmpty() || levels.back() != level)
+                levels << level;
+        QCOMPARE(levels.join(u' '), u"1030/0 830/200 1030/0 1000/30 0/30"_s);
+        QCOMPARE(detail()->entries()->raw(0, detail()->entries()->columnOf(u"reference"_s)), QVariant(u"paid"_s));
+    }
+
     void everyAccountIsListedWithItsMoneyInItsOwnDecimals()
     {
         seedDesk();

@@ -2,8 +2,8 @@
 #include "tests/support/staged_seed.h"
 #include "tests/ui/reports/export_fixture.h"
 #include "ui/insights/insights_page.h"
-#include "ui/insights/period_picker.h"
 #include "ui/payments/payments_page.h"
+#include "ui/records/days/period_picker.h"
 #include "ui/widgets/diagrams/metric_tile.h"
 #include "ui/widgets/inputs/count_tabs.h"
 #include "ui/widgets/inputs/day_field.h"
@@ -69,18 +69,17 @@ class InsightsPageTest : public QObject {
 private Q_SLOTS:
     void aPeriodIsComparedWithTheSamePartOfTheOneBefore()
     {
-        const auto restore = qScopeGuard([before = formatter()] { setFormatter(before); });
         const QTimeZone berlin("Europe/Berlin");
-        setFormatter({Language::English, berlin});
         const qint64 now = QDateTime({2026, 3, 30}, {14, 7}, berlin).toMSecsSinceEpoch() * 1'000;
-        const auto before = [now](QDate first, QDate last) {
-            return insights::rangeText(insights::periodOf(first, last, now).previous);
+        const auto before = [&](QDate first, QDate last) {
+            return insights::rangeText(insights::periodOf(first, last, now, berlin).previous, berlin);
         };
         QCOMPARE(before({2026, 3, 24}, {2026, 3, 30}), u"2026-03-17 – 2026-03-23 14:15"_s);
         QCOMPARE(before({2026, 2, 1}, {2026, 2, 28}), u"2026-01-01 – 2026-01-31"_s);
         QCOMPARE(before({2026, 3, 1}, {2026, 3, 31}), u"2026-02-01 – 2026-02-28"_s);
-        QCOMPARE(insights::periodOf({2026, 3, 29}, {2026, 3, 29}, now).slices.size(), 23); // the clocks went forward
-        QCOMPARE(insights::periodOf({2025, 4, 1}, {2026, 3, 31}, now).slices.size(), 12);
+        QCOMPARE(insights::periodOf({2026, 3, 29}, {2026, 3, 29}, now, berlin).slices.size(),
+                 23); // the clocks went forward
+        QCOMPARE(insights::periodOf({2025, 4, 1}, {2026, 3, 31}, now, berlin).slices.size(), 12);
     }
 
     void currenciesAreNeverAdded()

@@ -3,7 +3,7 @@
 #include "tests/support/process.h"
 #include "tests/support/ui_screens.h"
 #include "tests/ui/reports/export_fixture.h"
-#include "ui/days/day_tables.h"
+#include "ui/actions/approvals_page.h"
 #include "ui/days/days_page.h"
 #include "ui/records/actions/request_dialog.h"
 #include "ui/records/recovery/work_dialogs.h"
@@ -73,6 +73,10 @@ private Q_SLOTS:
         QTRY_VERIFY(textsUnder(m_detail).contains(u"Items to resolve or carry: 2."_s));
         QVERIFY(textsUnder(m_detail).contains(u"00:00, Europe/Istanbul"_s));
         QVERIFY(!button(u"close"_s)->isEnabled());
+        QVERIFY(m_detail->balances()->isVisible());
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
+        QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
+        m_detail->tabs()->setCurrentIndex(1);
         QVERIFY(m_detail->items()->select(u"payment/"_s + m_unknown));
         carry(u"carry"_s, u"The bank answers tomorrow."_s);
         QTRY_VERIFY(textsUnder(m_detail).contains(u"Items to resolve or carry: 1."_s));
@@ -93,6 +97,10 @@ private Q_SLOTS:
         form->actButton()->click();
         QTRY_VERIFY(textsUnder(m_detail).contains(u"finance1 has requested its close."_s));
 
+        MainWindow* approver = m_console->signInAt(u"approvals"_s, u"finance2"_s);
+        const actions::RequestDetail* request = static_cast<actions::ApprovalsPage*>(approver->page())->detail();
+        QTRY_VERIFY(request->record() && request->approveButton()->isEnabled());
+        QCOMPARE(request->findChild<days::TrialBalanceView*>()->model()->machineText(1, 2), u"1250.00"_s);
         m_console->seed().approve("finance2", m_console->sql("select request_id from tekil.action_request"));
         for (int step = 0; step < 3; ++step) {
             m_console->sql("update tekil.action_request set locked_until = null where state = 'approved'");
@@ -101,7 +109,8 @@ private Q_SLOTS:
         QTRY_VERIFY(textsUnder(m_detail).contains(u"Requested by finance1, approved by finance2."_s));
         QVERIFY(!button(u"carry"_s)->isVisible());
         QCOMPARE(m_detail->items()->model()->rowCount(), 2);
-        m_detail->tabs()->setCurrentIndex(1);
+        m_detail->tabs()->setCurrentIndex(0);
+        QTRY_COMPARE(m_detail->balances()->model()->rowCount(), 3);
         QCOMPARE(m_detail->balances()->model()->machineText(1, 2), u"1250.00"_s);
         shootScreens(*m_window, u"day-closed"_s);
 

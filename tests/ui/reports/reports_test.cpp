@@ -2,6 +2,7 @@
 #include "tests/support/process.h"
 #include "tests/ui/reports/export_fixture.h"
 #include "ui/reports/reports_page.h"
+#include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/tables/record_table.h"
 #include "ui/widgets/tables/record_view.h"
 
@@ -9,7 +10,8 @@ using namespace Qt::Literals::StringLiterals;
 using namespace tekil::test;
 using namespace tekil::ui;
 using reports::Report;
-using Input = reports::ReportForm::Input;
+
+enum class Input : std::uint8_t { Account, FirstDay, LastDay };
 
 class ReportsTest : public ConsoleTest {
     Q_OBJECT
@@ -17,12 +19,23 @@ class ReportsTest : public ConsoleTest {
     void choose(Report report, const QString& first, const QString& last, const QString& zone = u"Europe/Istanbul"_s,
                 const QString& login = u"auditor1"_s)
     {
+        m_console->sql("update tekil.ledger_calendar set time_zone = '" + zone.toStdString() + "'");
         m_page = static_cast<reports::ReportsPage*>(m_console->signInAt(u"reports"_s, login)->page());
+        m_page->form()->accountField()->setText(u"101"_s);
         m_page->tabs()->setCurrentIndex(static_cast<int>(report));
-        m_page->form()->field(Input::Account)->setText(u"101"_s);
-        m_page->form()->field(Input::FirstDay)->setText(first);
-        m_page->form()->field(Input::LastDay)->setText(last);
-        m_page->form()->field(Input::Zone)->setText(zone);
+        if (!first.isEmpty())
+            enter(Input::FirstDay, first);
+        enter(Input::LastDay, last);
+    }
+    QLineEdit* field(Input input) const
+    {
+        return input == Input::Account ? m_page->form()->accountField()
+                                       : m_page->findChildren<DayField*>().at(input == Input::FirstDay ? 0 : 1);
+    }
+    void enter(Input input, const QString& text) const
+    {
+        field(input)->setText(text);
+        Q_EMIT field(input)->editingFinished();
     }
     QString save(const QString& format)
     {
@@ -84,7 +97,7 @@ class ReportsTest : public ConsoleTest {
     int m_files = 0;
 
 private Q_SLOTS:
-    void theTrialBalanceEndsWithTheDayOfItsZone()
+    void theTrialBalanceEndsWithTheBusinessDay()
     {
         seedMarch();
         choose(Report::TrialBalance, {}, u"05.03.2024"_s);
@@ -94,7 +107,6 @@ private Q_SLOTS:
         QCOMPARE(rows.last(), u"Total,,9003210.00,9003210.00,9000000.00,9000000.00,TRY"_s);
         choose(Report::TrialBalance, {}, u"2024-03-05"_s, u"UTC"_s, u"support1"_s);
         QCOMPARE(csv().first(), u"101,Customer: •••18,43210.00,9000000.00,,8956790.00,TRY"_s);
-        m_page->acts()->button(u"preview"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(m_page->preview(), kWait);
         QCOMPARE(m_page->preview()->machineText(m_page->preview()->rowCount() - 1, 2), u"9043210.00"_s);
     }
@@ -145,7 +157,6 @@ private Q_SLOTS:
                  qPrintable(rows.at(1)));
         QCOMPARE(rows.at(2), u",,40.00,75.00,,TRY,,,"_s);
         m_page->window()->resize(1440, 900);
-        m_page->acts()->button(u"preview"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(
             m_page->findChild<RecordTable*>() && m_page->findChild<RecordTable*>()->model()->rowCount() == 3, kWait);
         const RecordView* preview = m_page->findChild<RecordTable*>()->mainView();
@@ -178,19 +189,20 @@ private Q_SLOTS:
         QTest::newRow("no day") << int(Input::FirstDay) << u"2024-02-30"_s;
         QTest::newRow("before 1970") << int(Input::FirstDay) << u"0024-03-01"_s;
         QTest::newRow("after the end") << int(Input::FirstDay) << u"2024-03-06"_s;
-        QTest::newRow("future") << int(Input::LastDay) << u"2999-01-01"_s;
-        QTest::newRow("no zone") << int(Input::Zone) << u"Mars/Olympus"_s;
+        QTest::newRow("far future") << int(Input::LastDay) << u"2999-01-01"_s;
     }
     void invalidInputIsMarkedAtItsField()
     {
         QFETCH(int, input);
         QFETCH(QString, text);
         choose(Report::Statement, u"2024-03-01"_s, u"2024-03-05"_s);
-        m_page->form()->field(Input(input))->setText(text);
+        enter(Input(input), text);
         m_page->acts()->button(u"pdf"_s)->click();
         settle();
-        QCOMPARE(m_page->form()->row(Input(input))->note()->kind(), FieldNote::Kind::Wrong);
-        QCOMPARE(m_page->form()->field(Input(input))->text(), text);
+        const reports::ReportForm* form = m_page->form();
+        QCOMPARE((Input(input) == Input::Account ? form->accountRow() : form->periodRow())->note()->kind(),
+                 FieldNote::Kind::Wrong);
+        QCOMPARE(field(Input(input))->text(), text);
         QVERIFY(!m_page->findChild<QFileDialog*>());
     }
 

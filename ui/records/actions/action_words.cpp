@@ -381,6 +381,7 @@ QString entryKindWord(const QString& kind)
         {u"refund_failure"_s, QT_TRANSLATE_NOOP("ActionWords", "Failed refund")},
         {u"adjustment"_s, QT_TRANSLATE_NOOP("ActionWords", "Adjustment")},
         {u"chargeback"_s, QT_TRANSLATE_NOOP("ActionWords", "Chargeback")},
+        {u"dispute_won"_s, QT_TRANSLATE_NOOP("ActionWords", "Dispute won")},
         {u"fee"_s, QT_TRANSLATE_NOOP("ActionWords", "Provider fee")},
         {u"payout"_s, QT_TRANSLATE_NOOP("ActionWords", "Payout")},
         {u"void"_s, QT_TRANSLATE_NOOP("ActionWords", "Voided file")},
@@ -532,8 +533,8 @@ QVector<Mark> marksOf(const RequestRecord& record)
         const auto money = [&head](std::int64_t minor) {
             return moneyOf({minor, head.amount->exponent, head.amount->currency});
         };
-        const bool isRefund = head.kind == u"reverse_payment"_s;
-        const std::int64_t whole = isRefund ? record.cost.chargedMinor : head.paymentMinor;
+        const bool isOfCharge = head.kind == u"reverse_payment"_s || head.kind == u"record_dispute"_s;
+        const std::int64_t whole = isOfCharge ? record.cost.chargedMinor : head.paymentMinor;
         if (isAboutCase(head))
             marks << Mark{false, Words::tr("Invoice %1, %2").arg(head.invoice, head.merchant)};
         else if (actionKind(head.kind).object == ActionObject::Payment)

@@ -34,6 +34,7 @@ QString dayItemTitle(const QString& kind)
         {u"unknown_payment"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown payment")},
         {u"unknown_refund"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown refund")},
         {u"unknown_withdrawal"_s, QT_TRANSLATE_NOOP("DayWords", "Unknown withdrawal")},
+        {u"late_payout"_s, QT_TRANSLATE_NOOP("DayWords", "Late payout")},
         {u"case"_s, QT_TRANSLATE_NOOP("DayWords", "Open case")},
         {u"suspense"_s, QT_TRANSLATE_NOOP("DayWords", "Suspense")},
         {u"debt"_s, QT_TRANSLATE_NOOP("DayWords", "Debt")},

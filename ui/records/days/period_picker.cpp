@@ -1,4 +1,4 @@
-#include "ui/insights/period_picker.h"
+#include "ui/records/days/period_picker.h"
 
 #include "ui/widgets/inputs/day_field.h"
 #include "ui/widgets/theme/theme.h"
@@ -7,7 +7,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 
-namespace tekil::ui::insights {
+namespace tekil::ui {
 
 PeriodPicker::PeriodPicker(QDate today)
     : m_preset(new QComboBox), m_firstField(new DayField), m_lastField(new DayField), m_today(today)
@@ -22,6 +22,7 @@ PeriodPicker::PeriodPicker(QDate today)
         line->addWidget(field);
         connect(field, &DayField::editingFinished, this, &PeriodPicker::readFields);
     }
+    line->addStretch();
     retranslate();
     choose(Preset::Week);
     connect(m_preset, &QComboBox::activated, this, [this](int index) { choose(static_cast<Preset>(index)); });
@@ -31,6 +32,13 @@ void PeriodPicker::setToday(QDate today)
 {
     if (std::exchange(m_today, today) != today)
         applyPreset();
+}
+
+void PeriodPicker::setSingleDay(bool isSingle)
+{
+    m_preset->setHidden(isSingle);
+    m_firstField->setHidden(isSingle);
+    applyPreset();
 }
 
 void PeriodPicker::choose(Preset preset)
@@ -65,7 +73,8 @@ void PeriodPicker::applyPreset()
 
 void PeriodPicker::readFields()
 {
-    const QDate first = m_firstField->day(), last = m_lastField->day();
+    const QDate last = m_lastField->day();
+    const QDate first = m_firstField->isHidden() ? std::min(m_first, last) : m_firstField->day();
     QString error;
     for (const DayField* field : {m_lastField, m_firstField})
         if (field->day().year() < 2000 || field->day().year() > 2199)
@@ -106,4 +115,4 @@ void PeriodPicker::changeEvent(QEvent* event)
     applyPreset();
 }
 
-} // namespace tekil::ui::insights
+} // namespace tekil::ui

@@ -7,10 +7,8 @@
 class QComboBox;
 
 namespace tekil::ui {
-class DayField;
-}
 
-namespace tekil::ui::insights {
+class DayField;
 
 class PeriodPicker : public QWidget {
     Q_OBJECT
@@ -30,6 +28,7 @@ public:
     explicit PeriodPicker(QDate today);
 
     void setToday(QDate today); // a preset moves with it
+    void setSingleDay(bool isSingle); // shows only the last day
     void choose(Preset preset);
     QDate first() const { return m_first; }
     QDate last() const { return m_last; }
@@ -51,4 +50,4 @@ private:
     QDate m_today, m_first, m_last;
 };
 
-} // namespace tekil::ui::insights
+} // namespace tekil::ui

@@ -1,0 +1,174 @@
+// What the request form and the approval show about evidence, approvers and bulk requests, and returned requests.
+#include "tests/support/settlement_seed.h"
+#include "tests/support/staged_seed.h"
+#include "tests/support/test_main.h"
+#include "tests/support/ui_application.h"
+#include "tests/support/ui_console.h"
+#include "ui/actions/approvals_page.h"
+#include "ui/records/actions/action_words.h"
+#include "ui/records/actions/bulk_subject.h"
+#include "ui/records/actions/bulk_view.h"
+#include "ui/records/evidence/evidence_view.h"
+
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace tekil::test;
+using namespace tekil::ui;
+using namespace tekil::ui::actions;
+using namespace Qt::Literals::StringLiterals;
+using namespace std::string_literals;
+
+class RequestFormsTest : public ConsoleTest {
+    Q_OBJECT
+
+    static QString qt(const std::string& text) { return QString::fromStdString(text); }
+    RequestDialog* openForm(const QString& kind, const RequestSubject& subject)
+    {
+        MainWindow* window = m_console->signInAt(u"approvals"_s, u"operations1"_s);
+        auto* form = new RequestDialog(window->session(), kind, subject, window);
+        form->open();
+        return form;
+    }
+    static RequestSubject plain(const std::string& id, std::int64_t minor)
+    {
+        return {qt(id), u"77"_s, u"shop"_s, u"bank"_s, {minor, 2, u"TRY"_s}, minor};
+    }
+    ApprovalsPage* approvals(const QString& login, const std::string& request)
+    {
+        auto* page = static_cast<ApprovalsPage*>(m_console->signInAt(u"approvals"_s, login)->page());
+        show(page, request);
+        return page;
+    }
+    static void show(ApprovalsPage* page, const std::string& request)
+    {
+        page->open(qt(request));
+        QTRY_VERIFY(page->detail()->record() && page->detail()->record()->head.id == qt(request));
+    }
+    std::string pending() const
+    {
+        return m_console->sql("select request_id from tekil.action_request where state = 'pending'");
+    }
+
+private Q_SLOTS:
+    void formAndApprovalShowASuggestedCharge()
+    {
+        const std::string payment = m_console->seed().payment("Unknown", "77", 12'787);
+        m_console->settlement().file("day.csv", {{"sale", "", "BNK-771", 12'787}});
+        RequestDialog* form = openForm(u"resolve_not_charged"_s, plain(payment, 12'787));
+        QTRY_VERIFY(form->hasPreview());
+        QVERIFY(form->evidenceView()->lines().value(0).endsWith(u"probably is this charge (reference BNK-771)."));
+        QVERIFY(textsUnder(form).contains(u"contradicts this request"));
+        QVERIFY(form->previewNote().contains(u"finance1, finance2"));
+        form->reject();
+
+        const RequestDetail* detail = approvals(u"finance1"_s, m_console->seed().request(
+                                                                   "operations1", "resolve_not_charged", payment))
+                                          ->detail();
+        QVERIFY(detail->evidenceView()->isVisible() && detail->warningBand()->isVisible());
+        const QSignalSpy opened(detail, &RequestDetail::recordWanted);
+        detail->evidenceView()->findChild<Button*>()->click();
+        QCOMPARE(opened.value(0), (QVariantList{u"reconciliation"_s, u"case/1"_s}));
+    }
+
+    void theFormSaysWhenNobodyCanApprove()
+    {
+        m_console->sql("update tekil.action_limit set value = 1 where measure = 'may_decide_up_to'");
+        RequestDialog* form = openForm(u"reverse_payment"_s,
+                                       plain(m_console->seed().payment("Completed", "77", 500), 500));
+        QTRY_VERIFY(form->previewNote().startsWith(u"Nobody can approve this request yet. An admin can add"));
+    }
+
+    void aPartialCaptureIsResolvedForItsOwnAmount()
+    {
+        const StagedSeed seed(m_console->database());
+        const std::string hold = seed.hold("77");
+        seed.startStep(hold, "capture", "400");
+        seed.endStep(hold, "unknown");
+        RequestDialog* form = openForm(u"resolve_charged"_s, plain(hold, 1'000));
+        QTRY_VERIFY(form->actButton()->isEnabled());
+        QCOMPARE(form->actButton()->text(), u"Request to mark 4.00 TRY as captured"_s);
+        QCOMPARE(outcomeText(u"resolve_not_charged"_s, u"cancellation"_s), u"Mark as canceled…"_s);
+    }
+
+    void aBulkRequestStatesWhatItResolves()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string late = seed.payment("Unknown", "1", 100), suggested = seed.payment("Unknown", "2", 200);
+        const std::string hold = StagedSeed(m_console->database()).unknownHold("3");
+        m_console->settlement().file("day.csv", {{"sale", "", "BNK-2", 200}});
+        RequestDialog* form = openForm(u"resolve_many_not_charged"_s,
+                                       bulkSubject(u"resolve_many_not_charged"_s, {qt(late), qt(suggested), qt(hold)}));
+        QTRY_COMPARE(form->actButton()->text(), u"Request to mark 2 operations as not executed"_s);
+        QCOMPARE(form->bulkView()->summary(), u"Left out: 1. With contrary evidence: 1."_s);
+        form->bulkView()->includeButton()->click();
+        QTRY_COMPARE(form->actButton()->text(), u"Request to mark 3 operations as not executed"_s);
+        QCOMPARE(form->focusWidget(), form->reasonField());
+        form->reasonField()->setPlainText(u"Outage"_s);
+        form->evidenceField()->setPlainText(u"Ticket 4471"_s);
+        form->actButton()->click();
+        QTRY_VERIFY(!pending().empty());
+
+        seed.letSendsPass();
+        m_console->sql("select tekil.end_unknown_payment('" + late + "', 'not_charged', null, 'letter', 'x', now())");
+        const RequestDetail* detail = approvals(u"finance1"_s, pending())->detail();
+        QTRY_COMPARE(detail->sentence(), u"Mark 2 of 3 operations as not executed by bank, 12.00 TRY in total."_s);
+        QCOMPARE(detail->approveButton()->text(), u"Approve marking 2 of 3 operations as not executed"_s);
+    }
+
+    void decisionButtonsKeepTheirPlaces()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string brief = seed.request("operations1", "reverse_payment", seed.payment("Completed", "1", 100),
+                                               100);
+        const std::string lengthy = seed.request("operations1", "resolve_not_charged",
+                                                 seed.payment("Unknown", "2026-000123"));
+        ApprovalsPage* page = approvals(u"finance1"_s, brief);
+        const auto places = [detail = page->detail()] {
+            settle();
+            return QList{detail->rejectButton()->x(), detail->sendBackButton()->x(), detail->approveButton()->x()};
+        };
+        const QList<int> before = places();
+        show(page, lengthy);
+        QCOMPARE(places(), before);
+    }
+
+    void aFirstApprovalStaysInItsApproversList()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string request = seed.request("operations1", "reverse_payment",
+                                                 seed.payment("Completed", "1", 2'000'000), 2'000'000);
+        seed.approve("finance1", request);
+        const ApprovalsPage* page = approvals(u"finance1"_s, request);
+        QTRY_COMPARE(page->model()->rowOf(qt(request)), 0);
+        QCOMPARE(page->badge(), 0);
+    }
+
+    void aReturnedRequestIsCountedEditedAndReplaced()
+    {
+        PaymentSeed& seed = m_console->seed();
+        const std::string request = seed.request("operations1", "reverse_payment", seed.payment("Completed", "1", 900),
+                                                 400);
+        m_console->sql(
+            "set session authorization finance1; select console.decide_action(gen_random_uuid(), request_id, "
+            "version, effect_hash, 'send_back', 'Too much') from console.action_request");
+        const ApprovalsPage* page = approvals(u"operations1"_s, request);
+        QTRY_COMPARE(page->badge(), 1);
+        page->detail()->editButton()->click();
+        auto* form = openDialog<RequestDialog>();
+        QCOMPARE(form->amountField()->text(), u"4.00"_s);
+        form->amountField()->setText(u"3.00"_s);
+        QTRY_VERIFY(form->actButton()->isEnabled());
+        form->actButton()->click();
+        QTRY_COMPARE(
+            m_console->sql(
+                "select string_agg(state || ' ' || amount_minor, ', ' order by created_at) from tekil.action_request"),
+            "withdrawn 400, pending 300"s);
+        QTRY_COMPARE(page->badge(), 0);
+    }
+};
+
+TEKIL_TEST(RequestFormsTest)
+#include "request_forms_test.moc"
