@@ -52,8 +52,8 @@ constexpr const char* kOutageScript = R"({
 constexpr const char* kDoubleBookingRule
     = R"({ "when": { "kind": "charge", "times": 1 }, "do": "capture", "twice": true },)";
 
-// Loses two responses, so that the first settlement file has Unknown payments to resolve.
-constexpr const char* kLostResponsesRule = R"({ "when": { "kind": "charge", "times": 2 }, "do": "drop", "ms": 700 },)";
+// Loses a response, so that a settlement file soon has an Unknown payment to resolve.
+constexpr const char* kLostResponseRule = R"({ "when": { "kind": "charge", "times": 1 }, "do": "drop", "ms": 700 },)";
 
 // A settlement period ends this long ago, so that its payments are no longer in flight.
 constexpr std::int64_t kSettlementLagUs = 5'000'000;
@@ -145,7 +145,7 @@ Result<void> Demo::Impl::prepareWork()
     if (!open->boolean(0, 0))
         if (auto scripted = bank->setScript(withFirstRule(kBankScript, kDoubleBookingRule)); !scripted)
             return scripted;
-    return oldBank->setScript(withFirstRule(kOldBankScript, kLostResponsesRule));
+    return oldBank->setScript(withFirstRule(kOldBankScript, kLostResponseRule));
 }
 
 Result<void> Demo::Impl::playScenarios()

@@ -4,15 +4,17 @@ namespace tekil::ui {
 
 namespace {
 
-// In a narrow row the buttons keep only their icons, which leaves the room to the tabs.
+// A narrow row leaves its room to the tabs: the buttons keep only their icons, and the subtitle goes.
 class HeaderRow : public QWidget {
 public:
     void fit()
     {
-        for (Button* button : buttons)
-            button->setText(isVisible() && width() < px(800) ? QString() : button->accessibleName());
+        const bool isNarrow = isVisible() && width() < px(800);
+        for (Button* button : {header->exportButton, header->columns})
+            button->setText(isNarrow ? QString() : button->accessibleName());
+        header->subtitle->setHidden(isNarrow && header->title->tabs());
     }
-    QVector<Button*> buttons;
+    const PageHeader* header = nullptr;
 
 protected:
     void resizeEvent(QResizeEvent*) override { fit(); }
@@ -31,12 +33,13 @@ PageHeader::PageHeader(DeskPage* page)
     row->addStrut(px(28));
     row->addWidget(title);
     subtitle->setElided(true);
-    row->addWidget(subtitle, 1);
+    row->addWidget(subtitle, 100);
+    row->addStretch(1); // while the subtitle is hidden
     exportButton->setLineIcon(Icon::Export);
     row->addWidget(exportButton);
     columns->setLineIcon(Icon::Columns);
     row->addWidget(columns);
-    static_cast<HeaderRow*>(widget)->buttons = {exportButton, columns};
+    static_cast<HeaderRow*>(widget)->header = this;
     QObject::connect(columns, &Button::clicked, page, &DeskPage::showColumns);
 }
 

@@ -33,7 +33,7 @@ void DemoMenu::fill()
         action->setEnabled(running);
     };
     add(tr("Retry storm"), DemoScenario::RetryStorm, u"metrics"_s, u"duplicate_ratio merchant"_s);
-    add(tr("Provider outage"), DemoScenario::ProviderOutage, u"metrics"_s, u"unknown_count provider"_s);
+    add(tr("Provider outage"), DemoScenario::ProviderOutage, u"overview"_s, {});
     add(tr("Payday burst"), DemoScenario::PaydayBurst, u"metrics"_s, u"peak_tps merchant"_s);
     add(tr("Relay stopped"), DemoScenario::RelayStopped, u"messages"_s, u"tab:waiting"_s);
     menu()->addSeparator();

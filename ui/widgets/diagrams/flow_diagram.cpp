@@ -205,7 +205,7 @@ void FlowDiagram::setFace(const FlowFace& face)
 void FlowDiagram::arrange()
 {
     const int spare = std::clamp(height() - minimumSizeHint().height(), 0, px(150));
-    const int top = px(112) + spare / 3, high = px(30 + 5 * kLine) + spare / 3, endHigh = px(30 + 2 * kLine);
+    const int top = px(112) + spare / 2, high = px(30 + 5 * kLine) + spare / 8, endHigh = px(30 + 2 * kLine);
     const int left = px(216), endWide = px(132), ends = width() - endWide - px(20);
     const int wide = std::clamp((ends - left) / 2 - px(68), px(140), px(220)), gap = (ends - left) / 2 - wide;
     const auto place = [this](const QString& name, const QRect& box) { m_nodes.value(name)->setBox(box); };

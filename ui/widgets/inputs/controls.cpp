@@ -72,7 +72,7 @@ void IconButton::paintEvent(QPaintEvent*)
     }
     const int size = px(16);
     const QRect box((width() - size) / 2, (height() - size) / 2, size, size);
-    drawIcon(painter, box, m_icon, isEnabled() ? t.ink2 : t.lineStrong);
+    drawIcon(painter, box, m_icon, isEnabled() ? t.ink2 : t.flow);
     if (hasFocus())
         drawRing(painter, rect(), px(2), px(4), t.focus);
 }
