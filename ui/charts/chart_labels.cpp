@@ -69,7 +69,8 @@ ChartLabels::ChartLabels(const Plot& plot, QSize size, std::optional<std::int64_
     int widest = 0;
     for (const Tick& tick : std::as_const(m_valueTicks))
         widest = std::max(widest, QFontMetrics(faceFont(Face::Small)).horizontalAdvance(tick.text));
-    m_area = QRect(QPoint(std::max(px(60), widest + px(14)), top), QPoint(m_title.right(), bottom));
+    m_area = QRect(QPoint(std::max(px(size.width() < px(280) ? 44 : 60), widest + px(12)), top),
+                   QPoint(m_title.right(), bottom));
 }
 
 qreal ChartLabels::xOf(std::int64_t second) const

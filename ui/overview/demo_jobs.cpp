@@ -44,6 +44,8 @@ void DemoJobs::present()
     m_jobs.at(1)->setText(tr("Approve a refund, as finance1"));
     m_jobs.at(1)->setToolTip(tr("To sign in as finance1, open the menu at the top right."));
     m_jobs.at(2)->setText(tr("Read a key's history"));
+    for (Button* job : std::as_const(m_jobs))
+        job->setAccessibleName(job->text());
     m_dismiss->setIcon(Icon::Close, tr("Dismiss"));
 }
 

@@ -338,7 +338,8 @@ private Q_SLOTS:
         QStringList first;
         for (const MetricChart* one : m_page->findChildren<MetricChart*>()) {
             QVERIFY2(one->labels().plotArea().height() >= 100, qPrintable(one->plot().metric));
-            if (one->visibleRegion().boundingRect().height() == one->height())
+            if (m_page->chartsPanel()->grid()->y() == 0
+                && one->geometry().bottom() < m_page->chartsPanel()->grid()->parentWidget()->height())
                 first << one->plot().metric;
         }
         QCOMPARE(first.mid(0, 5).join(u' '), u"peak_tps duplicate_ratio unknown_count reconcile_age outbox_backlog"_s);
