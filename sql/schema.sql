@@ -879,7 +879,7 @@ CREATE TABLE desk_note (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_note_pkey PRIMARY KEY (note_id),
     CONSTRAINT desk_note_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text, 'request'::text, 'withdrawal'::text, 'handover'::text])),
+    CONSTRAINT desk_note_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text, 'handover'::text])) NOT VALID,
     CONSTRAINT desk_note_note_check CHECK (length(note) >= 1 AND length(note) <= 4000),
     CONSTRAINT desk_note_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
@@ -894,7 +894,7 @@ CREATE TABLE desk_take (
     at timestamp with time zone NOT NULL,
     CONSTRAINT desk_take_pkey PRIMARY KEY (kind, object_id),
     CONSTRAINT desk_take_operator_id_fkey FOREIGN KEY (operator_id) REFERENCES operator(operator_id),
-    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'case'::text])),
+    CONSTRAINT desk_take_kind_check CHECK (kind = ANY (ARRAY['payment'::text, 'refund'::text, 'withdrawal'::text, 'dispute'::text, 'case'::text, 'request'::text, 'payout'::text, 'file'::text, 'suggestion'::text, 'message'::text])) NOT VALID,
     CONSTRAINT desk_take_object_id_check CHECK (length(object_id) >= 1 AND length(object_id) <= 200)
 );
 CREATE INDEX desk_take_operator ON desk_take USING btree (operator_id);
@@ -2266,6 +2266,7 @@ CREATE TABLE refund (
     CONSTRAINT refund_reason_check CHECK (length(reason) >= 1 AND length(reason) <= 500),
     CONSTRAINT refund_requested_by_check CHECK (length(requested_by) >= 1 AND length(requested_by) <= 200)
 ) WITH (fillfactor=70);
+CREATE INDEX refund_list ON refund USING btree (created_at, refund_id);
 CREATE INDEX refund_made ON refund USING brin (created_at) WITH (autosummarize='on');
 CREATE INDEX refund_merchant ON refund USING btree (merchant_id, created_at) WHERE charge_reference IS NULL AND isfinite(created_at);
 CREATE INDEX refund_merchant_status ON refund USING btree (merchant_id, status, created_at) WHERE status <> 'Completed'::text AND charge_reference IS NULL AND isfinite(created_at);

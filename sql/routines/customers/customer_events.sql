@@ -29,13 +29,18 @@ begin
         return;
     end if;
     return query
-    select distinct 'transfer/' || t.transfer_id, 'transfer', t.created_at, t.created_at, 'transfer/' || t.transfer_id, t.status,
-           t.amount_minor, t.currency, t.reference, t.idempotency_key, case when t.from_account_id = any (c.wallets) then 'out' else 'in' end
-      from unnest(c.wallets) w
+    select distinct e.* from unnest(c.wallets) w
      cross join lateral (select x.* from tekil.merchant_transfer x where x.from_account_id = w and x.created_at between since and until
                          union all
                          select x.* from tekil.merchant_transfer x where x.to_account_id = w and x.created_at between since and until
-                         offset 0) t;
+                         offset 0) t
+     cross join lateral (
+        select 'transfer/' || t.transfer_id, 'transfer', t.created_at, t.created_at, 'transfer/' || t.transfer_id, t.status,
+               t.amount_minor, t.currency, t.reference, t.idempotency_key, case when t.from_account_id = any (c.wallets) then 'out' else 'in' end
+        union all
+        select 'repeat/' || t.transfer_id, 'repeat', t.created_at, r.last_at, 'transfer/' || t.transfer_id, 'repeated', null, null, t.reference,
+               t.idempotency_key, r.times::text
+          from tekil.key_repeats(t.merchant_id, t.idempotency_key, t.transfer_id) r) e;
     return query
     select e.* from unnest(c.wallets) w
      cross join lateral (select y.* from tekil.withdrawal y where y.account_id = w and y.created_at between since and until offset 0) x
@@ -44,6 +49,10 @@ begin
                case when x.approval = 'pending' then 'AwaitingApproval'
                     when x.status = 'Completed' and x.returned_at is not null then 'Returned' else x.status end,
                x.amount_minor, x.currency, x.reference, x.idempotency_key, null::text
+        union all
+        select 'repeat/' || x.withdrawal_id, 'repeat', x.created_at, r.last_at, 'withdrawal/' || x.withdrawal_id, 'repeated', null, null,
+               x.reference, x.idempotency_key, r.times::text
+          from tekil.key_repeats(x.merchant_id, x.idempotency_key, x.withdrawal_id) r
         union all
         select 'withdrawal/' || x.withdrawal_id || '/' || k.case_id, 'case', x.created_at, k.opened_at, 'case/' || k.case_id, k.state,
                k.at_risk_minor, k.currency, x.reference, null, k.kind

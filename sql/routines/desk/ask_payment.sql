@@ -1,5 +1,5 @@
 -- needs: people/answer people/tell_key people/uuid_of desk/works_on_desk actions/limit_of stages/open_step stages/prompt_inquiry
--- Has the provider asked at once how an Unknown payment or withdrawal ended: it is due, and recovery takes it next. Not more often than
+-- Has the provider asked at once how an Unknown payment, refund or withdrawal ended: it is due, and recovery takes it next. Not more often than
 -- the limits say. Payments that are asked for at the same moment are one act of a person and count once in their minute;
 -- no moment: now, once the payment's lock is had.
 create or replace function tekil.ask_payment(me tekil.operator, object_id text, at timestamptz) returns jsonb
@@ -21,7 +21,9 @@ begin
     select * into known
       from (select p.operation_id, p.provider_id, p.status, p.stage from tekil.payment p
             union all
-            select w.withdrawal_id, w.provider_id, w.status, null from tekil.withdrawal w) o
+            select w.withdrawal_id, w.provider_id, w.status, null from tekil.withdrawal w
+            union all
+            select f.refund_id, f.provider_id, f.status, null from tekil.refund f) o
      where o.operation_id = tekil.uuid_of(ask_payment.object_id);
     if not found then
         return tekil.answer('no_such_object');

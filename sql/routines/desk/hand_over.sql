@@ -31,7 +31,7 @@ begin
         update tekil.desk_take t set operator_id = heir, at = clock_timestamp()
          where t.kind = hand_over.kind and t.object_id = known;
     end if;
-    if hand_over.kind = 'payment' then
+    if hand_over.kind in ('payment', 'withdrawal') then
         perform tekil.tell_key(known::uuid, jsonb_build_object('act', 'hand_over', 'to', hand_over.login));
     end if;
     return tekil.answer('done');

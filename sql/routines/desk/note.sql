@@ -1,5 +1,5 @@
 -- needs: people/answer people/text_problem desk/desk_object desk/works_on_desk
--- Writes a note to a payment, a withdrawal, a case, a request or the handover: what console.note does.
+-- Writes a note to an inbox item or the handover: what console.note does.
 create or replace function tekil.note(me tekil.operator, kind text, object_id text, note text) returns jsonb
     language plpgsql
     set search_path = pg_catalog

@@ -1,5 +1,5 @@
 -- needs: people/answer people/tell_key desk/desk_object desk/works_on_desk
--- Takes a payment or a case to work on, where nobody else has: what console.take does.
+-- Assigns an inbox item to the caller, where nobody else has: what console.take does.
 create or replace function tekil.take(me tekil.operator, kind text, object_id text) returns jsonb
     language plpgsql
     set search_path = pg_catalog
@@ -12,7 +12,7 @@ begin
     if not tekil.works_on_desk(me.role) then
         return tekil.answer('not_allowed');
     end if;
-    if known is null or take.kind in ('request', 'withdrawal') then
+    if known is null or take.kind = 'handover' then
         return tekil.answer('no_such_object');
     end if;
     insert into tekil.desk_take (kind, object_id, operator_id, at)
@@ -22,7 +22,7 @@ begin
         return tekil.answer('taken_by_other', jsonb_build_object('by', (select o.login from tekil.operator o
                                                                          where o.operator_id = holder)));
     end if;
-    if take.kind = 'payment' then
+    if take.kind in ('payment', 'withdrawal') then
         perform tekil.tell_key(known::uuid, '{"act":"take"}');
     end if;
     return tekil.answer('done');

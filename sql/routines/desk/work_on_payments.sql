@@ -1,7 +1,7 @@
 -- needs: people/answer desk/take desk/hand_over desk/note desk/ask_payment audit/write_audit
 -- One act on many payments, each with its own answer, event and line in the audit log; the facts count what was done and
 -- what was refused, by code. The act is refused where none of them was done. What console.work_on_payments does.
--- A note or a status inquiry may also be about a withdrawal.
+-- An id is the record_id or the item_id of a row of console.inbox.
 create or replace function tekil.work_on_payments(me tekil.operator, client_action_id uuid, act text, ids text[], words text)
     returns jsonb
     language plpgsql
@@ -22,8 +22,13 @@ begin
         return tekil.answer('change_invalid');
     end if;
     -- In one order, as everybody locks them.
-    for id in select distinct x.id from unnest(ids) x (id) where x.id is not null order by x.id loop
-        kind := case when tekil.desk_object('withdrawal', id) is null then 'payment' else 'withdrawal' end;
+    for id in select x.id from unnest(ids) x (id) where x.id is not null group by x.id order by regexp_replace(x.id, '^[a-z]+/', ''), x.id loop
+        kind := coalesce(substring(id from '^([a-z]+)/'), case when tekil.desk_object('payment', id) is not null then 'payment'
+                                                               when tekil.desk_object('withdrawal', id) is not null then 'withdrawal'
+                                                               when tekil.desk_object('refund', id) is not null then 'refund'
+                                                               when tekil.desk_object('dispute', id) is not null then 'dispute'
+                                                               else 'payment' end);
+        id := regexp_replace(id, '^[a-z]+/', '');
         one := case act when 'take' then tekil.take(me, kind, id)
                         when 'hand_over' then tekil.hand_over(me, kind, id, words)
                         when 'note' then tekil.note(me, kind, id, words)

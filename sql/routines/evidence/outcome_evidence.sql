@@ -29,7 +29,7 @@ begin
                 union all
                 (select 3, row_number() over (order by o.created_at desc),
                         jsonb_build_object('source', 'other_payment', 'status', coalesce(o.stage, o.status), 'currency', o.currency,
-                            'amountMinor', coalesce(o.captured_minor, o.amount_minor), 'page', 'payments', 'recordId', o.operation_id,
+                            'amountMinor', coalesce(o.captured_minor, o.amount_minor), 'page', 'record', 'recordId', o.operation_id,
                             'createdUs', (extract(epoch from o.created_at) * 1000000)::bigint)
                    from tekil.payment o
                   where subject.object = 'payment' and o.invoice_id = subject.name and o.merchant_id = subject.merchant_id

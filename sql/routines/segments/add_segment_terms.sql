@@ -19,7 +19,7 @@ begin
          cross join lateral (select x.since, x.edges from tekil.payment_segment x where x.since <= r.since order by x.since desc limit 1) g
          cross join lateral (
              select p.operation_id, p.created_at, p.completed_at, p.merchant_id, p.provider_id, p.account_id, p.amount_minor, p.currency,
-                    p.payment_type, p.invoice_id collate "C" as invoice_id, p.idempotency_key,
+                    p.captured_minor, p.payment_type, p.invoice_id collate "C" as invoice_id, p.idempotency_key,
                     case when p.stage is distinct from 'Canceled' then p.status end as status,
                     case when p.status = 'Failed' then coalesce(p.decline_code, p.failure_code) end as reason,
                     case when p.refunded_minor = 0 then 'none'
@@ -68,8 +68,11 @@ begin
         union all
         select i.since, 'account', i.account_id, bit_or(i.slice) from item i group by 1, 3
         union all -- in ten-thousandths of the major unit, so that one range serves every currency
-        select i.since, 'amount', least(i.amount_minor, most / c.scale) * c.scale, bit_or(i.slice)
-          from item i join (select x.code, (10 ^ (4 - x.exponent))::bigint as scale from tekil.currency x order by x.code offset 0) c
+        select i.since, 'amount', least(i.minor, most / c.scale) * c.scale, bit_or(i.slice)
+          from (select since, slice, currency, amount_minor as minor from item
+                union all
+                select since, slice, currency, captured_minor from item where captured_minor is not null) i
+          join (select x.code, (10 ^ (4 - x.exponent))::bigint as scale from tekil.currency x order by x.code offset 0) c
             on c.code = i.currency
          group by 1, 3
         union all -- times are in minutes since 1970

@@ -18,8 +18,9 @@ select p.operation_id, coalesce(p.stage, p.status) as status, p.amount_minor, p.
        -- False: nothing has changed what it costs, so a long list need not call console.payment_cost.
        (p.refund_held_minor, p.refunded_minor, p.charged_back_minor) <> (0, 0, 0) or p.captured_minor is not null
            or (select count(*) from tekil.reconciliation_case k where k.operation_id = p.operation_id) > 0
+           or (select count(*) from tekil.dispute d where d.operation_id = p.operation_id) > 0
            or p.unknown_reason is not null as may_cost_otherwise,
-       p.stage, p.status as ledger_status
+       p.stage, p.status as ledger_status, p.captured_minor
   from tekil.payment p
   join tekil.currency c on c.code = p.currency
   join tekil.merchant m on m.merchant_id = p.merchant_id
